@@ -11,30 +11,30 @@ import org.jspecify.annotations.Nullable;
 public interface Transactions {
 
     /** An implementation for applications without transactions: no thread ever has one. */
-    Transactions NONE = ended -> null;
+    Transactions NONE = onCompletion -> null;
 
     /**
      * Registers a callback for the completion of the calling thread's transaction.
      *
-     * @param ended called once after completion, when the thread no longer has a transaction, with true if the
+     * @param onCompletion called once after completion, when the thread no longer has a transaction, with true if the
      *     transaction was or may have been committed. Callbacks run in reverse order of registration
      * @return a handle that cancels the callback, or {@code null} if the thread has no transaction, in which case the
      *     callback never runs
      */
     @Nullable
-    Runnable join(Consumer<Boolean> ended);
+    Runnable join(Consumer<Boolean> onCompletion);
 
     /**
      * Registers a callback that reports whether the current work of the calling thread's transaction was committed.
      * Callbacks run after completion, in order of registration.
      *
-     * @param committed called once; receives false if the work was rolled back or the outcome is unknown
+     * @param onOutcome called once; receives false if the work was rolled back or the outcome is unknown
      * @return a handle that cancels the callback, or {@code null} if the thread has no transaction, in which case the
      *     callback never runs
      */
     @Nullable
-    default Runnable afterCompletion(Consumer<Boolean> committed) {
-        return join(committed);
+    default Runnable afterCompletion(Consumer<Boolean> onOutcome) {
+        return join(onOutcome);
     }
 
     /**

@@ -46,7 +46,7 @@ class FileCyclesTests {
         for (JavaClass type : ProductClasses.ALL) {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 dependencies
-                        .computeIfAbsent(file(type), first -> new HashSet<>())
+                        .computeIfAbsent(file(type), key -> new HashSet<>())
                         .add(file(dependency.getTargetClass().getBaseComponentType()));
             }
         }

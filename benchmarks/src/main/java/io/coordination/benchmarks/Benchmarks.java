@@ -9,14 +9,14 @@ import io.coordination.benchmarks.listeners.ListenersSuite;
 import io.coordination.benchmarks.messages.MessagesSuite;
 import io.coordination.benchmarks.operation.OperationsSuite;
 import io.coordination.benchmarks.page.PageSuite;
-import io.coordination.benchmarks.peers.CopiesSuite;
+import io.coordination.benchmarks.peers.DiscoverySuite;
 import io.coordination.benchmarks.peers.FailoverSuite;
 import io.coordination.benchmarks.peers.PeersSuite;
 import io.coordination.benchmarks.recovery.RecoverySuite;
 import io.coordination.benchmarks.report.Comparison;
 import io.coordination.benchmarks.report.Page;
 import io.coordination.benchmarks.report.Suite;
-import io.coordination.benchmarks.startup.StartUp;
+import io.coordination.benchmarks.startup.StartupSuite;
 import io.coordination.benchmarks.state.StateSuite;
 import io.coordination.benchmarks.stores.PermitsSuite;
 import io.coordination.benchmarks.stores.Selection;
@@ -44,10 +44,10 @@ public final class Benchmarks {
 
     public static void main(String[] names) throws Exception {
         Selection selection = Selection.of(System.getenv());
-        Map<String, Benchmark> all = all(selection);
-        List<String> requested = names.length == 0 ? List.copyOf(all.keySet()) : List.of(names);
-        if (!all.keySet().containsAll(requested)) {
-            System.err.println("Unknown benchmark in " + requested + ". Available benchmarks: " + all.keySet());
+        Map<String, Benchmark> benchmarks = benchmarks(selection);
+        List<String> requested = names.length == 0 ? List.copyOf(benchmarks.keySet()) : List.of(names);
+        if (!benchmarks.keySet().containsAll(requested)) {
+            System.err.println("Unknown benchmark in " + requested + ". Available benchmarks: " + benchmarks.keySet());
             System.exit(2);
         }
         // An incomplete page must not replace the published one
@@ -58,36 +58,36 @@ public final class Benchmarks {
         String folder = isComplete ? "benchmarks/results" : "benchmarks/target/results";
         Path results = Path.of(System.getProperty("results", folder));
         for (String name : requested) {
-            Objects.requireNonNull(all.get(name)).run().writeTo(results.resolve(name + ".md"));
+            Objects.requireNonNull(benchmarks.get(name)).run().writeTo(results.resolve(name + ".md"));
         }
     }
 
-    private static Map<String, Benchmark> all(Selection selection) {
+    private static Map<String, Benchmark> benchmarks(Selection selection) {
         int rounds = Integer.getInteger("rounds", 3);
         Duration iteration = Duration.ofMillis(Long.getLong("millis", 1_000));
         Comparison comparison = new Comparison(rounds, iteration.toMillis());
-        Map<String, Benchmark> all = new LinkedHashMap<>();
+        Map<String, Benchmark> benchmarks = new LinkedHashMap<>();
         for (Suite suite : Suites.all()) {
-            all.put(suite.name(), () -> comparison.run(suite));
+            benchmarks.put(suite.name(), () -> comparison.run(suite));
         }
-        all.put("operations", () -> new OperationsSuite(rounds, comparison).run());
-        all.put("clocks", () -> new ClocksSuite(comparison).run());
-        all.put("footprint", Footprint::measure);
-        all.put("growth", () -> new GrowthSuite(rounds).run());
-        all.put("startup", () -> StartUp.measure(5 * rounds));
-        all.put("peers", () -> new PeersSuite(rounds, iteration).run());
-        all.put("stores", () -> new StoresSuite(rounds, iteration, selection).run());
-        all.put("permits", () -> new PermitsSuite(rounds, iteration).run());
-        all.put("messages", () -> new MessagesSuite(rounds, iteration, System.getenv()).run());
-        all.put("listeners", () -> new ListenersSuite(rounds, iteration, System.getenv()).run());
-        all.put("recovery", () -> new RecoverySuite(rounds, iteration, System.getenv()).run());
-        all.put("jobs", () -> new JobsSuite(rounds, System.getenv()).run());
-        all.put("copies", () -> new CopiesSuite().run());
-        all.put("browsers", () -> new BrowsersSuite(rounds).run());
-        all.put("page", PageSuite::run);
-        all.put("states", () -> new StateSuite(comparison).run());
-        all.put("failover", () -> new FailoverSuite(5 * rounds).run());
-        all.put("release", () -> new ReleaseSuite(comparison).run());
-        return all;
+        benchmarks.put("operations", () -> new OperationsSuite(rounds, comparison).run());
+        benchmarks.put("clocks", () -> new ClocksSuite(comparison).run());
+        benchmarks.put("footprint", Footprint::measure);
+        benchmarks.put("growth", () -> new GrowthSuite(rounds).run());
+        benchmarks.put("startup", () -> StartupSuite.measure(5 * rounds));
+        benchmarks.put("peers", () -> new PeersSuite(rounds, iteration).run());
+        benchmarks.put("stores", () -> new StoresSuite(rounds, iteration, selection).run());
+        benchmarks.put("permits", () -> new PermitsSuite(rounds, iteration).run());
+        benchmarks.put("messages", () -> new MessagesSuite(rounds, iteration, System.getenv()).run());
+        benchmarks.put("listeners", () -> new ListenersSuite(rounds, iteration, System.getenv()).run());
+        benchmarks.put("recovery", () -> new RecoverySuite(rounds, iteration, System.getenv()).run());
+        benchmarks.put("jobs", () -> new JobsSuite(rounds, System.getenv()).run());
+        benchmarks.put("copies", () -> new DiscoverySuite().run());
+        benchmarks.put("browsers", () -> new BrowsersSuite(rounds).run());
+        benchmarks.put("page", PageSuite::run);
+        benchmarks.put("states", () -> new StateSuite(comparison).run());
+        benchmarks.put("failover", () -> new FailoverSuite(5 * rounds).run());
+        benchmarks.put("release", () -> new ReleaseSuite(comparison).run());
+        return benchmarks;
     }
 }

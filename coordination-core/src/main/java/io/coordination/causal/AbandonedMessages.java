@@ -86,10 +86,10 @@ final class AbandonedMessages {
                 ownLease = tryLock(messages.self);
             }
             Map<ProcessId, Long> oldest = outbox.owners();
-            for (Map.Entry<ProcessId, Long> each : oldest.entrySet()) {
-                boolean isStuck = each.getValue().equals(previousOldest.get(each.getKey()));
-                if (isStuck && !each.getKey().equals(messages.self)) {
-                    takeOver(each.getKey());
+            for (Map.Entry<ProcessId, Long> entry : oldest.entrySet()) {
+                boolean isStuck = entry.getValue().equals(previousOldest.get(entry.getKey()));
+                if (isStuck && !entry.getKey().equals(messages.self)) {
+                    takeOver(entry.getKey());
                 }
             }
             previousOldest = oldest;

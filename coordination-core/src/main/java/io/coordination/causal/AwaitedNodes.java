@@ -21,7 +21,7 @@ final class AwaitedNodes {
 
     private final KnownProcesses processes;
     private final long timeout;
-    private final Outlet outlet;
+    private final BroadcastEffects effects;
 
     /**
      * The instances that are awaited until their own digest shows that they have joined, with the deadline of each
@@ -35,10 +35,10 @@ final class AwaitedNodes {
      */
     private final Map<String, Long> unreached = new HashMap<>();
 
-    AwaitedNodes(KnownProcesses processes, MessageSettings settings, Outlet outlet) {
+    AwaitedNodes(KnownProcesses processes, MessageSettings settings, BroadcastEffects effects) {
         this.processes = processes;
         this.timeout = settings.patience().toNanos();
-        this.outlet = outlet;
+        this.effects = effects;
     }
 
     boolean isEmpty() {
@@ -47,7 +47,7 @@ final class AwaitedNodes {
 
     void add(String node, long now) {
         starting.putIfAbsent(node, now + timeout);
-        outlet.wakeBy(now + timeout);
+        effects.scheduleTick(now + timeout);
     }
 
     /**
@@ -56,7 +56,7 @@ final class AwaitedNodes {
      */
     void addWorkers(long now) {
         starting.put(ANY_WORKER, now + WORKER_DIAL_TIMEOUT);
-        outlet.wakeBy(now + WORKER_DIAL_TIMEOUT);
+        effects.scheduleTick(now + WORKER_DIAL_TIMEOUT);
     }
 
     /**
@@ -73,7 +73,7 @@ final class AwaitedNodes {
         for (Progress progress : lastDigest.progress()) {
             if (progress.isLinked() && isUnreached(progress.process())) {
                 unreached.putIfAbsent(progress.process().nodeId(), now + timeout);
-                outlet.wakeBy(now + timeout);
+                effects.scheduleTick(now + timeout);
             }
         }
     }
@@ -107,8 +107,8 @@ final class AwaitedNodes {
     }
 
     private boolean expire(Map<String, Long> nodes, long now) {
-        boolean hasExpired = nodes.values().removeIf(until -> until <= now);
-        nodes.values().forEach(outlet::wakeBy);
+        boolean hasExpired = nodes.values().removeIf(deadline -> deadline <= now);
+        nodes.values().forEach(effects::scheduleTick);
         return hasExpired;
     }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One process's part in the causal broadcast protocol. A pure state machine: each step receives the current time, and
- * sends its effects to an {@link Outlet}. Not thread-safe.
+ * sends its effects to an {@link BroadcastEffects}. Not thread-safe.
  *
  * <p>Each process retains all messages until every process has handled them, so it can retransmit a message after the
  * sender has died.
@@ -29,37 +29,37 @@ import org.jspecify.annotations.Nullable;
 final class Broadcast {
 
     final KnownProcesses processes;
-    final Deliveries deliveries;
-    final Transmissions transmissions;
-    final CutRequests cutRequests;
-    private final Outlet outlet;
-    private final Repair repair;
-    private final Digests digests;
+    final DeliveryTracker deliveries;
+    final MessageTransmitter transmissions;
+    final CutRequestHandler cutRequests;
+    private final BroadcastEffects effects;
+    private final GapRepair repair;
+    private final DigestSender digests;
     private final AwaitedNodes awaited;
-    private final Stability stability;
-    private final Arrivals arrivals;
+    private final StabilityTracker stability;
+    private final IncomingMessageHandler incomingMessages;
     private final PublishWindow window;
-    private final Membership membership;
-    private final Joining joining;
+    private final MembershipTracker membership;
+    private final JoinProtocol joinProtocol;
 
-    Broadcast(ProcessId self, MessageSettings settings, Outlet outlet) {
-        this.outlet = outlet;
+    Broadcast(ProcessId self, MessageSettings settings, BroadcastEffects effects) {
+        this.effects = effects;
         processes = new KnownProcesses(self);
-        transmissions = new Transmissions(processes, outlet);
-        repair = new Repair(processes, settings, outlet);
-        digests = new Digests(processes, settings, outlet);
-        awaited = new AwaitedNodes(processes, settings, outlet);
-        stability = new Stability(processes, awaited, outlet);
-        deliveries = new Deliveries(processes, outlet, repair, digests, stability);
-        arrivals = new Arrivals(processes, settings, outlet, transmissions, repair, digests, deliveries);
+        transmissions = new MessageTransmitter(processes, effects);
+        repair = new GapRepair(processes, settings, effects);
+        digests = new DigestSender(processes, settings, effects);
+        awaited = new AwaitedNodes(processes, settings, effects);
+        stability = new StabilityTracker(processes, awaited, effects);
+        deliveries = new DeliveryTracker(processes, effects, repair, digests, stability);
+        incomingMessages = new IncomingMessageHandler(processes, settings, effects, transmissions, repair, digests, deliveries);
         window = new PublishWindow(processes, settings);
-        membership = new Membership(processes, settings, outlet);
-        joining = new Joining(processes, outlet, deliveries);
-        cutRequests = new CutRequests(processes, outlet);
+        membership = new MembershipTracker(processes, settings, effects);
+        joinProtocol = new JoinProtocol(processes, effects, deliveries);
+        cutRequests = new CutRequestHandler(processes, effects);
     }
 
     Phase phase() {
-        return joining.phase();
+        return joinProtocol.phase();
     }
 
     /**
@@ -70,7 +70,7 @@ final class Broadcast {
      */
     void start(boolean areRunning, Collection<String> nodes, long now) {
         nodes.forEach(node -> awaited.add(node, now));
-        joining.start(areRunning ? Set.copyOf(nodes) : null, now);
+        joinProtocol.start(areRunning ? Set.copyOf(nodes) : null, now);
     }
 
     /** Notifies all other processes that they need not wait for this process. */
@@ -84,11 +84,11 @@ final class Broadcast {
      */
     void announceStop() {
         digests.send(processes.remotes.values(), phase());
-        processes.remotes.keySet().forEach(process -> outlet.send(process, new StopNotice.Stopped()));
+        processes.remotes.keySet().forEach(process -> effects.send(process, new StopNotice.Stopped()));
     }
 
     void leave() {
-        joining.leave();
+        joinProtocol.leave();
     }
 
     // ---- publishing
@@ -98,7 +98,7 @@ final class Broadcast {
      * took over: other processes may lack them too, and would receive its later messages without them.
      */
     boolean mayPublish() {
-        return joining.isJoined() && processes.ahead().isEmpty();
+        return joinProtocol.isJoined() && processes.ahead().isEmpty();
     }
 
     boolean canPublish(int bytes, long now) {
@@ -121,7 +121,7 @@ final class Broadcast {
      * Discards the messages retained for stopped processes before they delay a publisher. Returns whether it did so.
      */
     private boolean reclaimCapacity(long now) {
-        boolean isNeeded = processes.retainsForStopped() && window.isRetainingTooMuch();
+        boolean isNeeded = processes.isRetainingForStoppedProcess() && window.isRetainingTooMuch();
         if (isNeeded) {
             membership.dropStopped();
             onAwaitedProcessRemoved(now);
@@ -134,9 +134,9 @@ final class Broadcast {
     }
 
     MessageId publish(String topic, Body payload, Guarantee guarantee, long now) {
-        MessageId id = new MessageId(processes.self, processes.own.known() + 1);
+        MessageId id = new MessageId(processes.self, processes.ownLog.known() + 1);
         Published message = new Published(id, deliveries.dependencies(), topic, payload, guarantee);
-        processes.own.add(message);
+        processes.ownLog.add(message);
         deliveries.advance(processes.self, now);
         processes.onNewMessage(now);
         transmissions.publish(message, now);
@@ -145,7 +145,7 @@ final class Broadcast {
 
     // ---- links
 
-    void linked(ProcessId process, long now) {
+    void onLinked(ProcessId process, long now) {
         RemoteProcess remote = remote(process, now);
         if (remote == null || remote.isStopped) {
             return;
@@ -169,7 +169,7 @@ final class Broadcast {
         digests.sendBy(remote, now);
     }
 
-    void unlinked(ProcessId process, long now) {
+    void onUnlinked(ProcessId process, long now) {
         RemoteProcess remote = processes.remotes.get(process);
         if (remote != null && remote.linked) {
             remote.linked = false;
@@ -183,11 +183,11 @@ final class Broadcast {
     }
 
     /** Called when a process has stopped normally. Has no effect if it has announced that it is leaving. */
-    void stopped(ProcessId process, long now) {
+    void onStopped(ProcessId process, long now) {
         RemoteProcess remote = processes.remotes.get(process);
         if (remote != null && !remote.isStopped) {
             remote.isStopped = true;
-            unlinked(process, now);
+            onUnlinked(process, now);
             onAwaitedProcessRemoved(now);
         }
     }
@@ -204,7 +204,7 @@ final class Broadcast {
         RemoteProcess remote = processes.remotes.get(process);
         if (remote == null) {
             if (processes.getOrCreateLog(process) == null) {
-                outlet.drop(DropReason.TOO_MANY_PROCESSES);
+                effects.drop(DropReason.TOO_MANY_PROCESSES);
                 return null;
             }
             remote = new RemoteProcess(process, now);
@@ -215,33 +215,33 @@ final class Broadcast {
 
     // ---- messages from other processes
 
-    void received(ProcessId from, List<SyncMessage> messages, long now) {
+    void onReceived(ProcessId from, List<SyncMessage> messages, long now) {
         RemoteProcess remote = processes.remotes.get(from);
         if (remote != null) {
             remote.lastReceivedAt = now;
         }
         for (SyncMessage message : messages) {
-            received(from, message, now);
+            onReceived(from, message, now);
         }
     }
 
-    void received(ProcessId from, StopNotice notice, long now) {
+    void onReceived(ProcessId from, StopNotice notice, long now) {
         RemoteProcess remote = processes.remotes.get(from);
         if (!(notice instanceof StopNotice.HandledByRunning handled)) {
-            stopped(from, now);
+            onStopped(from, now);
         } else if (remote != null && handled.to() == processes.self.incarnation()) {
-            if (handled.number() > processes.own.known()) {
-                outlet.drop(DropReason.IMPOSSIBLE);
+            if (handled.number() > processes.ownLog.known()) {
+                effects.drop(DropReason.IMPOSSIBLE);
             } else {
                 remote.handledByRunning = Math.max(remote.handledByRunning, handled.number());
-                stability.update(processes.own);
+                stability.update(processes.ownLog);
             }
         }
     }
 
-    private void received(ProcessId from, SyncMessage message, long now) {
+    private void onReceived(ProcessId from, SyncMessage message, long now) {
         if (message instanceof Published published) {
-            arrivals.receive(from, published, joining.isJoined(), now);
+            incomingMessages.receive(from, published, joinProtocol.isJoined(), now);
         } else if (message instanceof Digest digest) {
             onDigest(from, digest, now);
         } else if (message instanceof ResendRequest request) {
@@ -250,7 +250,7 @@ final class Broadcast {
             onForgotten(from, forgotten, now);
         } else if (message instanceof CutRequest request && remote(from, now) != null) {
             cutRequests.onRequest(from, request, phase(), now);
-        } else if (message instanceof CutPart part && joining.receivePart(from, part, now)) {
+        } else if (message instanceof CutPart part && joinProtocol.receivePart(from, part, now)) {
             onJoined(now);
         }
     }
@@ -267,8 +267,8 @@ final class Broadcast {
             return;
         }
         if (digest.progress().stream()
-                .anyMatch(each -> each.process().equals(processes.self) && each.delivered() > processes.own.known())) {
-            outlet.drop(DropReason.IMPOSSIBLE);
+                .anyMatch(reported -> reported.process().equals(processes.self) && reported.delivered() > processes.ownLog.known())) {
+            effects.drop(DropReason.IMPOSSIBLE);
             return;
         }
         boolean wasJoined = remote.isJoined();
@@ -278,7 +278,7 @@ final class Broadcast {
         }
         if (remote.isJoined() && !wasJoined) {
             cutRequests.onJoined(from);
-            membership.replaced(from);
+            membership.onReplaced(from);
             remote.pushed = remote.progress(processes.self).delivered();
         }
         if (remote.isJoined()) {
@@ -291,7 +291,7 @@ final class Broadcast {
         remote.departed.removeIf(process -> !remote.waitsFor(process));
         digest.progress().forEach(progress -> applyProgress(remote, progress, now));
         digests.forward(remote, advanced, now);
-        transmissions.to(remote, now);
+        transmissions.pushTo(remote, now);
         if (processes.logs.values().stream()
                 .allMatch(log -> remote.progress(log.sender).handled() >= log.known())) {
             remote.behindSince = Alarm.NEVER;
@@ -310,14 +310,14 @@ final class Broadcast {
         }
         Long last = processes.lastMessageOfDeparted(sender);
         if (last != null && progress.known() <= last && !progress.isLinked()) {
-            if (progress.presence() != Presence.OVER && from.departed.add(sender)) {
+            if (progress.presence() != Presence.TERMINATED && from.departed.add(sender)) {
                 digests.sendSoon(now);
             }
             return;
         }
         SenderLog log = processes.getOrCreateLog(sender);
         if (log == null) {
-            outlet.drop(DropReason.TOO_MANY_PROCESSES);
+            effects.drop(DropReason.TOO_MANY_PROCESSES);
             return;
         }
         if (sender.equals(from.process)) {
@@ -333,7 +333,7 @@ final class Broadcast {
     private void onForgotten(ProcessId from, Forgotten forgotten, long now) {
         RemoteProcess remote = processes.remotes.get(from);
         SenderLog log = processes.log(forgotten.sender());
-        if (log == null || log == processes.own || remote == null || !joining.isJoined()) {
+        if (log == null || log == processes.ownLog || remote == null || !joinProtocol.isJoined()) {
             return;
         }
         boolean isMissing = log.delivered() < forgotten.last() && log.next() == null;
@@ -343,7 +343,7 @@ final class Broadcast {
                 deliveries.advanceAll(now);
                 stability.updateAll();
             } else {
-                joining.resync(from, now);
+                joinProtocol.resync(from, now);
             }
             digests.sendBy(now);
         }
@@ -360,17 +360,17 @@ final class Broadcast {
         if (awaited.tick(now)) {
             stability.updateAll();
         }
-        if (joining.tick(isAlone, now)) {
+        if (joinProtocol.tick(isAlone, now)) {
             onJoined(now);
         }
-        if (membership.tick(joining.isJoined() && window.isFull(now), now)) {
-            if (joining.isJoined()) {
+        if (membership.tick(joinProtocol.isJoined() && window.isFull(now), now)) {
+            if (joinProtocol.isJoined()) {
                 deliveries.advanceAll(now);
             }
             stability.updateAll();
         }
         cutRequests.tick(phase(), now);
-        if (joining.isJoined()) {
+        if (joinProtocol.isJoined()) {
             repair.tick(now);
         }
         digests.tick(phase(), now);
@@ -378,8 +378,8 @@ final class Broadcast {
     }
 
     private void onJoined(long now) {
-        outlet.notifyObservers(MessageObserver::joined);
-        if (joining.isAmongListedNodes()) {
+        effects.notifyObservers(MessageObserver::joined);
+        if (joinProtocol.isAmongListedNodes()) {
             awaited.addWorkers(now);
         }
         deliveries.advanceAll(now);

@@ -33,9 +33,9 @@ class CommittedMessages {
     private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(5);
 
     final CrossInstanceSynchronizer target;
-    private final Refusals refusals;
+    private final RefusalFactory refusals;
     private final Executor workers = Workers.onDemand("coordination-commits");
-    private final int bytes;
+    private final int maxBytes;
     private final Semaphore capacity;
     private final List<PendingMessage> waiting = new ArrayList<>();
 
@@ -45,17 +45,17 @@ class CommittedMessages {
     /**
      * Creates the publisher.
      *
-     * @param bytes the maximum total size of the messages that are uncommitted or waiting here
+     * @param maxBytes the maximum total size of the messages that are uncommitted or waiting here
      */
-    CommittedMessages(CrossInstanceSynchronizer target, Refusals refusals, long bytes) {
+    CommittedMessages(CrossInstanceSynchronizer target, RefusalFactory refusals, long maxBytes) {
         this.target = target;
         this.refusals = refusals;
-        this.bytes = (int) Math.min(bytes, Integer.MAX_VALUE);
-        this.capacity = new Semaphore(this.bytes);
+        this.maxBytes = (int) Math.min(maxBytes, Integer.MAX_VALUE);
+        this.capacity = new Semaphore(this.maxBytes);
     }
 
     /**
-     * Reserves capacity for a message. The caller must then call {@link #add}, {@link #ended} or {@link #free}.
+     * Reserves capacity for a message. The caller must then call {@link #add}, {@link #onTransactionEnded} or {@link #free}.
      * Handlers never wait, because other instances may be waiting for them.
      */
     final void reserve(PendingMessage message) {
@@ -70,11 +70,11 @@ class CommittedMessages {
             InterruptibleThread.interruptAgain();
             interrupt = interrupted;
         }
-        throw refusals.of(
+        throw refusals.create(
                 message.topic(),
                 Reason.NO_ROOM,
                 "Messages of open transactions, and committed messages waiting for other instances,"
-                        + " have reached the limit of " + bytes
+                        + " have reached the limit of " + maxBytes
                         + " bytes. Publish less in one transaction, see /actuator/coordination for the instances"
                         + " that are behind, or raise coordination.messages.unhandled-bytes.",
                 interrupt);
@@ -85,18 +85,18 @@ class CommittedMessages {
     }
 
     private int size(PendingMessage message) {
-        return Math.min(bytes, message.payload().length() + OVERHEAD_BYTES);
+        return Math.min(maxBytes, message.payload().length() + OVERHEAD_BYTES);
     }
 
     /** Called when the message's transaction has ended. */
-    final void ended(PendingMessage message, boolean isCommitted) {
+    final void onTransactionEnded(PendingMessage message, boolean isCommitted) {
         message.stage().transactionEnded();
         if (isCommitted) {
             add(message);
         } else {
             free(message);
             String reason = "Its transaction was not committed.";
-            end(message, null, refusals.of(message.topic(), Reason.ROLLED_BACK, reason, null));
+            end(message, null, refusals.create(message.topic(), Reason.ROLLED_BACK, reason, null));
         }
     }
 
@@ -142,17 +142,17 @@ class CommittedMessages {
     }
 
     private void publishAll() {
-        List<PendingMessage> batch = next(0);
+        List<PendingMessage> batch = nextBatch(0);
         while (!batch.isEmpty()) {
             prepare(batch).forEach(this::publish);
             batch.forEach(this::free);
             // Remove the batch only now, so that messages published in the meantime queue behind it
-            batch = next(batch.size());
+            batch = nextBatch(batch.size());
         }
     }
 
     /** Removes the given number of sent messages, and returns the next batch. */
-    private List<PendingMessage> next(int sentCount) {
+    private List<PendingMessage> nextBatch(int sentCount) {
         synchronized (waiting) {
             waiting.subList(0, sentCount).clear();
             if (waiting.isEmpty()) {

@@ -65,7 +65,7 @@ final class DurableMessages extends CommittedMessages {
     DurableMessages(
             CrossInstanceSynchronizer target,
             BooleanSupplier isHandledByRunning,
-            Refusals refusals,
+            RefusalFactory refusals,
             long bytes,
             ProcessId self,
             Outbox outbox,

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the effects of a {@link Broadcast} in order, after the step that produced them. */
-final class EffectRunner implements Outlet {
+final class EffectRunner implements BroadcastEffects {
 
     final Broadcast broadcast;
     final Publications publications;
@@ -46,12 +46,12 @@ final class EffectRunner implements Outlet {
         this.workers = workers;
         broadcast = new Broadcast(self, settings, this);
         publications = new Publications(broadcast, settings);
-        queues = new SubscriberQueues(workers, call, stepper, broadcast.deliveries::handled);
+        queues = new SubscriberQueues(workers, call, stepper, broadcast.deliveries::onHandled);
         transfers = new StateTransfers(self, call.payloads());
     }
 
     @Override
-    public void wakeBy(long nanos) {
+    public void scheduleTick(long nanos) {
         wakeAt = Math.min(wakeAt, nanos);
     }
 
@@ -77,7 +77,7 @@ final class EffectRunner implements Outlet {
             Body body = SyncWriter.write(self, message);
             for (ProcessId process : to) {
                 if (!sendNow(process, body)) {
-                    stepper.act(now -> broadcast.transmissions.refused(
+                    stepper.act(now -> broadcast.transmissions.onRefused(
                             process, message.id().number(), now));
                 }
             }
@@ -88,7 +88,7 @@ final class EffectRunner implements Outlet {
     @Override
     public void push(ProcessId to) {
         stepper.afterwards(() -> {
-            List<Published> batch = stepper.take(now -> broadcast.transmissions.next(to));
+            List<Published> batch = stepper.take(now -> broadcast.transmissions.nextBatch(to));
             while (!batch.isEmpty()) {
                 int sent = 0;
                 while (sent < batch.size() && sendNow(to, SyncWriter.write(self, batch.get(sent)))) {
@@ -97,8 +97,8 @@ final class EffectRunner implements Outlet {
                 long last = sent == 0 ? 0 : batch.get(sent - 1).id().number();
                 boolean isFull = sent < batch.size();
                 batch = stepper.take(now -> {
-                    broadcast.transmissions.accepted(to, last, isFull, now);
-                    return isFull ? List.of() : broadcast.transmissions.next(to);
+                    broadcast.transmissions.onAccepted(to, last, isFull, now);
+                    return isFull ? List.of() : broadcast.transmissions.nextBatch(to);
                 });
             }
         });
@@ -117,22 +117,22 @@ final class EffectRunner implements Outlet {
     public void takeCut(ProcessId requester, long attempt, Cut cut) {
         Consumer<byte[]> onCutTaken =
                 bytes -> stepper.act(now -> broadcast.cutRequests.onCutTaken(requester, attempt, bytes));
-        List<SubscriberQueue> withState = queues.withState();
+        List<SubscriberQueue> withState = queues.statefulQueues();
         if (withState.isEmpty()) {
             stepper.afterwards(() -> onCutTaken.accept(transfers.write(cut)));
         } else {
-            transfers.take(withState, cut, onCutTaken);
+            transfers.takeSnapshots(withState, cut, onCutTaken);
         }
     }
 
     @Override
-    public void takeOver(Map<String, byte[]> snapshots, Map<ProcessId, Long> included) {
+    public void restoreState(Map<String, byte[]> snapshots, Map<ProcessId, Long> included) {
 
-        transfers.takeOver(queues.withState(), snapshots, included);
+        transfers.restoreSnapshots(queues.statefulQueues(), snapshots, included);
     }
 
     @Override
-    public void barrier() {
+    public void addBarrier() {
         queues.addBarriers();
     }
 

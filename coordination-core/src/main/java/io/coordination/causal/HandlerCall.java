@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Invokes the handler for one message on the calling thread. Exceptions from the handler are reported to the observers.
  *
- * @param kept also retains dead letters for redelivery; null if they are not redelivered
+ * @param keptDeadLetters also retains dead letters for redelivery; null if they are not redelivered
  */
 record HandlerCall(
-        Payloads payloads,
+        PayloadSerializer payloads,
         DeadLetters deadLetters,
-        @Nullable KeptDeadLetters kept,
+        @Nullable KeptDeadLetters keptDeadLetters,
         Observers<MessageObserver> observers,
         TimeSource time) {
 
@@ -36,7 +36,7 @@ record HandlerCall(
             Predicate<Body> otherKinds,
             UnhandledMessage unhandled,
             int attempt,
-            @Nullable ClockOrder toPrevious,
+            @Nullable ClockOrder orderToPrevious,
             Stopwatch stopwatch) {
         Published message = unhandled.published;
         MessageId id = message.id();
@@ -49,14 +49,14 @@ record HandlerCall(
                 return true;
             }
             @SuppressWarnings("unchecked") // The codec returns the type that the subscriber has declared
-            T read = (T) (isForwarded ? envelope : payloads.read(envelope.payload(), subscriber.type()));
-            payload = read;
+            T decoded = (T) (isForwarded ? envelope : payloads.read(envelope.payload(), subscriber.type()));
+            payload = decoded;
         } catch (Throwable unreadable) {
             giveUp(subscriber, message, envelope, 0, unreadable, stopwatch);
             return true;
         }
         ReceivedMessage<T> received =
-                new ReceivedMessage<>(message.topic(), payload, id, unhandled.clock, attempt, toPrevious);
+                new ReceivedMessage<>(message.topic(), payload, id, unhandled.clock, attempt, orderToPrevious);
 
         Throwable failure = handle(subscriber, received, envelope.id());
         Duration elapsed = stopwatch.lap();
@@ -76,7 +76,7 @@ record HandlerCall(
 
     /** A dead letter is redelivered only in the process that requested it, and only to the subscriber that failed. */
     private boolean isForAnotherSubscriber(Subscriber<?> subscriber, @Nullable String request) {
-        return request != null && (kept == null || !kept.hasRequested(request, subscriber.name()));
+        return request != null && (keptDeadLetters == null || !keptDeadLetters.hasRequested(request, subscriber.name()));
     }
 
     /**
@@ -117,8 +117,8 @@ record HandlerCall(
         DeadLetter letter = new DeadLetter(subscriber.name(), message.topic(), message.id(), payload, attempts, cause);
         observers.tell(observer -> observer.deadLetter(letter));
         try {
-            if (kept != null) {
-                kept.keep(letter);
+            if (keptDeadLetters != null) {
+                keptDeadLetters.keep(letter);
             }
             deadLetters.take(letter);
         } catch (Throwable failure) {

@@ -99,8 +99,8 @@ public final class KeptDeadLetters {
         CrossInstanceSynchronizer target = messages;
         if (target == null
                 || target.status().subscribers().stream()
-                        .noneMatch(each -> each.name().equals(letter.subscriber())
-                                && each.topic().equals(letter.topic()))) {
+                        .noneMatch(candidate -> candidate.name().equals(letter.subscriber())
+                                && candidate.topic().equals(letter.topic()))) {
             throw new IllegalStateException("This instance has no subscriber \"" + letter.subscriber()
                     + "\" of the topic \"" + letter.topic() + "\" to which the dead letter could be redelivered.");
         }

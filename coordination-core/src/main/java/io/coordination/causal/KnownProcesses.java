@@ -23,12 +23,12 @@ final class KnownProcesses {
     private static final int MAX_NAME_BYTES = 24 << 10;
 
     final ProcessId self;
-    final SenderLog own;
+    final SenderLog ownLog;
     final SortedMap<ProcessId, SenderLog> logs = new TreeMap<>();
     final SortedMap<ProcessId, RemoteProcess> remotes = new TreeMap<>();
 
     /** The same entries as {@link #logs}, for fast per-message lookups. */
-    private final Map<ProcessId, SenderLog> logsByHash = new HashMap<>();
+    private final Map<ProcessId, SenderLog> logLookup = new HashMap<>();
 
     /** The number of the last message of each departed process. All processes have handled it. */
     private final Map<ProcessId, Long> departed = new LinkedHashMap<>() {
@@ -41,7 +41,7 @@ final class KnownProcesses {
     };
 
     private final Map<ProcessId, Long> ahead = new TreeMap<>();
-    private final Map<ProcessId, Long> beforeSkipped = new TreeMap<>();
+    private final Map<ProcessId, Long> deliveredAtLastSkip = new TreeMap<>();
     private int nameBytes;
 
     // Cached, because the sender of a message is looked up many times
@@ -53,13 +53,13 @@ final class KnownProcesses {
 
     KnownProcesses(ProcessId self) {
         this.self = self;
-        this.own = new SenderLog(self);
-        put(own);
+        this.ownLog = new SenderLog(self);
+        put(ownLog);
     }
 
     private void put(SenderLog log) {
         logs.put(log.sender, log);
-        logsByHash.put(log.sender, log);
+        logLookup.put(log.sender, log);
         lastSender = null;
     }
 
@@ -69,7 +69,7 @@ final class KnownProcesses {
     SenderLog log(ProcessId sender) {
         if (sender != lastSender) {
             lastSender = sender;
-            lastLog = logsByHash.get(sender);
+            lastLog = logLookup.get(sender);
         }
         return lastLog;
     }
@@ -92,7 +92,7 @@ final class KnownProcesses {
         SenderLog log = new SenderLog(sender);
         Long last = departed.remove(sender);
         if (last != null) {
-            log.beginAfter(last);
+            log.skipThrough(last);
         }
         put(log);
         return log;
@@ -127,11 +127,11 @@ final class KnownProcesses {
     /** Removes a sender that has left and whose messages all processes have handled. */
     void markDeparted(SenderLog log) {
         logs.remove(log.sender);
-        logsByHash.remove(log.sender);
+        logLookup.remove(log.sender);
         lastSender = null;
         nameBytes -= 3 * log.sender.nodeId().length();
         departed.put(log.sender, log.delivered());
-        logs.values().forEach(other -> other.without(log.name));
+        logs.values().forEach(other -> other.removeFromClock(log.name));
         remotes.values().forEach(remote -> {
             remote.departed.add(log.sender);
             remote.forgotten.remove(log.sender);
@@ -152,7 +152,7 @@ final class KnownProcesses {
      */
     long known(SenderLog log) {
         long known = log.known();
-        if (log != own && !isLinked(log)) {
+        if (log != ownLog && !isLinked(log)) {
             for (RemoteProcess remote : remotes.values()) {
                 known = Math.max(known, remote.progress(log.sender).delivered());
             }
@@ -179,7 +179,7 @@ final class KnownProcesses {
     long bufferedBytes() {
         long bytes = 0;
         for (SenderLog log : logs.values()) {
-            bytes += log == own ? 0 : log.unhandledBytes();
+            bytes += log == ownLog ? 0 : log.unhandledBytes();
         }
         return bytes;
     }
@@ -191,8 +191,8 @@ final class KnownProcesses {
     Map<ProcessId, Long> startingPoint() {
         boolean isAllRetained = logs.values().stream().allMatch(log -> log.discarded() == log.forgotten());
         Map<ProcessId, Long> startingPoint = numbers(isAllRetained ? SenderLog::forgotten : SenderLog::handled);
-        beforeSkipped.keySet().retainAll(logs.keySet());
-        beforeSkipped.forEach((sender, last) -> startingPoint.merge(sender, last, Math::max));
+        deliveredAtLastSkip.keySet().retainAll(logs.keySet());
+        deliveredAtLastSkip.forEach((sender, last) -> startingPoint.merge(sender, last, Math::max));
         return startingPoint;
     }
 
@@ -201,7 +201,7 @@ final class KnownProcesses {
      * happened before them either.
      */
     void recordSkip() {
-        beforeSkipped.putAll(numbers(SenderLog::delivered));
+        deliveredAtLastSkip.putAll(numbers(SenderLog::delivered));
     }
 
     /**
@@ -211,12 +211,12 @@ final class KnownProcesses {
     void includeDependencies(ProcessId sender, Map<ProcessId, Long> messages) {
         SenderLog log = log(sender);
         if (log != null) {
-            messages.forEach((other, last) -> log.include(other.toString(), last));
+            messages.forEach((other, last) -> log.includeInClock(other.toString(), last));
         }
     }
 
     /** Records that subscribers have restored state that includes these messages. */
-    void takeOver(Map<ProcessId, Long> reached) {
+    void recordRestoredState(Map<ProcessId, Long> reached) {
         reached.forEach((sender, last) -> {
             if (getOrCreateLog(sender) != null) {
                 ahead.merge(sender, last, Math::max);
@@ -227,9 +227,9 @@ final class KnownProcesses {
     /** Returns the last messages that are included in subscriber state but have not been delivered yet. */
     Map<ProcessId, Long> ahead() {
         if (!ahead.isEmpty()) {
-            ahead.entrySet().removeIf(each -> {
-                SenderLog log = log(each.getKey());
-                return log == null || log.delivered() >= each.getValue();
+            ahead.entrySet().removeIf(entry -> {
+                SenderLog log = log(entry.getKey());
+                return log == null || log.delivered() >= entry.getValue();
             });
         }
         return ahead;
@@ -249,7 +249,7 @@ final class KnownProcesses {
     private Map<ProcessId, Long> numbers(ToLongFunction<SenderLog> number) {
         Map<ProcessId, Long> numbers = new TreeMap<>();
         logs.forEach((sender, log) -> numbers.put(sender, number.applyAsLong(log)));
-        numbers.values().removeIf(each -> each == 0);
+        numbers.values().removeIf(entry -> entry == 0);
         return numbers;
     }
 
@@ -276,14 +276,14 @@ final class KnownProcesses {
     /**
      * Whether every participating process has a link to this sender, so that its messages do not need to be relayed.
      */
-    boolean reachesAll(SenderLog log) {
-        if (log.reachedAllAt != linkChangeCount) {
-            for (RemoteProcess to : remotes.values()) {
-                if (to.lacksLinkTo(log.sender)) {
+    boolean isLinkedToAll(SenderLog log) {
+        if (log.linkedToAllAt != linkChangeCount) {
+            for (RemoteProcess receiver : remotes.values()) {
+                if (receiver.lacksLinkTo(log.sender)) {
                     return false;
                 }
             }
-            log.reachedAllAt = linkChangeCount;
+            log.linkedToAllAt = linkChangeCount;
         }
         return true;
     }
@@ -325,7 +325,7 @@ final class KnownProcesses {
     }
 
     /** Whether messages are retained for a process that has stopped. */
-    boolean retainsForStopped() {
+    boolean isRetainingForStoppedProcess() {
         for (RemoteProcess remote : remotes.values()) {
             if (remote.isStopped && remote.isTracked()) {
                 return true;
@@ -348,7 +348,7 @@ final class KnownProcesses {
     /** Returns the number up to which messages were handled by every tracked process. */
     long handledByAll(SenderLog log) {
         RemoteProcess slowest = log.slowest;
-        if (log != own
+        if (log != ownLog
                 && slowest != null
                 && slowest.isTracked()
                 && slowest.progress(log.sender).minHandled() <= log.forgotten()) {
@@ -371,7 +371,7 @@ final class KnownProcesses {
      * stopped.
      */
     long handledByRunning() {
-        long min = own.handled();
+        long min = ownLog.handled();
         for (RemoteProcess remote : remotes.values()) {
             if (remote.mustConfirm()) {
                 min = Math.min(min, remote.confirmed(self));
@@ -382,7 +382,7 @@ final class KnownProcesses {
 
     /** Returns the number up to which this process's messages were handled locally and by all responsive processes. */
     long handledByResponsive(long now) {
-        long min = own.handled();
+        long min = ownLog.handled();
         for (RemoteProcess remote : remotes.values()) {
             if (remote.isTracked() && remote.isResponsive(now)) {
                 min = Math.min(min, remote.progress(self).handled());
@@ -395,13 +395,13 @@ final class KnownProcesses {
     boolean isSatisfied(Guarantee guarantee, long number) {
         return switch (guarantee) {
             case ACCEPTED -> true;
-            case DELIVERED -> deliveredByAll(own) >= number;
+            case DELIVERED -> deliveredByAll(ownLog) >= number;
             case HANDLED -> handledByRunning() >= number;
         };
     }
 
     /** Returns the processes that have not confirmed handling this process's messages up to the given number. */
-    List<ProcessId> behind(long number) {
+    List<ProcessId> unconfirmedProcesses(long number) {
         return remotes.values().stream()
                 .filter(remote -> remote.mustConfirm() && remote.confirmed(self) < number)
                 .map(remote -> remote.process)
@@ -415,7 +415,7 @@ final class KnownProcesses {
      * @param allDigestsCoverAllSenders if false, the digest confirms only the messages that all processes have handled
      */
     Progress progress(
-            SenderLog log, RemoteProcess to, List<RemoteProcess> unlinked, boolean allDigestsCoverAllSenders) {
+            SenderLog log, RemoteProcess receiver, List<RemoteProcess> unlinked, boolean allDigestsCoverAllSenders) {
         long deliveredAround = log.delivered();
         long handledAround = allDigestsCoverAllSenders ? log.handled() : log.forgotten();
         for (RemoteProcess remote : unlinked) {
@@ -428,7 +428,7 @@ final class KnownProcesses {
         // The messages of departed senders count as handled, so causally earlier messages must count as handled too
         handledAround = Math.max(handledAround, log.forgotten());
         // Omit local messages that have not been pushed yet, or the receiver would request them
-        long known = log == own ? Math.max(to.pushed, own.forgotten()) : log.known();
+        long known = log == ownLog ? Math.max(receiver.pushed, ownLog.forgotten()) : log.known();
         Presence presence = isLinked(log) ? Presence.LINKED : Presence.NOT_LINKED;
         return new Progress(
                 log.sender, presence, known, log.delivered(), log.handled(), deliveredAround, handledAround);

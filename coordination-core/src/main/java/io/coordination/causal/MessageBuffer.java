@@ -52,7 +52,7 @@ final class MessageBuffer {
     }
 
     /** Returns the messages whose numbers match the predicate, in order. */
-    List<Published> all(LongPredicate numbers) {
+    List<Published> findAll(LongPredicate numbers) {
         List<Published> found = new ArrayList<>();
         for (Published message : slots) {
             if (message != null && numbers.test(message.id().number())) {

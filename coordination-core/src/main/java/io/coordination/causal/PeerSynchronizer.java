@@ -30,8 +30,8 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     private final @Nullable Channel channel;
     private final Observers<MessageObserver> observers;
-    private final Refusals refusals;
-    private final Payloads payloads;
+    private final RefusalFactory refusals;
+    private final PayloadSerializer payloads;
     private final Duration shutdownTimeout;
     private final Stepper stepper;
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -46,10 +46,10 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     PeerSynchronizer(SynchronizerBuilder from) {
         channel = from.channel;
         observers = from.allObservers();
-        refusals = new Refusals(observers);
-        payloads = new Payloads(from.codec, refusals);
+        refusals = new RefusalFactory(observers);
+        payloads = new PayloadSerializer(from.codec, refusals);
         shutdownTimeout = from.farewell;
-        stepper = new Stepper(from.time, from.scheduler, this::settle);
+        stepper = new Stepper(from.time, from.scheduler, this::afterStep);
         HandlerCall call = new HandlerCall(payloads, from.deadLetters, from.keptDeadLetters, observers, from.time);
         effects = new EffectRunner(from.self, from.settings, channel, from.workers(), call, stepper);
         broadcast = effects.broadcast;
@@ -58,7 +58,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         if (channel != null) {
             channel.receive(MessageReceiver.MESSAGES, new MessageReceiver(this::received));
             channel.receive(StopNotice.DESTINATION, (sender, body) -> received(sender, StopNotice.read(body)));
-            Channel.Subscription unused = channel.watch(this::changed);
+            Channel.Subscription unused = channel.watch(this::onMemberChanged);
         }
     }
 
@@ -94,14 +94,14 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             InterruptibleThread.interruptAgain();
             if (stepper.take(now -> publications.withdraw(publication))) {
                 String detail = "The thread was interrupted while waiting for capacity.";
-                throw refusals.of(publication.topic, Reason.NO_ROOM, detail, interrupted);
+                throw refusals.create(publication.topic, Reason.NO_ROOM, detail, interrupted);
             }
         } catch (ExecutionException unexpected) {
             throw new IllegalStateException(unexpected);
         }
         Reason reason = publication.refused;
         if (reason != null) {
-            throw refusals.of(publication.topic, reason, refusalDetail(reason, options), null);
+            throw refusals.create(publication.topic, reason, refusalDetail(reason, options), null);
         }
     }
 
@@ -142,7 +142,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
      * Whether every running process has handled all of this process's messages. Stopped processes may be missing some.
      */
     boolean isHandledByRunning() {
-        return stepper.take(now -> broadcast.processes.isSatisfied(Guarantee.HANDLED, broadcast.processes.own.known()));
+        return stepper.take(now -> broadcast.processes.isSatisfied(Guarantee.HANDLED, broadcast.processes.ownLog.known()));
     }
 
     // ---- lifecycle
@@ -156,7 +156,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
                 members.stream()
                         .map(Member::linked)
                         .filter(Objects::nonNull)
-                        .forEach(process -> broadcast.linked(process, now));
+                        .forEach(process -> broadcast.onLinked(process, now));
                 broadcast.start(
                         channel == null || channel.discovers(),
                         members.stream().map(Member::node).toList(),
@@ -199,7 +199,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             queues.interruptAll();
             publications
                     .expired(Alarm.NEVER)
-                    .forEach(each -> fail(each, "will not be confirmed: this instance is shutting down."));
+                    .forEach(publication -> fail(publication, "will not be confirmed: this instance is shutting down."));
         });
         stepper.close();
     }
@@ -207,7 +207,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private void failDeferred(Publication deferred) {
         String detail = "This instance is shutting down, and has not joined since it started.";
         effects.runOnWorkerAfterStep(() ->
-                deferred.confirmed.completeExceptionally(refusals.of(deferred.topic, Reason.CLOSED, detail, null)));
+                deferred.confirmed.completeExceptionally(refusals.create(deferred.topic, Reason.CLOSED, detail, null)));
     }
 
     private static boolean await(CompletableFuture<?> future, Duration timeout) {
@@ -227,7 +227,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private void received(ProcessId from, List<SyncMessage> messages) {
         stepper.act(now -> {
             if (isStarted) {
-                broadcast.received(from, messages, now);
+                broadcast.onReceived(from, messages, now);
             }
         });
     }
@@ -235,31 +235,31 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private void received(ProcessId from, StopNotice notice) {
         stepper.act(now -> {
             if (isStarted) {
-                broadcast.received(from, notice, now);
+                broadcast.onReceived(from, notice, now);
             }
         });
     }
 
-    private void changed(MemberChange change) {
+    private void onMemberChanged(MemberChange change) {
         ProcessId unlinked = change.unlinked();
         ProcessId linked = change.linked();
         // The stop notice or goodbye of the process may be lost, and releases 0.1 and 0.2 send no notice
         ProcessId stopped = change.stopped();
         stepper.act(now -> {
             if (isStarted && unlinked != null) {
-                broadcast.unlinked(unlinked, now);
+                broadcast.onUnlinked(unlinked, now);
             }
             if (isStarted && stopped != null) {
-                broadcast.stopped(stopped, now);
+                broadcast.onStopped(stopped, now);
             }
             if (isStarted && linked != null) {
-                broadcast.linked(linked, now);
+                broadcast.onLinked(linked, now);
             }
         });
     }
 
     /** Runs at the end of each step. Returns the time at which the next step is due. */
-    private long settle(long now) {
+    private long afterStep(long now) {
         if (isStarted && effects.wakeAt <= now) {
             effects.wakeAt = Alarm.NEVER;
             broadcast.tick(channel != null && channel.isAlone(), now);
@@ -269,13 +269,13 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         }
         for (Publication expired : publications.expired(now)) {
             String problem = "was published, but not confirmed in time by "
-                    + broadcast.processes.behind(expired.id().number())
+                    + broadcast.processes.unconfirmedProcesses(expired.id().number())
                     + ". It will still be sent to them. If this happens often, their handlers are slow or the"
                     + " confirmation timeout is too short.";
             fail(expired, problem);
         }
         queues.tick(now);
-        return Math.min(effects.wakeAt, Math.min(publications.due(), queues.due()));
+        return Math.min(effects.wakeAt, Math.min(publications.nextDeadline(), queues.nextDeadline()));
     }
 
     private void fail(Publication publication, String problem) {

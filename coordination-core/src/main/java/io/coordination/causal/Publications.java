@@ -90,10 +90,10 @@ final class Publications {
                 published.add(next);
             }
         }
-        for (Iterator<Publication> each = waiting.iterator(); each.hasNext(); ) {
-            Publication next = each.next();
+        for (Iterator<Publication> element = waiting.iterator(); element.hasNext(); ) {
+            Publication next = element.next();
             if (!next.isDeferred && next.deadline <= now) {
-                each.remove();
+                element.remove();
                 next.refuse(refusalReason());
             }
         }
@@ -121,7 +121,7 @@ final class Publications {
     }
 
     private Deque<Publication> unconfirmed(Guarantee guarantee) {
-        return unconfirmed.computeIfAbsent(guarantee, any -> new ArrayDeque<>());
+        return unconfirmed.computeIfAbsent(guarantee, ignored -> new ArrayDeque<>());
     }
 
     /** Returns the publications that are confirmed now that the guarantee is satisfied up to the given number. */
@@ -145,16 +145,16 @@ final class Publications {
         List<Publication> expired = new ArrayList<>();
         confirmBy = Alarm.NEVER;
         for (Deque<Publication> pending : unconfirmed.values()) {
-            pending.stream().filter(each -> each.deadline <= now).forEach(expired::add);
-            pending.removeIf(each -> each.deadline <= now);
-            pending.forEach(each -> confirmBy = Math.min(confirmBy, each.deadline));
+            pending.stream().filter(element -> element.deadline <= now).forEach(expired::add);
+            pending.removeIf(element -> element.deadline <= now);
+            pending.forEach(element -> confirmBy = Math.min(confirmBy, element.deadline));
         }
         return expired;
     }
 
     /** Whether a local message with a nonzero confirmation timeout has not yet been delivered to all processes. */
     boolean awaitsDelivery() {
-        return broadcast.processes.deliveredByAll(broadcast.processes.own) < lastAwaited;
+        return broadcast.processes.deliveredByAll(broadcast.processes.ownLog) < lastAwaited;
     }
 
     /**
@@ -164,8 +164,8 @@ final class Publications {
     @Nullable
     CompletableFuture<MessageId> lastDelivered() {
         KnownProcesses processes = broadcast.processes;
-        long last = processes.own.known();
-        if (processes.deliveredByAll(processes.own) >= last) {
+        long last = processes.ownLog.known();
+        if (processes.deliveredByAll(processes.ownLog) >= last) {
             return null;
         }
         Publication marker = new Publication("", Body.of(new byte[0]), PublishOptions.defaults(), Alarm.NEVER);
@@ -178,18 +178,18 @@ final class Publications {
     List<Publication> close() {
         isClosed = true;
         List<Publication> deferred =
-                waiting.stream().filter(each -> each.isDeferred).toList();
-        waiting.forEach(each -> each.refuse(Reason.CLOSED));
+                waiting.stream().filter(element -> element.isDeferred).toList();
+        waiting.forEach(element -> element.refuse(Reason.CLOSED));
         waiting.clear();
         return deferred;
     }
 
-    long due() {
-        long due = confirmBy;
-        for (Publication each : waiting) {
-            due = each.isDeferred ? due : Math.min(due, each.deadline);
+    long nextDeadline() {
+        long nextDeadline = confirmBy;
+        for (Publication element : waiting) {
+            nextDeadline = element.isDeferred ? nextDeadline : Math.min(nextDeadline, element.deadline);
         }
-        return due;
+        return nextDeadline;
     }
 
     private Reason refusalReason() {

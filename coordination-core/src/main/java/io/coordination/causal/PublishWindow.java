@@ -26,9 +26,9 @@ final class PublishWindow {
     }
 
     private boolean isOpen(int bytes, long now) {
-        SenderLog own = processes.own;
-        return own.known() - processes.handledByResponsive(now) < settings.window()
-                && (own.bytes() == 0 || own.bytes() + bytes <= settings.unhandledBytes())
+        SenderLog ownLog = processes.ownLog;
+        return ownLog.known() - processes.handledByResponsive(now) < settings.window()
+                && (ownLog.bytes() == 0 || ownLog.bytes() + bytes <= settings.unhandledBytes())
                 && !isCongested();
     }
 
@@ -37,9 +37,9 @@ final class PublishWindow {
      * waiting for them. No other caller publishes while the window is {@linkplain #isCongested congested}.
      */
     boolean hasCapacityForHandler(int bytes) {
-        SenderLog own = processes.own;
-        return own.known() - own.forgotten() < MessageSettings.RESERVE_FACTOR * (long) settings.window()
-                && own.bytes() + bytes <= MessageSettings.RESERVE_FACTOR * settings.unhandledBytes();
+        SenderLog ownLog = processes.ownLog;
+        return ownLog.known() - ownLog.forgotten() < MessageSettings.RESERVE_FACTOR * (long) settings.window()
+                && ownLog.bytes() + bytes <= MessageSettings.RESERVE_FACTOR * settings.unhandledBytes();
     }
 
     /** Whether the retained messages of a sender use nearly all of its capacity. */

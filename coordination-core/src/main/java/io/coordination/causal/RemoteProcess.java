@@ -176,7 +176,7 @@ final class RemoteProcess {
     /** Whether the process still considers {@code other} present rather than departed. */
     boolean waitsFor(ProcessId other) {
         Progress entry = progress.get(other);
-        return entry != null && entry.presence() != Presence.OVER;
+        return entry != null && entry.presence() != Presence.TERMINATED;
     }
 
     /** Whether the process receives this sender's messages only through relays. */

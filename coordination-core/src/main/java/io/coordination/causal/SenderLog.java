@@ -38,7 +38,7 @@ final class SenderLog {
     long stuckSince = Alarm.NEVER;
 
     /** The last message for which the sender awaits a confirmation. */
-    long urgent;
+    long lastAwaitingConfirmation;
 
     /** The number of messages handled since the last digest was sent to all processes. */
     int unreportedCount;
@@ -47,8 +47,8 @@ final class SenderLog {
     @Nullable
     RemoteProcess slowest;
 
-    /** The number of link changes at the time {@link KnownProcesses#reachesAll} last returned true. */
-    long reachedAllAt = -1;
+    /** The number of link changes at the time {@link KnownProcesses#isLinkedToAll} last returned true. */
+    long linkedToAllAt = -1;
 
     /**
      * The cached result of the last lookup of the sender. If the sender has left since, it is marked as not waited for.
@@ -108,8 +108,8 @@ final class SenderLog {
     }
 
     /** Returns the messages that were received but not yet delivered. */
-    List<Published> early() {
-        return messages.all(number -> number > delivered);
+    List<Published> undelivered() {
+        return messages.findAll(number -> number > delivered);
     }
 
     boolean has(long number) {
@@ -134,7 +134,7 @@ final class SenderLog {
         unhandledBytes += size;
         advanceKnown(message.id().number());
         if (message.guarantee() != Guarantee.ACCEPTED) {
-            urgent = Math.max(urgent, message.id().number());
+            lastAwaitingConfirmation = Math.max(lastAwaitingConfirmation, message.id().number());
         }
     }
 
@@ -148,11 +148,11 @@ final class SenderLog {
         stuckSince = Alarm.NEVER;
     }
 
-    void include(String member, long number) {
+    void includeInClock(String member, long number) {
         clock = clock.with(member, Math.max(number, clock.get(member)));
     }
 
-    void without(String member) {
+    void removeFromClock(String member) {
         clock = clock.without(member);
     }
 
@@ -183,17 +183,17 @@ final class SenderLog {
     }
 
     /** Skips all messages up to the given number. */
-    void beginAfter(long number) {
+    void skipThrough(long number) {
         advanceKnown(number);
-        drop(messages.all(each -> each <= number));
+        drop(messages.findAll(candidate -> candidate <= number));
         forgotten = Math.max(forgotten, number);
         handled = Math.max(handled, number);
         delivered = Math.max(delivered, number);
     }
 
     /** Drops all undelivered messages, because the next message is lost. */
-    void dropEarly() {
-        drop(early());
+    void dropUndelivered() {
+        drop(undelivered());
         known = delivered;
     }
 

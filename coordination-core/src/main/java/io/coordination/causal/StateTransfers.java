@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Transfers subscriber state to joining processes, and restores it there. Call only within a step. */
-record StateTransfers(ProcessId self, Payloads payloads) {
+record StateTransfers(ProcessId self, PayloadSerializer payloads) {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     /** Takes a snapshot of each subscriber after all messages delivered to it so far. */
-    void take(List<SubscriberQueue> queues, Cut cut, Consumer<byte[]> callback) {
+    void takeSnapshots(List<SubscriberQueue> queues, Cut cut, Consumer<byte[]> callback) {
         Map<String, byte[]> snapshots = new ConcurrentHashMap<>();
         AtomicInteger remaining = new AtomicInteger(queues.size());
         for (SubscriberQueue queue : queues) {
@@ -59,7 +59,7 @@ record StateTransfers(ProcessId self, Payloads payloads) {
     }
 
     /** Restores the state of each subscriber before any subsequent message. */
-    void takeOver(List<SubscriberQueue> queues, Map<String, byte[]> snapshots, Map<ProcessId, Long> included) {
+    void restoreSnapshots(List<SubscriberQueue> queues, Map<String, byte[]> snapshots, Map<ProcessId, Long> included) {
         for (SubscriberQueue queue : queues) {
             byte[] snapshot = snapshots.get(queue.subscriber.name());
             if (snapshot != null) {

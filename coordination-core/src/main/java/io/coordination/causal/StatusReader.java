@@ -24,7 +24,7 @@ record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
         long keptBytes = 0;
         for (SenderLog log : processes.logs.values()) {
             clock.put(log.name, log.delivered());
-            List<Published> earlyMessages = log.early();
+            List<Published> earlyMessages = log.undelivered();
             early += earlyMessages.size();
             keptBytes += log.bytes();
             addHeldBack(log, earlyMessages, heldBack, now);
@@ -38,7 +38,7 @@ record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
                 heldBack,
                 early,
                 processes.bufferedBytes(),
-                (int) (processes.own.known() - processes.handledByAll(processes.own)),
+                (int) (processes.ownLog.known() - processes.handledByAll(processes.ownLog)),
                 keptBytes);
     }
 
@@ -62,7 +62,7 @@ record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
     }
 
     private static List<MemberProgress> members(KnownProcesses processes) {
-        long known = processes.own.known();
+        long known = processes.ownLog.known();
         return processes.remotes.values().stream()
                 .map(remote -> new MemberProgress(
                         remote.process,

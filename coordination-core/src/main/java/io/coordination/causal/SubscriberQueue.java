@@ -51,7 +51,7 @@ final class SubscriberQueue {
     Map<ProcessId, Long> included = Map.of();
 
     /** Matches payloads that are meant for other subscribers of the topic. */
-    volatile Predicate<Body> isForOtherSubscribers = payload -> false;
+    volatile Predicate<Body> foreignPayloadFilter = payload -> false;
 
     private final HandlerCall call;
     private final Deque<QueueEntry> waiting = new ArrayDeque<>();
@@ -97,12 +97,12 @@ final class SubscriberQueue {
      */
     @Nullable
     Runnable next(long now) {
-        Delivery retry = retry(now);
-        if (retry != null) {
-            failed.remove(retry);
-            return begin(List.of(retry), now);
+        Delivery dueRetry = dueRetry(now);
+        if (dueRetry != null) {
+            failed.remove(dueRetry);
+            return begin(List.of(dueRetry), now);
         }
-        QueueEntry next = nextNew();
+        QueueEntry next = nextReadyEntry();
         if (next instanceof Barrier barrier) {
             waiting.remove();
             isAtBarrier = true;
@@ -133,7 +133,7 @@ final class SubscriberQueue {
         return deliveries;
     }
 
-    private @Nullable Delivery retry(long now) {
+    private @Nullable Delivery dueRetry(long now) {
         for (Delivery delivery : failed) {
             if (delivery.retryAt <= now) {
                 return delivery;
@@ -142,7 +142,7 @@ final class SubscriberQueue {
         return null;
     }
 
-    private @Nullable QueueEntry nextNew() {
+    private @Nullable QueueEntry nextReadyEntry() {
         if (isAtBarrier
                 || running.size() + failed.size() >= subscriber.options().concurrency()) {
             return null;
@@ -179,11 +179,11 @@ final class SubscriberQueue {
         if (isRemoved) {
             return batchDeliveries.subList(batch.reported, batchDeliveries.size());
         }
-        int untried = batch.done;
+        int untried = batch.completedCount;
         if (batch.hasFailed) {
-            Delivery retry = batchDeliveries.get(untried++);
-            retry.failed(subscriber.options(), now);
-            failed.add(retry);
+            Delivery dueRetry = batchDeliveries.get(untried++);
+            dueRetry.failed(subscriber.options(), now);
+            failed.add(dueRetry);
         }
         for (int last = batchDeliveries.size() - 1; last >= untried; last--) {
             waiting.addFirst(batchDeliveries.get(last));
@@ -214,7 +214,7 @@ final class SubscriberQueue {
         if (workerRetryAt <= now) {
             workerRetryAt = Alarm.NEVER;
         }
-        return canAddWorker() && (retry(now) != null || nextNew() != null);
+        return canAddWorker() && (dueRetry(now) != null || nextReadyEntry() != null);
     }
 
     private boolean canAddWorker() {
@@ -243,15 +243,15 @@ final class SubscriberQueue {
      * Returns the time of the next action that is not triggered by a new message. Running workers pick up due retries
      * themselves.
      */
-    long due() {
-        long due = Math.min(workerRetryAt, interruptAt());
+    long nextDeadline() {
+        long nextDeadline = Math.min(workerRetryAt, interruptAt());
         for (Batch batch : running) {
-            due = Math.min(due, batch.reportAt);
+            nextDeadline = Math.min(nextDeadline, batch.reportAt);
         }
         for (Delivery delivery : failed) {
-            due = canAddWorker() ? Math.min(due, delivery.retryAt) : due;
+            nextDeadline = canAddWorker() ? Math.min(nextDeadline, delivery.retryAt) : nextDeadline;
         }
-        return due;
+        return nextDeadline;
     }
 
     SubscriberProgress progress() {
@@ -312,7 +312,7 @@ final class SubscriberQueue {
         long interruptAt;
 
         /** The number of messages that have been handled or given up on. */
-        volatile int done;
+        volatile int completedCount;
 
         /**
          * The number of completed messages that {@link #takeUnreported} has returned. Guarded by the synchronizer's
@@ -345,12 +345,12 @@ final class SubscriberQueue {
                     Delivery delivery = deliveries.get(next);
                     hasFailed = !call.call(
                             subscriber,
-                            isForOtherSubscribers,
+                            foreignPayloadFilter,
                             delivery.message,
                             delivery.failures + 1,
                             delivery.toPrevious,
                             watch);
-                    done = hasFailed ? next : next + 1;
+                    completedCount = hasFailed ? next : next + 1;
                     shouldContinue = !hasFailed
                             && !isStopped
                             && delivery.message.published.guarantee() != Guarantee.HANDLED
@@ -364,13 +364,13 @@ final class SubscriberQueue {
         /** Returns the messages completed since the last call. Call only while holding the synchronizer's lock. */
         List<Delivery> takeUnreported() {
             int first = reported;
-            reported = done;
+            reported = completedCount;
             return deliveries.subList(first, reported);
         }
 
         /** Returns the number of messages not yet passed to the handler. */
         int waiting() {
-            return Math.max(0, deliveries.size() - done - 1);
+            return Math.max(0, deliveries.size() - completedCount - 1);
         }
     }
 }

@@ -67,7 +67,7 @@ final class SubscriberQueues {
         List<Type> types =
                 queues.stream().map(queue -> queue.subscriber.type()).distinct().toList();
         queues.forEach(queue ->
-                queue.isForOtherSubscribers = call.payloads().codec().otherKinds(queue.subscriber.type(), types));
+                queue.foreignPayloadFilter = call.payloads().codec().otherKinds(queue.subscriber.type(), types));
     }
 
     /** Removes a subscriber. Its pending messages count as handled. */
@@ -94,7 +94,7 @@ final class SubscriberQueues {
     }
 
     /** Returns the queues of the subscribers that support state transfer. */
-    List<SubscriberQueue> withState() {
+    List<SubscriberQueue> statefulQueues() {
         return byName.values().stream()
                 .filter(queue -> queue.subscriber.transfer() != null)
                 .toList();
@@ -131,12 +131,12 @@ final class SubscriberQueues {
         }
     }
 
-    long due() {
-        long due = Alarm.NEVER;
+    long nextDeadline() {
+        long nextDeadline = Alarm.NEVER;
         for (SubscriberQueue queue : byName.values()) {
-            due = Math.min(due, isClosed ? queue.interruptAt() : queue.due());
+            nextDeadline = Math.min(nextDeadline, isClosed ? queue.interruptAt() : queue.nextDeadline());
         }
-        return due;
+        return nextDeadline;
     }
 
     /** Stops starting new tasks. The result completes when the running handlers have finished. */
@@ -179,7 +179,7 @@ final class SubscriberQueues {
 
     private void startWorker(SubscriberQueue queue) {
         try {
-            workers.execute(() -> work(queue));
+            workers.execute(() -> runWorker(queue));
         } catch (RuntimeException | Error rejected) {
             log.error(
                     "No thread is available to deliver messages to the subscriber {}; retrying in a" + " second.",
@@ -190,7 +190,7 @@ final class SubscriberQueues {
     }
 
     /** Runs on a worker thread until no tasks are left. */
-    private void work(SubscriberQueue queue) {
+    private void runWorker(SubscriberQueue queue) {
         Runnable task = stepper.take(now -> {
             queue.isWorkerPending = false;
             return next(queue, now);

@@ -78,7 +78,7 @@ sealed interface SyncMessage {
          * processes.
          */
         static Progress terminated(ProcessId process, long last) {
-            return new Progress(process, Presence.OVER, last, last, last, last, last);
+            return new Progress(process, Presence.TERMINATED, last, last, last, last, last);
         }
     }
 
@@ -86,7 +86,7 @@ sealed interface SyncMessage {
         LINKED,
         NOT_LINKED,
         /** The process has left permanently, and all processes have handled all its messages. */
-        OVER
+        TERMINATED
     }
 
     enum Phase {

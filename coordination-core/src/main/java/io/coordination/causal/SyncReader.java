@@ -48,9 +48,9 @@ final class SyncReader extends WireReader {
         SyncMessage message = switch (reader.choice(SyncWriter.CUT_PART)) {
             case SyncWriter.PUBLISHED -> reader.published();
             case SyncWriter.DIGEST -> reader.digest();
-            case SyncWriter.WANTED -> reader.resendRequest();
+            case SyncWriter.RESEND_REQUEST -> reader.resendRequest();
             case SyncWriter.FORGOTTEN -> new Forgotten(reader.process(), reader.positive());
-            case SyncWriter.CUT_WANTED -> reader.cutRequest();
+            case SyncWriter.CUT_REQUEST -> reader.cutRequest();
             default -> reader.cutPart();
         };
         reader.end();

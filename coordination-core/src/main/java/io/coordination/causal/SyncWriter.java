@@ -22,9 +22,9 @@ final class SyncWriter extends WireWriter {
 
     static final int PUBLISHED = 0;
     static final int DIGEST = 1;
-    static final int WANTED = 2;
+    static final int RESEND_REQUEST = 2;
     static final int FORGOTTEN = 3;
-    static final int CUT_WANTED = 4;
+    static final int CUT_REQUEST = 4;
     static final int CUT_PART = 5;
 
     // Whether an encoded process is the sender of the message or another process
@@ -33,7 +33,7 @@ final class SyncWriter extends WireWriter {
 
     // Indexed by wire value
     static final List<Guarantee> GUARANTEES = List.of(Guarantee.ACCEPTED, Guarantee.DELIVERED, Guarantee.HANDLED);
-    static final List<Presence> PRESENCES = List.of(Presence.NOT_LINKED, Presence.LINKED, Presence.OVER);
+    static final List<Presence> PRESENCES = List.of(Presence.NOT_LINKED, Presence.LINKED, Presence.TERMINATED);
     static final List<Phase> PHASES = List.of(Phase.JOINING, Phase.JOINED, Phase.RESYNCING, Phase.LEAVING);
 
     /** The typical length of a message without its payload. */
@@ -60,7 +60,7 @@ final class SyncWriter extends WireWriter {
             writer.octet(FORGOTTEN);
             writer.id(forgotten.sender(), forgotten.last());
         } else if (message instanceof CutRequest request) {
-            writer.octet(CUT_WANTED);
+            writer.octet(CUT_REQUEST);
             writer.signed(request.attempt());
             writer.number(request.part(), SyncMessage.MAX_PARTS);
             writer.numbers(request.delivered());
@@ -117,7 +117,7 @@ final class SyncWriter extends WireWriter {
     }
 
     private void request(ResendRequest message) {
-        octet(WANTED);
+        octet(RESEND_REQUEST);
         process(message.sender());
         number(message.ranges().size(), SyncMessage.MAX_RANGES);
         for (Range range : message.ranges()) {

@@ -24,7 +24,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     private final Map<String, Publishing> topics;
     private final UnaryOperator<String> topicKeyResolver;
     private final Transactions transactions;
-    private final Payloads payloads;
+    private final PayloadSerializer payloads;
     private final CommittedMessages committed;
     private final @Nullable DurableMessages durable;
     private final @Nullable AbandonedMessages abandoned;
@@ -36,8 +36,8 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         topics = builder.topics;
         topicKeyResolver = builder.topicKeyResolver;
         transactions = builder.transactions;
-        Refusals refusals = new Refusals(builder.allObservers());
-        payloads = new Payloads(builder.codec, refusals);
+        RefusalFactory refusals = new RefusalFactory(builder.allObservers());
+        payloads = new PayloadSerializer(builder.codec, refusals);
         long bytes = builder.settings.unhandledBytes();
         committed = new CommittedMessages(target, refusals, bytes);
         if (topics.containsValue(Publishing.DURABLE)) {
@@ -69,7 +69,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     }
 
     private CompletionStage<MessageId> publishAfterCommit(PendingMessage message) {
-        Runnable unregister = transactions.afterCompletion(isCommitted -> committed.ended(message, isCommitted));
+        Runnable unregister = transactions.afterCompletion(isCommitted -> committed.onTransactionEnded(message, isCommitted));
         if (unregister != null) {
             message.stage().bindToCurrentTransaction();
             try {
@@ -90,7 +90,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
 
     private CompletionStage<MessageId> publishDurably(DurableMessages sender, PendingMessage message) {
         PendingMessage written = sender.write(message);
-        if (transactions.afterCompletion(isCommitted -> sender.ended(written, isCommitted)) != null) {
+        if (transactions.afterCompletion(isCommitted -> sender.onTransactionEnded(written, isCommitted)) != null) {
             message.stage().bindToCurrentTransaction();
         } else {
             sender.add(written);
@@ -122,10 +122,10 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
 
     @Override
     public CompletionStage<@Nullable Void> finish() {
-        return CompletableFuture.runAsync(this::settle, workers).thenCompose(settled -> target.finish());
+        return CompletableFuture.runAsync(this::awaitPendingMessages, workers).thenCompose(settled -> target.finish());
     }
 
-    private void settle() {
+    private void awaitPendingMessages() {
         committed.settle(shutdownTimeout);
         if (durable != null) {
             durable.settle(shutdownTimeout);
@@ -134,7 +134,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
 
     @Override
     public void close() {
-        settle();
+        awaitPendingMessages();
         if (durable != null && abandoned != null) {
             durable.close();
             abandoned.close();

@@ -232,7 +232,7 @@ public final class VectorClock {
      */
     @Override
     public String toString() {
-        return ClockText.write(entries());
+        return TextClockCodec.write(entries());
     }
 
     /**
@@ -241,12 +241,12 @@ public final class VectorClock {
      * @throws IllegalArgumentException if the text is not in the format of {@link #toString}
      */
     public static VectorClock parse(String text) {
-        return of(ClockText.read(text));
+        return of(TextClockCodec.read(text));
     }
 
     /** {@return a compact encoding of this clock, which {@link #fromBytes} reads} */
     public byte[] toBytes() {
-        return ClockBytes.write(entries());
+        return BinaryClockCodec.write(entries());
     }
 
     /**
@@ -255,7 +255,7 @@ public final class VectorClock {
      * @throws IllegalArgumentException if the bytes are not in the format of {@link #toBytes}
      */
     public static VectorClock fromBytes(byte[] bytes) {
-        return of(ClockBytes.read(bytes));
+        return of(BinaryClockCodec.read(bytes));
     }
 
     @Override

@@ -79,9 +79,9 @@ public final class FrameBytes extends WireReader {
             writer.text(proof.proof(), MAX_TEXT_LENGTH);
         } else if (frame instanceof Frame.Accepted) {
             writer.octet(ACCEPTED);
-        } else if (frame instanceof Frame.Refused invalid) {
+        } else if (frame instanceof Frame.Refused rejection) {
             writer.octet(REFUSED);
-            writer.text(invalid.reason(), MAX_TEXT_LENGTH);
+            writer.text(rejection.reason(), MAX_TEXT_LENGTH);
         } else if (frame instanceof Frame.Message message) {
             writer.octet(MESSAGE);
             writer.signed(message.number());
@@ -119,8 +119,8 @@ public final class FrameBytes extends WireReader {
                 }
                 frames.add(reader.frame());
             }
-        } catch (IllegalArgumentException invalid) {
-            throw reader.malformed(String.valueOf(invalid.getMessage()));
+        } catch (IllegalArgumentException rejection) {
+            throw reader.malformed(String.valueOf(rejection.getMessage()));
         }
         return frames;
     }

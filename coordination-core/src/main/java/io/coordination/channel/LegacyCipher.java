@@ -25,8 +25,8 @@ final class LegacyCipher implements LinkCipher {
 
     LegacyCipher(Secret secret, Role localRole, Greeting dialer, Greeting acceptor) {
         Role remoteRole = localRole == Role.DIALER ? Role.ACCEPTOR : Role.DIALER;
-        sending = new Direction(Cipher.ENCRYPT_MODE, secret.code(PURPOSE, localRole, dialer, acceptor));
-        receiving = new Direction(Cipher.DECRYPT_MODE, secret.code(PURPOSE, remoteRole, dialer, acceptor));
+        sending = new Direction(Cipher.ENCRYPT_MODE, secret.computeMac(PURPOSE, localRole, dialer, acceptor));
+        receiving = new Direction(Cipher.DECRYPT_MODE, secret.computeMac(PURPOSE, remoteRole, dialer, acceptor));
     }
 
     @Override

@@ -32,7 +32,7 @@ final class Link {
         void admit(ProcessId process) throws LinkRefusedException;
 
         /** Called when messages can be sent. */
-        void up();
+        void onUp();
 
         void messages(List<Frame.Message> messages);
 
@@ -52,11 +52,11 @@ final class Link {
             int controlWaiting,
             int dataWaiting) {}
 
-    private final String dialed;
+    private final String dialedNodeId;
     private final Listener listener;
     private final Duration maxClockDifference;
     final Handshake handshake;
-    private final OutgoingFrames out = new OutgoingFrames();
+    private final OutgoingFrames outgoing = new OutgoingFrames();
     private final List<Frame.Message> messages = new ArrayList<>();
     private LinkState state = LinkState.OPENING;
     private long deadline;
@@ -66,15 +66,15 @@ final class Link {
     long lastReceivedAt;
 
     private long lastCountedAt;
-    private double framesLeft = LinkLimits.FRAMES_PER_SECOND;
+    private double remainingFrames = LinkLimits.FRAMES_PER_SECOND;
     private int clockViolations;
     private LinkCipher cipher = LinkCipher.NONE;
     private @Nullable Duration roundTrip;
     private @Nullable Duration clockDifference;
 
-    /** @param dialed the node id that this end dials, or an empty string if the remote end dials */
-    Link(String dialed, LinkIdentity local, Listener listener, Moment now) {
-        this.dialed = dialed;
+    /** @param dialedNodeId the node id that this end dials, or an empty string if the remote end dials */
+    Link(String dialedNodeId, LinkIdentity local, Listener listener, Moment now) {
+        this.dialedNodeId = dialedNodeId;
         this.listener = listener;
         this.maxClockDifference = local.maxClockDifference();
         this.handshake = new Handshake(local);
@@ -87,11 +87,11 @@ final class Link {
         if (state != LinkState.OPENING) {
             return;
         }
-        state = dialed.isEmpty() ? LinkState.WAITING : LinkState.GREETED;
+        state = dialedNodeId.isEmpty() ? LinkState.WAITING : LinkState.GREETED;
         try {
             handshake.requireAuthentication(certified);
-            if (!dialed.isEmpty()) {
-                out.enqueueControl(handshake.hello(now));
+            if (!dialedNodeId.isEmpty()) {
+                outgoing.enqueueControl(handshake.hello(now));
                 cipher = handshake.cipherAfterHello(Role.DIALER);
             }
         } catch (LinkRefusedException e) {
@@ -124,8 +124,8 @@ final class Link {
      */
     private void countFrame(Moment now) throws LinkRefusedException {
         double seconds = Math.max(0, now.nanos() - lastCountedAt) / NANOS_PER_SECOND;
-        framesLeft = Math.min(LinkLimits.FRAMES_PER_SECOND, framesLeft + seconds * LinkLimits.FRAMES_PER_SECOND) - 1;
-        if (framesLeft < 0) {
+        remainingFrames = Math.min(LinkLimits.FRAMES_PER_SECOND, remainingFrames + seconds * LinkLimits.FRAMES_PER_SECOND) - 1;
+        if (remainingFrames < 0) {
             throw new LinkRefusedException(
                     Cause.TOO_MANY, "it sent more than " + LinkLimits.FRAMES_PER_SECOND + " frames in a second.");
         }
@@ -133,12 +133,12 @@ final class Link {
     }
 
     void malformed(Cause cause, String reason) {
-        refuse(new LinkRefusedException(cause, LinkRefusedException.unauthenticated(reason)));
+        refuse(new LinkRefusedException(cause, LinkRefusedException.sanitizeUnauthenticated(reason)));
     }
 
     void closed(String reason) {
         if (state != LinkState.CLOSED) {
-            end(null, LinkRefusedException.unauthenticated(reason), false);
+            end(null, LinkRefusedException.sanitizeUnauthenticated(reason), false);
         }
     }
 
@@ -146,18 +146,18 @@ final class Link {
         if (state.isInHandshake() && now.nanos() >= deadline) {
             timedOut();
         } else if (state == LinkState.UP) {
-            if (now.nanos() - lastReceivedAt >= LinkLimits.GONE_AFTER.toNanos()) {
-                end(null, "nothing was received from it for " + LinkLimits.GONE_AFTER.toSeconds() + " s.", false);
+            if (now.nanos() - lastReceivedAt >= LinkLimits.GONE_TIMEOUT.toNanos()) {
+                end(null, "nothing was received from it for " + LinkLimits.GONE_TIMEOUT.toSeconds() + " s.", false);
             } else if (now.nanos() >= nextPing) {
                 nextPing = now.nanos() + LinkLimits.PING_INTERVAL.toNanos();
-                out.ping = new Frame.Ping(now.nanos());
+                outgoing.ping = new Frame.Ping(now.nanos());
             }
         }
     }
 
     private void timedOut() {
         String within = " within " + LinkLimits.HANDSHAKE_TIMEOUT.toSeconds() + " s";
-        if (state == LinkState.OPENING && !dialed.isEmpty()) {
+        if (state == LinkState.OPENING && !dialedNodeId.isEmpty()) {
             end(
                     null,
                     "its address did not respond" + within
@@ -172,21 +172,21 @@ final class Link {
 
     /** Returns whether the message was accepted. */
     boolean offer(Lane lane, Destination destination, Body body) {
-        return state == LinkState.UP && body.length() <= cipher.maxBodyLength() && out.offer(lane, destination, body);
+        return state == LinkState.UP && body.length() <= cipher.maxBodyLength() && outgoing.offer(lane, destination, body);
     }
 
     void closeGracefully(String reason) {
         if (state != LinkState.CLOSED) {
-            List<Frame> last = out.last();
+            List<Frame> last = outgoing.finalFrames();
             end(null, reason, true);
-            last.forEach(out::enqueueControl);
-            out.enqueueControl(new Frame.Refused(reason));
+            last.forEach(outgoing::enqueueControl);
+            outgoing.enqueueControl(new Frame.Refused(reason));
         }
     }
 
     List<Frame> next() {
         try {
-            return cipher.encrypt(out.next());
+            return cipher.encrypt(outgoing.next());
         } catch (LinkRefusedException e) {
             if (state != LinkState.CLOSED) {
                 end(e.kind, e.reason, false);
@@ -203,7 +203,7 @@ final class Link {
         return state == LinkState.UP;
     }
 
-    long due() {
+    long nextTickAt() {
         if (state == LinkState.CLOSED) {
             return Long.MAX_VALUE;
         }
@@ -212,7 +212,7 @@ final class Link {
 
     View view() {
         return new View(
-                handshake.isSameGroup(), roundTrip, clockDifference, out.waiting(Lane.CONTROL), out.waiting(Lane.DATA));
+                handshake.isSameGroup(), roundTrip, clockDifference, outgoing.waiting(Lane.CONTROL), outgoing.waiting(Lane.DATA));
     }
 
     private void handleFrame(Frame frame, Moment now) throws LinkRefusedException {
@@ -224,41 +224,41 @@ final class Link {
         if (frame instanceof Frame.Message message) {
             messages.add(message);
             if (message.lane() == Lane.DATA) {
-                out.acknowledge(message);
+                outgoing.acknowledge(message);
             }
         } else if (frame instanceof Frame.Ping ping) {
-            out.pong = new Frame.Pong(ping.stamp(), now.micros());
+            outgoing.pong = new Frame.Pong(ping.stamp(), now.micros());
         } else if (frame instanceof Frame.Pong pong) {
             handlePong(pong, now);
         } else if (frame instanceof Frame.Acknowledged acknowledged) {
-            if (!out.onAcknowledged(acknowledged.number())) {
+            if (!outgoing.onAcknowledged(acknowledged.number())) {
                 throw new LinkRefusedException(Cause.MALFORMED, "it acknowledged a message that was never sent.");
             }
         } else if (frame instanceof Frame.Hello hello) {
-            out.enqueueControl(handshake.respond(hello, now));
+            outgoing.enqueueControl(handshake.respond(hello, now));
             cipher = handshake.cipherAfterHello(Role.ACCEPTOR);
             state = LinkState.WELCOMED;
         } else if (frame instanceof Frame.Welcome welcome) {
-            out.enqueueControl(handshake.respond(welcome, dialed, now));
+            outgoing.enqueueControl(handshake.respond(welcome, dialedNodeId, now));
             state = LinkState.PROVED;
         } else if (frame instanceof Frame.Proof proof) {
             handshake.check(proof);
             listener.admit(handshake.process());
-            out.enqueueControl(new Frame.Accepted());
-            up(now);
+            outgoing.enqueueControl(new Frame.Accepted());
+            onUp(now);
         } else if (frame instanceof Frame.Accepted) {
             listener.admit(handshake.process());
-            up(now);
+            onUp(now);
         } else if (frame instanceof Frame.Refused refused) {
             end(null, refused.reason(), true);
         }
     }
 
-    private void up(Moment now) {
-        cipher = handshake.cipherAfterAcceptance(dialed.isEmpty() ? Role.ACCEPTOR : Role.DIALER, cipher);
+    private void onUp(Moment now) {
+        cipher = handshake.cipherAfterAcceptance(dialedNodeId.isEmpty() ? Role.ACCEPTOR : Role.DIALER, cipher);
         state = LinkState.UP;
         nextPing = now.nanos();
-        listener.up();
+        listener.onUp();
     }
 
     private void handlePong(Frame.Pong pong, Moment now) throws LinkRefusedException {
@@ -282,12 +282,12 @@ final class Link {
     private void refuse(LinkRefusedException e) {
         if (state != LinkState.CLOSED) {
             end(e.kind, e.reason, false);
-            out.enqueueControl(new Frame.Refused(e.reason));
+            outgoing.enqueueControl(new Frame.Refused(e.reason));
         }
     }
 
     private void end(@Nullable Cause cause, String reason, boolean announced) {
-        out.clear();
+        outgoing.clear();
         state = LinkState.CLOSED;
         dispatchMessages();
         listener.ended(cause, LogText.of(reason), announced);

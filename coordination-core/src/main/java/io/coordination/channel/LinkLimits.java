@@ -8,8 +8,8 @@ final class LinkLimits {
     static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
     static final Duration PING_INTERVAL = Duration.ofSeconds(1);
 
-    static final Duration SUSPECTED_AFTER = Duration.ofSeconds(3);
-    static final Duration GONE_AFTER = Duration.ofSeconds(10);
+    static final Duration SUSPECT_TIMEOUT = Duration.ofSeconds(3);
+    static final Duration GONE_TIMEOUT = Duration.ofSeconds(10);
 
     /** The delay before an instance is dialed again. It doubles with each failure. */
     static final Duration INITIAL_RETRY_DELAY = Duration.ofMillis(100);
@@ -22,7 +22,7 @@ final class LinkLimits {
     static final Duration MAX_RETRY_DELAY_WITHOUT_LINKS = Duration.ofMillis(500);
 
     /** How long a starting voter waits for the voters that normally dial it, before it dials them once itself. */
-    static final Duration DIAL_BACK_AFTER = Duration.ofMillis(100);
+    static final Duration DIAL_BACK_DELAY = Duration.ofMillis(100);
 
     /** Replaces {@link #MAX_RETRY_DELAY} for direct addresses while a link through the store exists. */
     static final Duration MAX_RETRY_DELAY_WITH_STORE_LINK = Duration.ofSeconds(30);
@@ -37,7 +37,7 @@ final class LinkLimits {
     static final Duration STORE_FALLBACK_DELAY = Duration.ofMillis(800);
 
     /** A discovered process is considered gone when nothing has been received from it for this long. */
-    static final Duration DISCOVERED_GONE_AFTER = Duration.ofSeconds(8);
+    static final Duration DISCOVERED_GONE_TIMEOUT = Duration.ofSeconds(8);
 
     /**
      * With up to this many processes, all addresses are dialed concurrently. With more, a process dials one instance at
@@ -46,7 +46,7 @@ final class LinkLimits {
     static final int MAX_UNPACED_INSTANCES = 12;
 
     /** A dial attempt that has no response after this time no longer delays the next attempt. */
-    static final Duration SLOW_DIAL = Duration.ofSeconds(1);
+    static final Duration SLOW_DIAL_THRESHOLD = Duration.ofSeconds(1);
 
     static final int FRAMES_PER_SECOND = 100_000;
     static final int LANE_BYTES = 4 << 20;

@@ -37,12 +37,12 @@ final class LinkRefusedException extends Exception {
     }
 
     /** Sanitizes a reason that anyone could have sent, so that it cannot be mistaken for the shutdown of a process. */
-    static String unauthenticated(String reason) {
+    static String sanitizeUnauthenticated(String reason) {
         return isShutdown(reason) ? TEMPORARY_PREFIX + "the other end has closed the connection." : reason;
     }
 
     /** Returns the reason with which a process closes its links during a normal shutdown. */
-    static String shutdownOf(ProcessId process) {
+    static String shutdownReason(ProcessId process) {
         return process + SHUTDOWN_SUFFIX;
     }
 

@@ -107,12 +107,12 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
         step(now -> link.closed("it was replaced by another link to the same instance."));
     }
 
-    void goodbye(String reason) {
+    void closeGracefully(String reason) {
         step(now -> link.closeGracefully(reason));
     }
 
     long due() {
-        return locked(link::due);
+        return locked(link::nextTickAt);
     }
 
     /** Returns null unless the link is up. */
@@ -130,16 +130,16 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     }
 
     @Override
-    public void admit(ProcessId other) throws LinkRefusedException {
+    public void admit(ProcessId remoteProcess) throws LinkRefusedException {
         rank = link.handshake.rank;
         receivers = link.handshake.receivers();
-        listener.admit(other);
-        process = other;
+        listener.admit(remoteProcess);
+        process = remoteProcess;
     }
 
     @Override
-    public void up() {
-        effects.add(listener::up);
+    public void onUp() {
+        effects.add(listener::onUp);
     }
 
     @Override

@@ -115,7 +115,7 @@ final class Membership {
      */
     private void requireReplaceable(ProcessId process, LinkRunner link, LinkRunner previous, Moment now)
             throws LinkRefusedException {
-        boolean isResponsive = now.nanos() - previous.lastReceivedAt < LinkLimits.SUSPECTED_AFTER.toNanos();
+        boolean isResponsive = now.nanos() - previous.lastReceivedAt < LinkLimits.SUSPECT_TIMEOUT.toNanos();
         if (isResponsive && !process.equals(previous.process)) {
             throw new LinkRefusedException(
                     Cause.IDENTITY,
@@ -157,7 +157,7 @@ final class Membership {
             peer.updateState(now);
             notifyIfChanged(peer, before);
             if (peers.containsKey(peer.node)) {
-                peer.routesToTry().filter(route -> route.dialAt <= now.nanos()).forEach(toDial::add);
+                peer.dialableRoutes().filter(route -> route.dialAt <= now.nanos()).forEach(toDial::add);
             }
         }
         return pace(toDial, now);
@@ -174,7 +174,7 @@ final class Membership {
         for (Route route : due) {
             Peer peer = Objects.requireNonNull(peers.get(route.node));
             if (!isBusy() || recentlyDialed.containsKey(peer)) {
-                recentlyDialed.putIfAbsent(peer, now.nanos() + LinkLimits.SLOW_DIAL.toNanos());
+                recentlyDialed.putIfAbsent(peer, now.nanos() + LinkLimits.SLOW_DIAL_THRESHOLD.toNanos());
                 peer.dialing(route, now);
                 dialed.add(route);
             }
@@ -195,7 +195,7 @@ final class Membership {
     long due() {
         return (isBusy() ? recentlyDialed.keySet() : peers.values())
                 .stream()
-                        .flatMap(Peer::routesToTry)
+                        .flatMap(Peer::dialableRoutes)
                         .mapToLong(route -> route.dialAt)
                         .min()
                         .orElse(Long.MAX_VALUE);

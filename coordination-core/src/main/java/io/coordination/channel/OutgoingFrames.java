@@ -41,17 +41,17 @@ final class OutgoingFrames {
     /**
      * Returns the frames to send before closing: all pending control frames, and as much data as fits into the window.
      */
-    List<Frame> last() {
-        List<Frame> last = new ArrayList<>(control);
+    List<Frame> finalFrames() {
+        List<Frame> finalFrames = new ArrayList<>(control);
         int bytes = inFlightBytes;
         for (Frame.Message message : data) {
             bytes += size(message);
             if (bytes > LinkLimits.WINDOW_BYTES) {
                 break;
             }
-            last.add(message);
+            finalFrames.add(message);
         }
-        return last;
+        return finalFrames;
     }
 
     void clear() {

@@ -62,7 +62,7 @@ final class Peer {
     void dialBack(Moment now) {
         if (listedAddress != null && routes.isEmpty()) {
             Route route = new Route(node, listedAddress, null, Route.REVERSE_DIRECTION);
-            route.dialAt = now.nanos() + LinkLimits.DIAL_BACK_AFTER.toNanos();
+            route.dialAt = now.nanos() + LinkLimits.DIAL_BACK_DELAY.toNanos();
             routes.add(route);
         }
     }
@@ -123,7 +123,7 @@ final class Peer {
      * Returns the routes that could establish a link or upgrade it to a direct link. Empty during a handshake, because
      * a second handshake would slow down both.
      */
-    Stream<Route> routesToTry() {
+    Stream<Route> dialableRoutes() {
         return isInHandshake()
                 ? Stream.empty()
                 : routes.stream()
@@ -169,9 +169,9 @@ final class Peer {
         return isNew && !isReached;
     }
 
-    void linked(LinkRunner newLink, ProcessId other) {
+    void linked(LinkRunner newLink, ProcessId remoteProcess) {
         link = newLink;
-        process = other;
+        process = remoteProcess;
         state = MemberState.UP;
         routes.removeIf(Route::isDialBack);
     }
@@ -181,8 +181,8 @@ final class Peer {
         link = null;
         problem = reason;
         long timeoutAt = contact == null
-                ? now.nanos() + LinkLimits.GONE_AFTER.toNanos()
-                : previous.lastReceivedAt + LinkLimits.DISCOVERED_GONE_AFTER.toNanos();
+                ? now.nanos() + LinkLimits.GONE_TIMEOUT.toNanos()
+                : previous.lastReceivedAt + LinkLimits.DISCOVERED_GONE_TIMEOUT.toNanos();
         goneAt = isExplicit ? now.nanos() : timeoutAt;
         for (Route route : routes) {
             route.failures = 0;
@@ -198,10 +198,10 @@ final class Peer {
             return;
         }
         long idleTime = now.nanos() - link.lastReceivedAt;
-        if (contact != null && idleTime >= LinkLimits.DISCOVERED_GONE_AFTER.toNanos()) {
+        if (contact != null && idleTime >= LinkLimits.DISCOVERED_GONE_TIMEOUT.toNanos()) {
             state = MemberState.GONE;
         } else {
-            state = idleTime < LinkLimits.SUSPECTED_AFTER.toNanos() ? MemberState.UP : MemberState.SUSPECTED;
+            state = idleTime < LinkLimits.SUSPECT_TIMEOUT.toNanos() ? MemberState.UP : MemberState.SUSPECTED;
         }
     }
 

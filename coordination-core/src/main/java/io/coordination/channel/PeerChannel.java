@@ -34,7 +34,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
     private final Alarm alarm;
     private final Transport transport;
     private final boolean listens;
-    private final @Nullable Runnable onUnknown;
+    private final @Nullable Runnable unknownProcessHandler;
     private final Map<Destination, Receiver> receivers = new ConcurrentHashMap<>();
     private final List<Consumer<? super MemberChange>> watchers = new CopyOnWriteArrayList<>();
     private final Set<LinkRunner> links = new CopyOnWriteArraySet<>();
@@ -53,16 +53,16 @@ public final class PeerChannel implements Channel, AutoCloseable {
     private final LinkLog log = new LinkLog();
     private boolean closed;
 
-    PeerChannel(PeerChannelBuilder from) {
-        this.identity = from.identity();
-        this.time = from.time;
-        this.alarm = new Alarm(from.scheduler, this::tick);
-        this.transport = from.transport;
+    PeerChannel(PeerChannelBuilder source) {
+        this.identity = source.identity();
+        this.time = source.time;
+        this.alarm = new Alarm(source.scheduler, this::tick);
+        this.transport = source.transport;
         String self = identity.self().nodeId();
-        this.onUnknown = from.onUnknown;
-        this.listens = onUnknown != null || from.members.containsKey(self);
+        this.unknownProcessHandler = source.onUnknown;
+        this.listens = unknownProcessHandler != null || source.members.containsKey(self);
         this.membership =
-                new Membership(self, from.members, !listens, change -> effects.add(() -> notifyWatchers(change)));
+                new Membership(self, source.members, !listens, change -> effects.add(() -> notifyWatchers(change)));
     }
 
     /**
@@ -96,12 +96,12 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
     /** Closes all links and sends the reason to the remote ends. */
     public void disconnect(String reason) {
-        links.forEach(link -> link.goodbye(reason));
+        links.forEach(link -> link.closeGracefully(reason));
     }
 
     @Override
     public boolean discovers() {
-        return onUnknown != null;
+        return unknownProcessHandler != null;
     }
 
     @Override
@@ -121,8 +121,8 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
     private @Nullable Contact contactOf(ProcessId process) {
         Contact contact = locked(() -> membership.contactOf(process));
-        if (contact == null && onUnknown != null) {
-            effects.add(onUnknown);
+        if (contact == null && unknownProcessHandler != null) {
+            effects.add(unknownProcessHandler);
         }
         return contact;
     }
@@ -205,7 +205,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         });
         if (!wasClosed) {
             alarm.close();
-            disconnect(LinkRefusedException.shutdownOf(identity.self()));
+            disconnect(LinkRefusedException.shutdownReason(identity.self()));
             transport.close();
         }
     }
@@ -282,7 +282,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
             lock.lock();
             try {
                 if (closed) {
-                    throw LinkRefusedException.temporary(LinkRefusedException.shutdownOf(identity.self()));
+                    throw LinkRefusedException.temporary(LinkRefusedException.shutdownReason(identity.self()));
                 }
                 LinkRunner previous = membership.admit(process, link, time.now());
                 if (previous != null) {
@@ -295,7 +295,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         }
 
         @Override
-        public void up() {
+        public void onUp() {
             counts.opened.increment();
             effects.run();
             wake(link.due());
@@ -303,7 +303,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
         @Override
         public void messages(List<Frame.Message> messages) {
-            ProcessId from = Objects.requireNonNull(link.process);
+            ProcessId source = Objects.requireNonNull(link.process);
             int next = 0;
             while (next < messages.size()) {
                 Destination destination = messages.get(next).destination();
@@ -312,14 +312,14 @@ public final class PeerChannel implements Channel, AutoCloseable {
                         && messages.get(next).destination().equals(destination)) {
                     bodies.add(messages.get(next++).body());
                 }
-                deliver(from, destination, bodies);
+                deliver(source, destination, bodies);
             }
         }
 
-        private void deliver(ProcessId from, Destination destination, List<Body> bodies) {
+        private void deliver(ProcessId source, Destination destination, List<Body> bodies) {
             Receiver receiver = receivers.get(destination);
             if (receiver instanceof BulkReceiver bulk) {
-                runGuarded(destination, () -> bulk.received(from, bodies, malformed -> malformed(from, malformed)));
+                runGuarded(destination, () -> bulk.received(source, bodies, malformed -> malformed(source, malformed)));
                 return;
             }
             for (Body body : bodies) {
@@ -331,21 +331,21 @@ public final class PeerChannel implements Channel, AutoCloseable {
                             "this instance has no receiver for \"" + destination
                                     + "\", so its messages are dropped. Enable the same features on all"
                                     + " instances.",
-                            from.toString());
+                            source.toString());
                 } else {
                     runGuarded(destination, () -> {
                         try {
-                            receiver.received(from, body);
+                            receiver.received(source, body);
                         } catch (MalformedMessageException malformed) {
-                            malformed(from, malformed);
+                            malformed(source, malformed);
                         }
                     });
                 }
             }
         }
 
-        private void malformed(ProcessId from, MalformedMessageException malformed) {
-            refused(Cause.MALFORMED, String.valueOf(malformed.getMessage()), from.toString());
+        private void malformed(ProcessId source, MalformedMessageException malformed) {
+            refused(Cause.MALFORMED, String.valueOf(malformed.getMessage()), source.toString());
         }
 
         private void runGuarded(Destination destination, Runnable call) {

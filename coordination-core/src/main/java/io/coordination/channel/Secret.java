@@ -39,11 +39,11 @@ public final class Secret {
 
     /** Returns the proof of one end. The two ends have different proofs, so that neither can replay the other's. */
     String proof(Role role, Greeting dialer, Greeting acceptor) {
-        return Base64.getEncoder().encodeToString(code("coordination link", role, dialer, acceptor));
+        return Base64.getEncoder().encodeToString(computeMac("coordination link", role, dialer, acceptor));
     }
 
     /** Codes for different purposes are independent of each other. */
-    byte[] code(String purpose, Role role, Greeting dialer, Greeting acceptor) {
+    byte[] computeMac(String purpose, Role role, Greeting dialer, Greeting acceptor) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);

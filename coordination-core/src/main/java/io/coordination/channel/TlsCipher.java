@@ -35,7 +35,7 @@ final class TlsCipher implements LinkCipher {
     /** The bytes of an incomplete group of frames. */
     private ByteBuffer unread = ByteBuffer.allocate(0);
 
-    private boolean hasGreeted;
+    private boolean hasSentHandshake;
     private boolean hasDecryptedData;
     private boolean hasFailed;
     private long pings;
@@ -56,11 +56,11 @@ final class TlsCipher implements LinkCipher {
         if (hasFailed || !session.isEstablished() && frames.stream().anyMatch(Frame.Refused.class::isInstance)) {
             hasFailed = true;
             return frames.stream().filter(Frame.Refused.class::isInstance).toList();
-        } else if (!hasGreeted && frames.isEmpty()) {
+        } else if (!hasSentHandshake && frames.isEmpty()) {
             return frames;
         }
         List<Frame> outerFrames = new ArrayList<>();
-        List<Frame> innerFrames = hasGreeted ? frames : greet(frames, outerFrames);
+        List<Frame> innerFrames = hasSentHandshake ? frames : addHandshakeFrames(frames, outerFrames);
         try {
             addRecords(outerFrames);
             for (int next = 0; next < innerFrames.size(); ) {
@@ -74,8 +74,8 @@ final class TlsCipher implements LinkCipher {
     }
 
     /** Adds the outer handshake frames, and returns the frames to send inside TLS. */
-    private List<Frame> greet(List<Frame> first, List<Frame> outerFrames) {
-        hasGreeted = true;
+    private List<Frame> addHandshakeFrames(List<Frame> first, List<Frame> outerFrames) {
+        hasSentHandshake = true;
         if (role == Role.ACCEPTOR) {
             outerFrames.add(new Frame.Welcome(Greeting.of(Map.of()), ""));
             return first;
@@ -119,7 +119,7 @@ final class TlsCipher implements LinkCipher {
             return read(message.body());
         } else if (frame instanceof Frame.Refused refused && !hasDecryptedData) {
             // The remote end may have no TLS session in which to send the reason
-            return List.of(new Frame.Refused(LinkRefusedException.unauthenticated(refused.reason())));
+            return List.of(new Frame.Refused(LinkRefusedException.sanitizeUnauthenticated(refused.reason())));
         } else if (frame instanceof Frame.Welcome || frame instanceof Frame.Proof) {
             return List.of();
         } else if (frame instanceof Frame.Accepted && hasDecryptedData) {

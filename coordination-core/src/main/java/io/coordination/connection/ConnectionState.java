@@ -48,12 +48,12 @@ public enum ConnectionState {
 
     /** Returns the next state of the connection to the other instances, or null if the state is up to date. */
     @Nullable
-    ConnectionState nextStateForLinks(List<Member> members, boolean areDiscovered) {
-        boolean areAllGone = members.stream().allMatch(member -> member.state() == MemberState.GONE);
+    ConnectionState nextStateForLinks(List<Member> members, boolean usesDiscovery) {
+        boolean allGone = members.stream().allMatch(member -> member.state() == MemberState.GONE);
         // The only instance of an application is not missing any link
         boolean isLinked =
-                members.stream().anyMatch(member -> member.state() == MemberState.UP) || areAllGone && areDiscovered;
-        ConnectionState withoutLink = areAllGone ? FAILED : null;
+                members.stream().anyMatch(member -> member.state() == MemberState.UP) || allGone && usesDiscovery;
+        ConnectionState withoutLink = allGone ? FAILED : null;
         return switch (this) {
             case DISCONNECTED -> CONNECTING;
             case CONNECTING -> isLinked ? CONNECTED : null;

@@ -36,7 +36,7 @@ final class KnownConnections {
     private record Owner(ProcessId process, Map<String, ReceivedReport> connections) {}
 
     /** @param receivedAt the time of receipt, in nanoseconds */
-    record ReceivedReport(Report report, long at) {}
+    record ReceivedReport(Report report, long receivedAt) {}
 
     KnownConnections(Callbacks callbacks) {
         this.callbacks = callbacks;

@@ -57,13 +57,13 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     private boolean isStarted;
     private boolean isClosed;
 
-    PublishedConnections(ConnectionsBuilder from) {
-        self = from.self;
-        messages = from.messages;
-        managers = from.managers;
-        channel = from.channel;
-        workers = from.workers;
-        stepper = new Stepper(from.time, from.scheduler, now -> isStarted ? known.tick(now) : Alarm.NEVER);
+    PublishedConnections(ConnectionsBuilder builder) {
+        self = builder.self;
+        messages = builder.messages;
+        managers = builder.managers;
+        channel = builder.channel;
+        workers = builder.workers;
+        stepper = new Stepper(builder.time, builder.scheduler, now -> isStarted ? known.tick(now) : Alarm.NEVER);
     }
 
     @Override
@@ -97,7 +97,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         @Override
         public void received(ReceivedReport received) {
             stepper.afterwards(() -> {
-                ConnectionStatus status = status(received, received.at());
+                ConnectionStatus status = status(received, received.receivedAt());
                 new Observers<Consumer<? super ConnectionStatus>>(watchers).tell(watcher -> watcher.accept(status));
             });
         }
@@ -148,9 +148,9 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     @Override
     public void start() {
         boolean isFirst = stepper.take(now -> {
-            boolean wasNew = !isStarted && !isClosed;
-            isStarted |= wasNew;
-            return wasNew;
+            boolean shouldStart = !isStarted && !isClosed;
+            isStarted |= shouldStart;
+            return shouldStart;
         });
         if (!isFirst) {
             return;
@@ -209,7 +209,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
                 report.name(),
                 report.state(),
                 report.version(),
-                Duration.ofNanos(now - received.at()),
+                Duration.ofNanos(now - received.receivedAt()),
                 isSuspected);
     }
 

@@ -44,11 +44,11 @@ final class Contacts {
         this.direct = direct;
         this.security = security;
         legacyKeys = security.legacyRejectionReason() == null ? LegacyKeys.generate() : Optional.empty();
-        String legacyKey = legacyKeys.map(LegacyKeys::publicKey).orElse(Details.NO_KEY);
-        ownDetails = new Details(legacyKey, key.fingerprint(), mailbox, direct.addresses()).text();
+        String legacyKey = legacyKeys.map(LegacyKeys::publicKey).orElse(RegistrationDetails.NO_KEY);
+        ownDetails = new RegistrationDetails(legacyKey, key.fingerprint(), mailbox, direct.addresses()).text();
     }
 
-    List<Contact> of(Collection<Registry.Entry> entries) {
+    List<Contact> resolve(Collection<Registry.Entry> entries) {
         List<Registration> registrations = entries.stream()
                 .map(entry -> new Registration(entry.process(), entry.details()))
                 .toList();
@@ -61,7 +61,7 @@ final class Contacts {
     private Contact read(Registration registration) {
         ProcessId process = registration.process();
         try {
-            Details details = Details.parse(registration.details());
+            RegistrationDetails details = RegistrationDetails.parse(registration.details());
             String fingerprint = details.fingerprint();
             return fingerprint != null ? withTls(process, details, fingerprint) : withLegacyCipher(process, details);
         } catch (GeneralSecurityException | RuntimeException unusable) {
@@ -71,7 +71,7 @@ final class Contacts {
         }
     }
 
-    private Contact withTls(ProcessId process, Details details, String fingerprint) throws GeneralSecurityException {
+    private Contact withTls(ProcessId process, RegistrationDetails details, String fingerprint) throws GeneralSecurityException {
         // Including both keys prevents a man in the middle from relaying the proofs of the operator's secret
         String keys = Stream.of(key.fingerprint(), fingerprint).sorted().collect(Collectors.joining(" "));
         Secret secret = Secret.of(keys + " " + Objects.requireNonNullElse(security.secret(), ""));
@@ -79,7 +79,7 @@ final class Contacts {
         return new Contact(process, addresses(details), secret, tls);
     }
 
-    private Contact withLegacyCipher(ProcessId process, Details details) throws GeneralSecurityException {
+    private Contact withLegacyCipher(ProcessId process, RegistrationDetails details) throws GeneralSecurityException {
         if (legacyKeys.isEmpty()) {
             return unlinkable(
                     process,
@@ -95,7 +95,7 @@ final class Contacts {
                 new Encryption.Legacy(security.legacyNeedsCertificates()));
     }
 
-    private List<URI> addresses(Details details) {
+    private List<URI> addresses(RegistrationDetails details) {
         List<URI> addresses = new ArrayList<>(direct.toDial(details.addresses()));
         addresses.add(details.addressInStore());
         return addresses;

@@ -148,7 +148,7 @@ public final class Discovery {
      * instance expires before that.
      */
     public List<Member> unreachable() {
-        return unreachable.among(channel.members());
+        return unreachable.filterUnreachable(channel.members());
     }
 
     /**
@@ -242,18 +242,18 @@ public final class Discovery {
     private void read() {
         boolean wasParticipating = roster.exclusionReason() == null;
         roster.update(registry.list(), contacts().ownDetails);
-        channel.discovered(contacts().of(roster.others()));
-        String obstacle = roster.exclusionReason();
-        if (obstacle == null && problem != null) {
+        channel.discovered(contacts().resolve(roster.others()));
+        String exclusionReason = roster.exclusionReason();
+        if (exclusionReason == null && problem != null) {
             log.info("This instance can discover the other instances again.");
         }
-        problem = obstacle == null
+        problem = exclusionReason == null
                 ? null
                 : "This instance shares locks, but has no links, and its messages reach no other" + " instance: "
-                        + obstacle;
-        if (obstacle != null && wasParticipating) {
+                        + exclusionReason;
+        if (exclusionReason != null && wasParticipating) {
             log.error("{}", problem);
-            channel.disconnect(obstacle);
+            channel.disconnect(exclusionReason);
             registry.remove(id);
         }
     }

@@ -64,7 +64,7 @@ final class UnreachableInstances {
     }
 
     /** Returns the instances that are unreachable and have not linked since the last update. */
-    List<Member> among(List<Member> members) {
+    List<Member> filterUnreachable(List<Member> members) {
         return members.stream()
                 .filter(member -> member.linked() == null && unreachable.contains(member.node()))
                 .toList();

@@ -86,8 +86,8 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     /** Returns empty if the topic has no such listener. */
     private Optional<TopicProgress> progressOf(String topic, String listener) {
         return progress().stream()
-                .filter(each -> each.topic().equals(topic)
-                        && each.find(listener, "").filter(Cursor::isListener).isPresent())
+                .filter(candidate -> candidate.topic().equals(topic)
+                        && candidate.find(listener, "").filter(Cursor::isListener).isPresent())
                 .findFirst();
     }
 
@@ -122,7 +122,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
         String key = progress.find(letter.listener(), "").orElseThrow().kind() == Kind.ONCE
                 ? store.deadLetters().moveToLog(letter)
                 : store.deadLetters().copyToLog(letter, receiverOf(letter, progress));
-        topics.committed(letter.topic());
+        topics.onCommit(letter.topic());
         return key;
     }
 
@@ -178,8 +178,8 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     @Override
     public List<DeadLetter> letters() {
         return deadLetters(null, MAX_DEAD_LETTERS).stream()
-                .map(each -> new DeadLetter(
-                        each.listener(), each.topic(), each.message(), each.payload(), each.attempts(), causeOf(each)))
+                .map(candidate -> new DeadLetter(
+                        candidate.listener(), candidate.topic(), candidate.message(), candidate.payload(), candidate.attempts(), causeOf(candidate)))
                 .toList();
     }
 
@@ -188,8 +188,8 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
         // A listener that runs on each instance may have failed on several instances
         Stream<StoredDeadLetter> stored =
                 find(new Filter(null, letter.subscriber(), letter.id()), MAX_DEAD_LETTERS).stream()
-                        .filter(each -> each.topic().equals(letter.topic()))
-                        .sorted(Comparator.comparing(each -> !each.node().equals(node)));
+                        .filter(candidate -> candidate.topic().equals(letter.topic()))
+                        .sorted(Comparator.comparing(candidate -> !candidate.node().equals(node)));
         StoredDeadLetter chosen = stored.findFirst().orElse(null);
         if (chosen == null && !topics.readsLog(letter.topic(), letter.subscriber())) {
             return null;

@@ -72,8 +72,8 @@ final class Dispatcher {
     private long polledAt;
     private long notBefore = Long.MIN_VALUE;
     private long workAt = Alarm.NEVER;
-    private long releaseBy = Alarm.NEVER;
-    private int page = MIN_PAGE_SIZE;
+    private long releaseDeadline = Alarm.NEVER;
+    private int pageSize = MIN_PAGE_SIZE;
     private boolean isStopped;
 
     private long windowEnd = Long.MIN_VALUE;
@@ -97,7 +97,7 @@ final class Dispatcher {
     Call nextCall(long now) {
         for (Iterator<ClaimedKey> iterator = waiting.iterator(); iterator.hasNext(); ) {
             ClaimedKey held = iterator.next();
-            if (isStopped || now >= held.beginBy) {
+            if (isStopped || now >= held.startDeadline) {
                 iterator.remove();
                 release(Release.of(held.key), now);
             }
@@ -131,7 +131,7 @@ final class Dispatcher {
 
     private void release(Release release, long now) {
         releases.add(release);
-        releaseBy = Math.min(releaseBy, isStopped ? now : now + WINDOW);
+        releaseDeadline = Math.min(releaseDeadline, isStopped ? now : now + WINDOW);
         wake(now);
     }
 
@@ -146,10 +146,10 @@ final class Dispatcher {
             return null;
         }
         Set<String> held = new HashSet<>(running.keySet());
-        waiting.forEach(each -> held.add(each.key));
+        waiting.forEach(claimed -> held.add(claimed.key));
         List<String> renew = running.values().stream()
-                .filter(each -> each.renewAt <= now)
-                .map(each -> each.key)
+                .filter(claimed -> claimed.renewAt <= now)
+                .map(claimed -> claimed.key)
                 .toList();
         int keysToClaim = keysToClaim();
         polling = new Poll(
@@ -158,10 +158,10 @@ final class Dispatcher {
                 held,
                 renew,
                 keysToClaim,
-                keysToClaim == 0 ? 0 : Math.min(MAX_PAGE_SIZE, Math.max(page, keysToClaim)));
+                keysToClaim == 0 ? 0 : Math.min(MAX_PAGE_SIZE, Math.max(pageSize, keysToClaim)));
         polledAt = now;
         releases.clear();
-        releaseBy = Alarm.NEVER;
+        releaseDeadline = Alarm.NEVER;
         workAt = Alarm.NEVER;
         return polling;
     }
@@ -181,7 +181,7 @@ final class Dispatcher {
                         claim, Math.min(now + TIME_SLICE, polledAt + LEASE - MARGIN), polledAt + RENEW_AFTER));
             }
         }
-        page = result.needsLargerPage() ? Math.min(MAX_PAGE_SIZE, poll.page() * 2) : MIN_PAGE_SIZE;
+        pageSize = result.needsLargerPage() ? Math.min(MAX_PAGE_SIZE, poll.page() * 2) : MIN_PAGE_SIZE;
         if (result.next() != null) {
             workAt = Math.min(workAt, now + result.next().toNanos());
         }
@@ -194,7 +194,7 @@ final class Dispatcher {
         notBefore = now + RETRY_AFTER;
         if (isStopped) {
             releases.clear();
-            releaseBy = Alarm.NEVER;
+            releaseDeadline = Alarm.NEVER;
         } else {
             poll.releases().forEach(release -> release(release, now));
             wake(now);
@@ -204,7 +204,7 @@ final class Dispatcher {
     /** Starts no more calls, and releases all keys. */
     void stop(long now) {
         isStopped = true;
-        releaseBy = releases.isEmpty() ? Alarm.NEVER : now;
+        releaseDeadline = releases.isEmpty() ? Alarm.NEVER : now;
     }
 
     /** Resumes after {@link #stop}. */
@@ -219,7 +219,7 @@ final class Dispatcher {
     /** Returns the time at which {@link #nextCall} or {@link #nextPoll} next has work to do if no event occurs. */
     long due() {
         return Math.min(
-                pollAt(), waiting.stream().mapToLong(held -> held.beginBy).min().orElse(Alarm.NEVER));
+                pollAt(), waiting.stream().mapToLong(held -> held.startDeadline).min().orElse(Alarm.NEVER));
     }
 
     int waiting() {
@@ -244,7 +244,7 @@ final class Dispatcher {
             return Alarm.NEVER;
         }
         boolean needsWork = keysToClaim() > 0 && waiting.size() <= prefetchCount() / 2;
-        long at = Math.min(releaseBy, needsWork ? workAt : Alarm.NEVER);
+        long at = Math.min(releaseDeadline, needsWork ? workAt : Alarm.NEVER);
         for (ClaimedKey held : running.values()) {
             at = Math.min(at, held.renewAt);
         }
@@ -274,16 +274,16 @@ final class Dispatcher {
         final Deque<LogEntry> messages;
 
         /** No further message is started after this time. */
-        final long beginBy;
+        final long startDeadline;
 
         long renewAt;
         int attempts;
 
-        ClaimedKey(Claim claim, long beginBy, long renewAt) {
+        ClaimedKey(Claim claim, long startDeadline, long renewAt) {
             this.key = claim.key();
             this.messages = new ArrayDeque<>(claim.messages());
             this.attempts = claim.attempts();
-            this.beginBy = beginBy;
+            this.startDeadline = startDeadline;
             this.renewAt = renewAt;
         }
     }

@@ -34,8 +34,8 @@ final class DurableTopic {
     private final DurableStore store;
     private final String node;
     private final LogLinks links;
-    private final SerialTask sequencing;
-    private final SerialTask deleting;
+    private final SerialTask sequenceTask;
+    private final SerialTask deleteTask;
 
     private volatile boolean isRegistered;
     private volatile long deleteUpTo;
@@ -46,9 +46,9 @@ final class DurableTopic {
         this.store = context.store();
         this.node = context.self().nodeId();
         this.links = links;
-        sequencing = new SerialTask(
+        sequenceTask = new SerialTask(
                 "The topic \"" + name + "\"", this::sequence, executor, context.time(), context.scheduler());
-        deleting = new SerialTask(
+        deleteTask = new SerialTask(
                 "The cleanup of the topic \"" + name + "\"",
                 this::delete,
                 executor,
@@ -57,9 +57,9 @@ final class DurableTopic {
     }
 
     /** Signals that committed messages are waiting for their positions. Does not block. */
-    void committed() {
+    void onCommit() {
         if (isRegistered) {
-            sequencing.request();
+            sequenceTask.request();
         }
     }
 
@@ -70,7 +70,7 @@ final class DurableTopic {
             links.wakeOthers(name);
         }
         if (count == PAGE_SIZE) {
-            sequencing.request();
+            sequenceTask.request();
         }
     }
 
@@ -80,7 +80,7 @@ final class DurableTopic {
 
     private void delete() {
         if (store.log().delete(name, deleteUpTo, PAGE_SIZE) == PAGE_SIZE) {
-            deleting.request();
+            deleteTask.request();
         }
     }
 
@@ -90,17 +90,17 @@ final class DurableTopic {
                 .map(listener -> new Registration(listener.calls().name.name(), listener instanceof SharedListener))
                 .toList();
         AtomicReference<Cursor> head = new AtomicReference<>();
-        List<Cursor> put = store.cursors()
+        List<Cursor> storedCursors = store.cursors()
                 .change(name, progress -> {
                     head.set(progress.cursor(Kind.HEAD));
                     return Retention.register(progress, node, names);
                 })
                 .put();
         for (int i = 0; i < currentListeners.size(); i++) {
-            currentListeners.get(i).registered(put.get(2 * i + 1), put.get(2 * i), Objects.requireNonNull(head.get()));
+            currentListeners.get(i).registered(storedCursors.get(2 * i + 1), storedCursors.get(2 * i), Objects.requireNonNull(head.get()));
         }
         isRegistered = true;
-        committed();
+        onCommit();
     }
 
     /**
@@ -120,12 +120,12 @@ final class DurableTopic {
             return;
         }
         if (progress.hasUnsequenced()) {
-            committed();
+            onCommit();
         }
         listeners.forEach(listener -> listener.check(progress));
         deleteUpTo = Math.max(progress.start(), advanceStart(progress, instanceTimeout));
         if (progress.first() <= deleteUpTo) {
-            deleting.request();
+            deleteTask.request();
         }
     }
 
@@ -165,14 +165,14 @@ final class DurableTopic {
 
     /** Stops the topic's background tasks, but not its listeners. */
     void stop() {
-        Object unused = CompletableFuture.allOf(sequencing.stop(), deleting.stop());
+        Object unused = CompletableFuture.allOf(sequenceTask.stop(), deleteTask.stop());
     }
 
     /** Resumes after {@link #stop}, and resumes the paused listeners, which must then be registered again. */
     void resume() {
         isRegistered = false;
-        sequencing.resume();
-        deleting.resume();
+        sequenceTask.resume();
+        deleteTask.resume();
         listeners.forEach(LogListener::resume);
     }
 

@@ -34,7 +34,7 @@ final class InstanceListener<T> implements LogListener {
      */
     private static final long RECORD_INTERVAL = Duration.ofMillis(100).toNanos();
 
-    private final ListenerCalls<T> calls;
+    private final ListenerInvoker<T> calls;
     private final DurableContext context;
     private final SerialTask task;
 
@@ -61,7 +61,7 @@ final class InstanceListener<T> implements LogListener {
      */
     private record Start(ProcessId sender, long position, long deliveriesUpTo) {}
 
-    InstanceListener(ListenerCalls<T> calls) {
+    InstanceListener(ListenerInvoker<T> calls) {
         this.calls = calls;
         this.context = calls.context;
         this.task = new SerialTask(
@@ -73,7 +73,7 @@ final class InstanceListener<T> implements LogListener {
     }
 
     @Override
-    public ListenerCalls<?> calls() {
+    public ListenerInvoker<?> calls() {
         return calls;
     }
 
@@ -115,7 +115,7 @@ final class InstanceListener<T> implements LogListener {
                 hasMore = handlePage(currentStart);
             }
         } finally {
-            record(currentStart);
+            saveCursor(currentStart);
         }
     }
 
@@ -136,13 +136,13 @@ final class InstanceListener<T> implements LogListener {
             if (entry.position() > position + 1) {
                 skipTo(entry.position() - 1, currentStart);
             }
-            if (task.isStopped() || (isFor(entry) && !handle(entry, currentStart))) {
+            if (task.isStopped() || (accepts(entry) && !handle(entry, currentStart))) {
                 return true;
             }
             position = entry.position();
             failures = 0;
             if (context.time().nanos() - recordedAt >= RECORD_INTERVAL) {
-                record(currentStart);
+                saveCursor(currentStart);
             }
         }
         return hasMore;
@@ -161,9 +161,9 @@ final class InstanceListener<T> implements LogListener {
         failures = 0;
     }
 
-    private boolean isFor(LogEntry entry) {
+    private boolean accepts(LogEntry entry) {
         String node = entry.redelivery() == null ? "" : entry.redelivery().node();
-        return calls.isFor(entry)
+        return calls.accepts(entry)
                 && (node.isEmpty() || node.equals(context.self().nodeId()));
     }
 
@@ -175,9 +175,9 @@ final class InstanceListener<T> implements LogListener {
         try {
             message = calls.read(entry, next, attempt, clock.sum() == 0 ? null : ClockOrder.AFTER);
         } catch (Throwable unreadable) {
-            return giveUp(entry, 0, unreadable);
+            return moveToDeadLetters(entry, 0, unreadable);
         }
-        long begin = context.time().nanos();
+        long startNanos = context.time().nanos();
         isHandling = true;
         try {
             call(message, entry, currentStart);
@@ -185,8 +185,8 @@ final class InstanceListener<T> implements LogListener {
             // If the dead letter cannot be stored, the last attempt is repeated after the backoff
             retryAt = context.time().nanos()
                     + calls.subscriber.options().pauseAfter(attempt).toNanos();
-            if (!calls.failed(entry, attempt, begin, failure)) {
-                return giveUp(entry, attempt, failure);
+            if (!calls.reportFailure(entry, attempt, startNanos, failure)) {
+                return moveToDeadLetters(entry, attempt, failure);
             }
             failures = attempt;
             return false;
@@ -194,7 +194,7 @@ final class InstanceListener<T> implements LogListener {
             isHandling = false;
         }
         clock = next;
-        calls.handled(entry, begin);
+        calls.reportHandled(entry, startNanos);
         calls.deleteRedeliveredDeadLetter(entry);
         return true;
     }
@@ -219,7 +219,7 @@ final class InstanceListener<T> implements LogListener {
         }
     }
 
-    private boolean giveUp(LogEntry entry, int attempts, Throwable cause) {
+    private boolean moveToDeadLetters(LogEntry entry, int attempts, Throwable cause) {
         boolean isStored = calls.moveToDeadLetters(entry, attempts, cause, letter -> {
             context.store().deadLetters().put(letter);
             return true;
@@ -229,7 +229,7 @@ final class InstanceListener<T> implements LogListener {
         return isStored;
     }
 
-    private void record(Start currentStart) {
+    private void saveCursor(Start currentStart) {
         long reached = position;
         if (reached > recorded) {
             if (recorded < currentStart.deliveriesUpTo()) {

@@ -51,14 +51,14 @@ final class KeyAssignment {
     }
 
     /** @param keyExtractor returns the stored key of a message, or null if the message is not for this listener */
-    static Poll.Result execute(Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyOf) {
+    static Poll.Result execute(Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {
         List<String> requestedKeys = Stream.concat(poll.releases().stream().map(Release::key), poll.renew().stream())
                 .toList();
         return new KeyAssignment(poll, transaction.begin(requestedKeys, poll.maxKeys() + 1, poll.page()))
-                .assign(transaction, keyOf);
+                .assign(transaction, keyExtractor);
     }
 
-    private Poll.Result assign(KeyTransaction transaction, Function<LogEntry, @Nullable String> keyOf) {
+    private Poll.Result assign(KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {
         poll.releases().forEach(this::release);
         poll.renew().forEach(this::renew);
         List<KeyRow> due = due();
@@ -66,7 +66,7 @@ final class KeyAssignment {
         Map<Long, String> deliveries = new LinkedHashMap<>();
         Map<String, List<LogEntry>> byKey = new LinkedHashMap<>();
         for (LogEntry entry : page) {
-            String key = keyOf.apply(entry);
+            String key = keyExtractor.apply(entry);
             if (key != null) {
                 deliveries.put(entry.position(), key);
                 byKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(entry);
@@ -88,7 +88,7 @@ final class KeyAssignment {
         boolean isPageFull = !page.isEmpty() && page.size() == poll.page();
         boolean hasMore = isPageFull || page.size() < snapshot.messages().size() || poll.page() == 0;
         return new Poll.Result(
-                claims, hasMore ? Duration.ZERO : untilNext(), isPageFull && claims.size() < poll.maxKeys());
+                claims, hasMore ? Duration.ZERO : timeUntilNextPoll(), isPageFull && claims.size() < poll.maxKeys());
     }
 
     private void release(Release release) {
@@ -139,13 +139,13 @@ final class KeyAssignment {
     private void addKeys(Map<String, List<LogEntry>> byKey, List<Claim> claims) {
         // Earlier keys get earlier times, so that they are claimed first
         long dueAt = now - byKey.size();
-        for (Map.Entry<String, List<LogEntry>> each : byKey.entrySet()) {
+        for (Map.Entry<String, List<LogEntry>> keyMessages : byKey.entrySet()) {
             KeyRow row = new KeyRow(
-                    each.getKey(), "", ++dueAt, 0, 0, each.getValue().get(0).position());
+                    keyMessages.getKey(), "", ++dueAt, 0, 0, keyMessages.getValue().get(0).position());
             deleted.remove(row.key());
             put(row);
             if (claims.size() < poll.maxKeys() && !poll.held().contains(row.key())) {
-                claim(row, each.getValue(), claims);
+                claim(row, keyMessages.getValue(), claims);
             }
         }
     }
@@ -161,7 +161,7 @@ final class KeyAssignment {
         changed.put(row.key(), row);
     }
 
-    private @Nullable Duration untilNext() {
+    private @Nullable Duration timeUntilNextPoll() {
         // Unread rows are due no earlier than the last row that was read
         List<KeyRow> earliest = snapshot.earliest();
         Stream<KeyRow> unread = earliest.size() > poll.maxKeys() && !deleted.isEmpty()

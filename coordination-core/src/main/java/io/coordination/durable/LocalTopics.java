@@ -103,15 +103,15 @@ final class LocalTopics {
 
     boolean readsLog(String topic, String listener) {
         return isKnownToHaveTables()
-                && all().anyMatch(each -> each.calls().name.equals(new ListenerName(topic, listener)));
+                && allListeners().anyMatch(candidate -> candidate.calls().name.equals(new ListenerName(topic, listener)));
     }
 
-    Stream<LogListener> all() {
+    Stream<LogListener> allListeners() {
         return byName.values().stream().flatMap(topic -> topic.listeners.stream());
     }
 
-    void committed(String topic) {
-        Optional.ofNullable(byName.get(topic)).ifPresent(DurableTopic::committed);
+    void onCommit(String topic) {
+        Optional.ofNullable(byName.get(topic)).ifPresent(DurableTopic::onCommit);
     }
 
     void announce() {
@@ -138,7 +138,7 @@ final class LocalTopics {
 
     private void heartbeat() {
         if (!hasTables()) {
-            all().filter(SharedListener.class::isInstance)
+            allListeners().filter(SharedListener.class::isInstance)
                     .forEach(listener -> log.error(
                             "The listener \"{}\" receives no messages without the tables of durable"
                                     + " topics. {} Then restart this instance.",
@@ -152,8 +152,8 @@ final class LocalTopics {
                 .cursors()
                 .look(
                         context.self().nodeId(),
-                        all().map(listener -> listener.calls().name).toList())
-                .forEach(each -> progress.put(each.topic(), each));
+                        allListeners().map(listener -> listener.calls().name).toList())
+                .forEach(candidate -> progress.put(candidate.topic(), candidate));
         long evictionTimeout = evictionTimeout();
         byName.values().forEach(topic -> topic.check(progress.get(topic.name), evictionTimeout));
         announce();
@@ -186,7 +186,7 @@ final class LocalTopics {
     /** Stops the listeners, and then leaves in the same way as on shutdown. */
     CompletableFuture<@Nullable Void> pause() {
         isPaused.set(true);
-        return leaveAfter(CompletableFuture.allOf(all().map(LogListener::pause).toArray(CompletableFuture[]::new)));
+        return leaveAfter(CompletableFuture.allOf(allListeners().map(LogListener::pause).toArray(CompletableFuture[]::new)));
     }
 
     /** Does nothing unless this instance is paused. */

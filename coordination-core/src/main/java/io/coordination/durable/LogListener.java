@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** A listener of a durable topic on this instance. Thread-safe and non-blocking. */
 sealed interface LogListener permits InstanceListener, SharedListener {
 
-    ListenerCalls<?> calls();
+    ListenerInvoker<?> calls();
 
     /** Called when the listener has been registered, and again if other instances had evicted this instance. */
     void registered(Cursor instanceCursor, Cursor listenerCursor, Cursor head);

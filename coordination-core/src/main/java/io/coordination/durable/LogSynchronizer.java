@@ -64,10 +64,10 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         } finally {
             added = outbox.takeAdded();
         }
-        return added == null ? sent : confirmed(sent, added.row().key(), added.id(), topic, options);
+        return added == null ? sent : withConfirmation(sent, added.row().key(), added.id(), topic, options);
     }
 
-    private CompletionStage<MessageId> confirmed(
+    private CompletionStage<MessageId> withConfirmation(
             CompletionStage<MessageId> sent, String key, MessageId id, String topic, PublishOptions options) {
         return options.guarantee() == Guarantee.HANDLED
                 ? sent.thenCompose(unused -> topics.confirmations.handled(topic, key, id, options.confirmWithin()))
@@ -118,19 +118,19 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         }
         for (DurableTopic topic : topics.byName.values()) {
             List<Subscriber<?>> topicSubscribers = subscribers.values().stream()
-                    .filter(each -> each.topic().equals(topic.name))
+                    .filter(entry -> entry.topic().equals(topic.name))
                     .toList();
             List<Type> types =
                     topicSubscribers.stream().map(Subscriber::type).distinct().toList();
             topicSubscribers.forEach(subscriber -> topic.listeners.add(listener(subscriber, types)));
-            Subscription unused = broadcast.subscribe(Intake.of(topic.name, topics));
+            Subscription unused = broadcast.subscribe(BroadcastImporter.subscriber(topic.name, topics));
         }
         topics.start();
         broadcast.start();
     }
 
     private <T> LogListener listener(Subscriber<T> subscriber, List<Type> topicTypes) {
-        ListenerCalls<T> calls = new ListenerCalls<>(subscriber, topicTypes, topics.context, backlogs::remember);
+        ListenerInvoker<T> calls = new ListenerInvoker<>(subscriber, topicTypes, topics.context, backlogs::remember);
         if (subscriber.handler() instanceof OncePerApplication<T> handler) {
             return new SharedListener<>(calls, handler, topics.executor);
         }
@@ -141,7 +141,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
                     subscriber.name());
         }
         if (!topics.isKnownToHaveTables()) {
-            Fallback.subscribe(subscriber, broadcast, topics);
+            BroadcastFallback.subscribe(subscriber, broadcast, topics);
         }
         return new InstanceListener<>(calls);
     }
@@ -149,19 +149,19 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     @Override
     public MessagesStatus status() {
         MessagesStatus status = broadcast.status();
-        Map<String, SubscriberProgress> all = new TreeMap<>();
+        Map<String, SubscriberProgress> progressByName = new TreeMap<>();
         status.subscribers().stream()
-                .filter(each -> !Intake.isIntake(each))
-                .forEach(each -> all.put(each.name(), each));
+                .filter(entry -> !BroadcastImporter.isImporter(entry))
+                .forEach(entry -> progressByName.put(entry.name(), entry));
         if (!topics.lacksTables()) {
-            topics.all().map(LogListener::progress).forEach(each -> all.put(each.name(), each));
+            topics.allListeners().map(LogListener::progress).forEach(entry -> progressByName.put(entry.name(), entry));
         }
         return new MessagesStatus(
                 status.process(),
                 status.state(),
                 status.clock(),
                 status.members(),
-                List.copyOf(all.values()),
+                List.copyOf(progressByName.values()),
                 status.heldBack(),
                 status.heldBackMessages(),
                 status.bufferedBytes(),
@@ -176,7 +176,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     }
 
     private CompletableFuture<@Nullable Void> stopListeners() {
-        return CompletableFuture.allOf(topics.all().map(this::stop).toArray(CompletableFuture[]::new));
+        return CompletableFuture.allOf(topics.allListeners().map(this::stop).toArray(CompletableFuture[]::new));
     }
 
     /** Waits for running handlers, but only briefly for the database, which may be unresponsive. */
@@ -205,7 +205,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
             return;
         }
         await(stopListeners(), HANDLER_SHUTDOWN_TIMEOUT);
-        topics.all().forEach(listener -> listener.calls().interruptAll());
+        topics.allListeners().forEach(listener -> listener.calls().interruptAll());
         CompletableFuture<@Nullable Void> departure = topics.leave();
         broadcast.close();
         await(departure, DATABASE_SHUTDOWN_TIMEOUT);

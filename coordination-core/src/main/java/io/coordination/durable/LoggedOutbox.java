@@ -32,7 +32,7 @@ final class LoggedOutbox implements Outbox {
         if (!topics.hasTables()) {
             return outbox.add(owner, topic, payload);
         }
-        Added message = log.add(owner, topic, payload, () -> topics.committed(topic));
+        Added message = log.add(owner, topic, payload, () -> topics.onCommit(topic));
         added.set(message);
         return message.row();
     }

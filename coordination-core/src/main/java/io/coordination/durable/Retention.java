@@ -29,26 +29,26 @@ final class Retention {
      */
     static Changes register(TopicProgress progress, String node, List<Registration> listeners) {
         long newListenerPosition = progress.listeners().isEmpty() ? progress.start() : progress.head();
-        List<Cursor> put = new ArrayList<>();
-        for (Registration each : listeners) {
-            String name = each.listener();
+        List<Cursor> cursorsToStore = new ArrayList<>();
+        for (Registration registration : listeners) {
+            String name = registration.listener();
             long position = progress.find(name, "").map(Cursor::position).orElse(newListenerPosition);
             Cursor listener = new Cursor(
-                    each.isOnce() ? Kind.ONCE : Kind.EACH, progress.topic(), name, "", position, progress.now());
+                    registration.isOnce() ? Kind.ONCE : Kind.EACH, progress.topic(), name, "", position, progress.now());
             long instancePosition = progress.find(name, node)
                     .filter(instance -> instance.kind() == Kind.READER)
                     .map(Cursor::position)
                     .orElse(progress.handledBy(listener));
-            put.add(listener);
-            put.add(new Cursor(
-                    each.isOnce() ? Kind.WORKER : Kind.READER,
+            cursorsToStore.add(listener);
+            cursorsToStore.add(new Cursor(
+                    registration.isOnce() ? Kind.WORKER : Kind.READER,
                     progress.topic(),
                     name,
                     node,
                     instancePosition,
                     progress.now()));
         }
-        return new Changes(put, List.of());
+        return new Changes(cursorsToStore, List.of());
     }
 
     /**

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedListener<T> implements LogListener {
 
-    private final ListenerCalls<T> calls;
+    private final ListenerInvoker<T> calls;
     private final OncePerApplication<T> handler;
     private final DurableContext context;
     private final Deliveries deliveries;
@@ -38,7 +38,7 @@ final class SharedListener<T> implements LogListener {
 
     private volatile boolean isRegistered;
 
-    SharedListener(ListenerCalls<T> calls, OncePerApplication<T> handler, Executor polls) {
+    SharedListener(ListenerInvoker<T> calls, OncePerApplication<T> handler, Executor polls) {
         this.calls = calls;
         this.handler = handler;
         this.context = calls.context;
@@ -51,7 +51,7 @@ final class SharedListener<T> implements LogListener {
     }
 
     @Override
-    public ListenerCalls<?> calls() {
+    public ListenerInvoker<?> calls() {
         return calls;
     }
 
@@ -123,7 +123,7 @@ final class SharedListener<T> implements LogListener {
 
     /** A message without a key is assigned a unique key. */
     private @Nullable String keyOf(LogEntry entry) {
-        if (!calls.isFor(entry)) {
+        if (!calls.accepts(entry)) {
             return null;
         }
         String key;
@@ -185,11 +185,11 @@ final class SharedListener<T> implements LogListener {
             if (!wasCalled.get()) {
                 throw failure;
             }
-            return calls.failed(entry, attempt, startNanos, failure)
+            return calls.reportFailure(entry, attempt, startNanos, failure)
                     ? Outcome.FAILED
                     : moveToDeadLetters(entry, attempt, failure);
         }
-        calls.handled(entry, startNanos);
+        calls.reportHandled(entry, startNanos);
         return Outcome.DONE;
     }
 

@@ -2,7 +2,7 @@ package io.coordination.election;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.VectorClock;
-import io.coordination.election.ElectionMessage.Answer;
+import io.coordination.election.ElectionMessage.CallResponse;
 import io.coordination.election.ElectionMessage.Call;
 import io.coordination.time.Alarm;
 import java.time.Duration;
@@ -29,8 +29,8 @@ final class Ballot {
 
     private final String group;
     private final GroupView view;
-    private final ElectionOutlet outlet;
-    private final Map<ProcessId, Answer> answers = new TreeMap<>();
+    private final ElectionEffects outlet;
+    private final Map<ProcessId, CallResponse> responses = new TreeMap<>();
     private long number;
 
     /** The deadline for responses, or {@link Alarm#NEVER} if no election is open. */
@@ -39,13 +39,13 @@ final class Ballot {
     /** When this process acquired the lock, or {@link Alarm#NEVER} if it does not hold it. */
     private long lockedAt = Alarm.NEVER;
 
-    Ballot(String group, GroupView view, ElectionOutlet outlet) {
+    Ballot(String group, GroupView view, ElectionEffects outlet) {
         this.group = group;
         this.view = view;
         this.outlet = outlet;
     }
 
-    void locked(long now) {
+    void markLocked(long now) {
         lockedAt = now;
     }
 
@@ -53,17 +53,17 @@ final class Ballot {
         return lockedAt != Alarm.NEVER;
     }
 
-    void open(long electionNumber, ProcessId self, @Nullable Integer ownPriority, long closesAt) {
+    void open(long electionNumber, ProcessId self, @Nullable Integer localPriority, long closesAt) {
         number = electionNumber;
         deadline = closesAt;
-        answers.clear();
-        answers.put(self, outlet.answer(electionNumber, ownPriority));
+        responses.clear();
+        responses.put(self, outlet.createAnswer(electionNumber, localPriority));
         view.sendAll(new Call(electionNumber));
     }
 
-    void add(ProcessId from, Answer answer) {
-        if (answer.number() == number) {
-            answers.put(from, answer);
+    void add(ProcessId from, CallResponse response) {
+        if (response.number() == number) {
+            responses.put(from, response);
         }
     }
 
@@ -76,23 +76,23 @@ final class Ballot {
     }
 
     boolean isComplete(long now) {
-        return isOpen() && (deadline <= now || answers.keySet().containsAll(view.linked()));
+        return isOpen() && (deadline <= now || responses.keySet().containsAll(view.linked()));
     }
 
     /** Ends the election. Returns the processes that are willing to lead, best first. */
     List<Candidate> close() {
         deadline = Alarm.NEVER;
-        List<SortedMap<String, Long>> clocks = answers.values().stream()
-                .filter(answer -> answer.priority() != null)
-                .map(answer -> answer.clock().entries())
+        List<SortedMap<String, Long>> clocks = responses.values().stream()
+                .filter(response -> response.priority() != null)
+                .map(response -> response.clock().entries())
                 .toList();
         List<Candidate> candidates = new ArrayList<>();
-        answers.forEach((process, answer) -> {
-            Integer priority = answer.priority();
+        responses.forEach((process, response) -> {
+            Integer priority = response.priority();
             if (priority != null) {
-                Instant startedAt = Instant.ofEpochMilli(answer.startedAt());
-                long knowledge = knowledge(answer.clock(), clocks);
-                candidates.add(new Candidate(process, priority, knowledge, startedAt, answer.load()));
+                Instant startedAt = Instant.ofEpochMilli(response.startedAt());
+                long knowledge = knowledge(response.clock(), clocks);
+                candidates.add(new Candidate(process, priority, knowledge, startedAt, response.load()));
             }
         });
         candidates.sort(ORDER);
@@ -117,9 +117,9 @@ final class Ballot {
      * Counts only processes that appear in all clocks, because some candidates may have forgotten a process that has
      * left.
      */
-    private static long knowledge(VectorClock clock, List<SortedMap<String, Long>> all) {
+    private static long knowledge(VectorClock clock, List<SortedMap<String, Long>> allClocks) {
         return clock.entries().entrySet().stream()
-                .filter(entry -> all.stream().allMatch(other -> other.containsKey(entry.getKey())))
+                .filter(entry -> allClocks.stream().allMatch(other -> other.containsKey(entry.getKey())))
                 .mapToLong(Map.Entry::getValue)
                 .reduce(0, (sum, value) -> Math.min(Long.MAX_VALUE - value, sum) + value);
     }

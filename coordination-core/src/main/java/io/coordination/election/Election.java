@@ -1,12 +1,12 @@
 package io.coordination.election;
 
 import io.coordination.ProcessId;
-import io.coordination.election.ElectionMessage.Answer;
+import io.coordination.election.ElectionMessage.CallResponse;
 import io.coordination.election.ElectionMessage.Call;
 import io.coordination.election.ElectionMessage.Decided;
 import io.coordination.election.ElectionMessage.Declined;
 import io.coordination.election.ElectionMessage.Resigned;
-import io.coordination.election.ElectionMessage.Standing;
+import io.coordination.election.ElectionMessage.LeaderReport;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Elects the leader of one group, from the point of view of one process. A pure state machine: {@link #at} sets the
  * time of the steps that follow,
- * and effects go to an {@link ElectionOutlet}. Not thread-safe.
+ * and effects go to an {@link ElectionEffects}. Not thread-safe.
  *
  * <p>FOLLOWER: another process leads or is about to. Becomes CANDIDATE if there is no leader after the backoff,
  * or DECIDED on a handover to this process. <p>CANDIDATE: waits for the election lock. Becomes VOTING once it holds
@@ -32,7 +32,7 @@ final class Election {
     private final String group;
     private final GroupSettings settings;
     private final ProcessId self;
-    private final ElectionOutlet outlet;
+    private final ElectionEffects outlet;
     final GroupView view;
     private final ElectionBackoff backoff;
     final Ballot ballot;
@@ -51,7 +51,7 @@ final class Election {
     /** While this process is stepping down, the result of the election that it held in the meantime. */
     private List<Candidate> elected = List.of();
 
-    Election(String group, GroupSettings settings, ProcessId self, ElectionOutlet outlet) {
+    Election(String group, GroupSettings settings, ProcessId self, ElectionEffects outlet) {
         this.group = group;
         this.settings = settings;
         this.self = self;
@@ -77,10 +77,10 @@ final class Election {
         tick();
     }
 
-    long due() {
-        long due = Math.min(view.due(), ballot.deadline());
-        due = isLeaderMissing() ? Math.min(due, backoff.endsAt()) : due;
-        return phase == Phase.DECIDED ? Math.min(due, backoff.reservedUntil()) : due;
+    long nextDeadline() {
+        long nextDeadline = Math.min(view.due(), ballot.deadline());
+        nextDeadline = isLeaderMissing() ? Math.min(nextDeadline, backoff.endsAt()) : nextDeadline;
+        return phase == Phase.DECIDED ? Math.min(nextDeadline, backoff.reservedUntil()) : nextDeadline;
     }
 
     void tick() {
@@ -113,7 +113,7 @@ final class Election {
     }
 
     /** Whether this process has won and is waiting for the lease. */
-    private boolean isTakingLease() {
+    private boolean isAcquiringLease() {
         return phase == Phase.DECIDED && backoff.isReservedFor(self);
     }
 
@@ -128,7 +128,7 @@ final class Election {
         backoff.reserve(null, now);
         if (view.isAlone()) {
             backoff.reserve(self, now);
-            takeLease("there is no leader and no link");
+            acquireLease("there is no leader and no link");
         } else {
             transitionTo(Phase.CANDIDATE, "there is no leader");
             outlet.acquireLock();
@@ -136,9 +136,9 @@ final class Election {
     }
 
     /** The fencing token of the lock serves as the election number. */
-    void lockTaken(long token) {
+    void onLockAcquired(long token) {
         if (phase == Phase.CANDIDATE) {
-            ballot.locked(now);
+            ballot.markLocked(now);
             transitionTo(Phase.VOTING, "it holds the lock of election " + token);
             vote(token);
         }
@@ -151,7 +151,7 @@ final class Election {
     }
 
     /** Called when the lock was refused or lost. */
-    void lockLost() {
+    void onLockLost() {
         if (ballot.isLocked()) {
             failElection(ElectionOutcome.LOCK_LOST, "the election lock was lost");
         } else if (phase == Phase.CANDIDATE) {
@@ -174,25 +174,25 @@ final class Election {
         }
     }
 
-    private void takeLease(String reason) {
+    private void acquireLease(String reason) {
         transitionTo(Phase.DECIDED, reason);
         outlet.acquireLease(Duration.ofNanos(backoff.reservedUntil() - now));
     }
 
     /** Returns whether this process is now the leader. */
-    boolean leaseTaken(long term) {
-        if (!isTakingLease()) {
+    boolean onLeaseAcquired(long term) {
+        if (!isAcquiringLease()) {
             return false;
         }
         ballot.reportOutcome(ElectionOutcome.ELECTED, now);
-        backoff.settled();
+        backoff.reset();
         view.lead(term, now);
         transitionTo(Phase.LEADER, "it holds the lease, with term " + term);
         ballot.abandon();
         return true;
     }
 
-    private void notTaken(String reason) {
+    private void onLeaseNotAcquired(String reason) {
         if (phase == Phase.DECIDED) {
             failElection(ElectionOutcome.NOT_TAKEN, reason);
         } else {
@@ -212,11 +212,11 @@ final class Election {
         }
         withdraw();
         transitionTo(Phase.FOLLOWER, reason);
-        backoff.failed(now);
+        backoff.recordFailure(now);
     }
 
     private void withdraw() {
-        if (isTakingLease()) {
+        if (isAcquiringLease()) {
             outlet.giveUpLease();
         }
         ballot.abandon();
@@ -242,7 +242,7 @@ final class Election {
     }
 
     /** Called when this leader's work has ended and its lease has been released. */
-    void released() {
+    void onLeaseReleased() {
         if (phase != Phase.STEPPING_DOWN) {
             return;
         }
@@ -260,13 +260,13 @@ final class Election {
     }
 
     /** Called when the lease was refused or lost. */
-    void leaseLost() {
+    void onLeaseLost() {
         if (hasLease()) {
             long term = view.term();
             endTerm("the lease was lost");
             view.sendAll(new Resigned(term, null));
             backoff.endAt(view.isAlone() ? now : now + window);
-        } else if (isTakingLease()) {
+        } else if (isAcquiringLease()) {
             failElection(ElectionOutcome.NOT_TAKEN, "the lease was not acquired");
         }
     }
@@ -285,13 +285,13 @@ final class Election {
         if (phase == Phase.CANDIDATE || phase == Phase.VOTING || phase == Phase.DECIDED) {
             abandon("this instance is leaving");
         }
-        view.broadcastStanding(candidacyPriority(), now);
+        view.broadcastStatus(candidacyPriority(), now);
     }
 
     void rejoin() {
         mayLead = settings.mayLead();
         backoff.endCooldown(now);
-        view.broadcastStanding(candidacyPriority(), now);
+        view.broadcastStatus(candidacyPriority(), now);
     }
 
     // ---- other processes
@@ -305,22 +305,22 @@ final class Election {
             backoff.notBefore(now);
         }
         if (backoff.isReservedFor(process)) {
-            notTaken(process + " won, but is no longer linked");
+            onLeaseNotAcquired(process + " won, but is no longer linked");
         }
     }
 
     void received(ProcessId from, ElectionMessage message) {
         if (message instanceof Call call && call.number() >= number) {
             onCall(from, call);
-        } else if (message instanceof Answer answer) {
+        } else if (message instanceof CallResponse answer) {
             ballot.add(from, answer);
             countResponses();
         } else if (message instanceof Decided decided && decided.number() >= number) {
             decided(from, decided);
         } else if (message instanceof Declined declined && declined.number() == number && backoff.isReservedFor(from)) {
-            notTaken(from + " declined the lease");
-        } else if (message instanceof Standing standing) {
-            onStanding(from, standing);
+            onLeaseNotAcquired(from + " declined the lease");
+        } else if (message instanceof LeaderReport status) {
+            onStatus(from, status);
         } else if (message instanceof Resigned resigned && resigned.term() >= view.term()) {
             resigned(from, resigned);
         }
@@ -334,9 +334,9 @@ final class Election {
         }
         backoff.notBefore(now + 2 * window);
         if (view.leader() != null) {
-            view.sendStanding(sender, candidacyPriority(), now);
+            view.sendStatus(sender, candidacyPriority(), now);
         }
-        outlet.send(sender, outlet.answer(number, candidacyPriority()));
+        outlet.send(sender, outlet.createAnswer(number, candidacyPriority()));
     }
 
     private void decided(ProcessId sender, Decided decided) {
@@ -357,7 +357,7 @@ final class Election {
         backoff.reserve(decided.winner(), now);
         String reason = " has won election " + number + ": " + result.reason();
         if (decided.winner().equals(self)) {
-            takeLease("it" + reason);
+            acquireLease("it" + reason);
         } else {
             transitionTo(sender.equals(self) ? Phase.DECIDED : Phase.FOLLOWER, decided.winner() + reason);
         }
@@ -371,18 +371,18 @@ final class Election {
         } else if (phase == Phase.FOLLOWER && next != null) {
             backoff.reserve(next, now);
             if (next.equals(self) && mayLead) {
-                takeLease(from + " is handing over to it");
+                acquireLease(from + " is handing over to it");
             }
         }
     }
 
-    private void onStanding(ProcessId from, Standing standing) {
-        if (hasLease() && standing.leader() != null && standing.term() > view.term()) {
+    private void onStatus(ProcessId from, LeaderReport status) {
+        if (hasLease() && status.leader() != null && status.term() > view.term()) {
             // A later lease exists, so this lease must have ended
             outlet.giveUpLease();
-            leaseLost();
+            onLeaseLost();
         }
-        if (!view.update(from, standing, candidacyPriority(), now)) {
+        if (!view.update(from, status, candidacyPriority(), now)) {
             return;
         }
         if (phase != Phase.FOLLOWER) {
@@ -392,7 +392,7 @@ final class Election {
             withdraw();
             transitionTo(Phase.FOLLOWER, currentLeader + " is the leader");
         }
-        backoff.settled();
+        backoff.reset();
     }
 
     private void transitionTo(Phase next, String reason) {

@@ -52,11 +52,11 @@ final class ElectionBackoff {
     }
 
     /** Records a failed election. The delay doubles each time, up to the lease duration. */
-    void failed(long now) {
+    void recordFailure(long now) {
         endAt(now + Math.min(lease, window << Math.min(failures++, MAX_DOUBLINGS)));
     }
 
-    void settled() {
+    void reset() {
         failures = 0;
         winner = null;
     }

@@ -18,7 +18,7 @@ sealed interface ElectionMessage {
      * The response to a {@link Call}. A null priority means that the sender is not willing to lead. The load is a
      * percentage, or -1 if unknown.
      */
-    record Answer(long number, @Nullable Integer priority, VectorClock clock, long startedAt, int load)
+    record CallResponse(long number, @Nullable Integer priority, VectorClock clock, long startedAt, int load)
             implements ElectionMessage {}
 
     /**
@@ -46,7 +46,7 @@ sealed interface ElectionMessage {
      * @param term the term of the latest known leader, or 0 if there was none
      * @param age the age of the information about the leader, in milliseconds
      */
-    record Standing(
+    record LeaderReport(
             @Nullable Integer priority,
             boolean seesLeader,
             @Nullable ProcessId leader,

@@ -6,12 +6,12 @@ import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
-import io.coordination.election.ElectionMessage.Answer;
+import io.coordination.election.ElectionMessage.CallResponse;
 import io.coordination.election.ElectionMessage.Call;
 import io.coordination.election.ElectionMessage.Decided;
 import io.coordination.election.ElectionMessage.Declined;
 import io.coordination.election.ElectionMessage.Resigned;
-import io.coordination.election.ElectionMessage.Standing;
+import io.coordination.election.ElectionMessage.LeaderReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ final class ElectionWire {
         ElectionMessage message = envelope.message();
         if (message instanceof Call call) {
             writer.kind(0, call.number());
-        } else if (message instanceof Answer answer) {
+        } else if (message instanceof CallResponse answer) {
             writer.kind(1, answer.number());
             writer.priority(answer.priority());
             writer.bytes(answer.clock().toBytes());
@@ -48,7 +48,7 @@ final class ElectionWire {
             writer.number(decided.ending(), MAX_NUMBER);
         } else if (message instanceof Declined declined) {
             writer.kind(3, declined.number());
-        } else if (message instanceof Standing standing) {
+        } else if (message instanceof LeaderReport standing) {
             writer.octet(4);
             writer.priority(standing.priority());
             writer.octet(standing.seesLeader() ? 1 : 0);
@@ -123,10 +123,10 @@ final class ElectionWire {
         ElectionMessage message() throws MalformedMessageException {
             return switch (choice(5)) {
                 case 0 -> new Call(positive());
-                case 1 -> new Answer(positive(), priority(), clock(), signed(), load());
+                case 1 -> new CallResponse(positive(), priority(), clock(), signed(), load());
                 case 2 -> new Decided(positive(), candidates(), number(MAX_NUMBER));
                 case 3 -> new Declined(number(MAX_NUMBER));
-                case 4 -> new Standing(priority(), choice(1) == 1, process(), number(MAX_NUMBER), number(MAX_NUMBER));
+                case 4 -> new LeaderReport(priority(), choice(1) == 1, process(), number(MAX_NUMBER), number(MAX_NUMBER));
                 default -> new Resigned(positive(), process());
             };
         }

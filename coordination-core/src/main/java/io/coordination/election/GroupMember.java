@@ -4,7 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Destination;
 import io.coordination.channel.Lane;
-import io.coordination.election.ElectionMessage.Answer;
+import io.coordination.election.ElectionMessage.CallResponse;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockStatus;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * This instance's membership in one group. Executes the effects of its {@link Election}, and stops the leader's work.
  * Only {@link #term} is used outside of steps.
  */
-final class GroupMember implements ElectionOutlet {
+final class GroupMember implements ElectionEffects {
 
     static final Destination ELECTION = new Destination("election");
 
@@ -40,7 +40,7 @@ final class GroupMember implements ElectionOutlet {
     private final GroupSettings settings;
     private final Participant participant;
     private final Stepper stepper;
-    private final Listeners listeners;
+    private final LeadershipListeners listeners;
     private final Observers<ElectionObserver> observers;
     private final long startedAt;
     private @Nullable RequestedLease lock;
@@ -58,7 +58,7 @@ final class GroupMember implements ElectionOutlet {
             GroupSettings settings,
             Participant participant,
             Stepper stepper,
-            Listeners listeners,
+            LeadershipListeners listeners,
             Observers<ElectionObserver> observers) {
         this.group = group;
         this.settings = settings;
@@ -90,30 +90,30 @@ final class GroupMember implements ElectionOutlet {
 
     /** Returns the time at which the next action is due. */
     long tick(long now) {
-        if (election.due() <= now) {
+        if (election.nextDeadline() <= now) {
             election.at(now).tick();
         }
         if (nextLeaderPollAt <= now) {
             nextLeaderPollAt = now + LEADER_POLL_INTERVAL;
             pollStoreForLeader();
         }
-        LeaderTerm stopping = term;
-        if (stopDeadline != Alarm.NEVER && stopping != null) {
+        LeaderTerm stoppingTerm = term;
+        if (stopDeadline != Alarm.NEVER && stoppingTerm != null) {
             boolean isLate = stopDeadline <= now;
-            if (isLate && !stopping.isIdle()) {
-                Leader lateLeader = new Leader(participant.self(), stopping.term());
-                int bodies = stopping.bodies.size();
-                int listenerCount = stopping.listeners.size();
+            if (isLate && !stoppingTerm.isIdle()) {
+                Leader lateLeader = new Leader(participant.self(), stoppingTerm.term());
+                int bodies = stoppingTerm.bodies.size();
+                int listenerCount = stoppingTerm.listeners.size();
                 notifyObservers(observer -> observer.notStopped(group, lateLeader, bodies, listenerCount));
             }
-            if (isLate || stopping.isIdle() && !election.ballot.isOpen()) {
+            if (isLate || stoppingTerm.isIdle() && !election.ballot.isOpen()) {
                 LeaderTerm ended = endTerm();
                 releaseLease();
-                election.at(now).released();
+                election.at(now).onLeaseReleased();
                 complete(ended);
             }
         }
-        return Math.min(Math.min(election.due(), nextLeaderPollAt), stopDeadline);
+        return Math.min(Math.min(election.nextDeadline(), nextLeaderPollAt), stopDeadline);
     }
 
     /**
@@ -144,7 +144,7 @@ final class GroupMember implements ElectionOutlet {
         return term == leaderTerm && leaderTerm.isHeld() && leaderTerm.bodies.add(body);
     }
 
-    void notifyCurrentState(Listeners.Registration listener, long now) {
+    void notifyCurrentState(LeadershipListeners.Registration listener, long now) {
         Leader currentLeader = status(now).leader();
         LeaderTerm currentTerm = term;
         stepper.afterwards(() -> listener.enqueue(target -> target.changed(group, currentLeader), () -> {}));
@@ -163,37 +163,37 @@ final class GroupMember implements ElectionOutlet {
         if (!newTerm.isHeld()) {
             // This process was paused when the lease was granted, and the lease has since expired
             releaseLease();
-            election.at(now).leaseLost();
-        } else if (!election.at(now).leaseTaken(acquired.token().value())) {
+            election.at(now).onLeaseLost();
+        } else if (!election.at(now).onLeaseAcquired(acquired.token().value())) {
             releaseLease();
         } else {
             term = newTerm;
             listeners
-                    .all()
-                    .forEach(each ->
-                            stepper.afterwards(() -> each.enqueue(listener -> listener.elected(newTerm), () -> {})));
+                    .registrations()
+                    .forEach(registration ->
+                            stepper.afterwards(() -> registration.enqueue(listener -> listener.elected(newTerm), () -> {})));
         }
     }
 
     private void onLeaseLost(long now) {
         LeaderTerm ended = endTerm();
         revoke(ended);
-        election.at(now).leaseLost();
+        election.at(now).onLeaseLost();
         complete(ended);
     }
 
     /**
      * Ends the work of this term by interrupting its calls and notifying its listeners. Has no effect if called again.
      */
-    private void revoke(@Nullable LeaderTerm ending) {
-        if (ending != null && !ending.isEnded) {
-            ending.isEnded = true;
-            ending.bodies.forEach(body -> stepper.afterwards(body.stop));
-            List<Listeners.Registration> registrations = List.copyOf(listeners.all());
-            ending.listeners.addAll(registrations);
-            for (Listeners.Registration each : registrations) {
-                Runnable returned = () -> stepper.act(now -> ending.listeners.remove(each));
-                stepper.afterwards(() -> each.enqueue(listener -> listener.revoked(ending), returned));
+    private void revoke(@Nullable LeaderTerm endingTerm) {
+        if (endingTerm != null && !endingTerm.isEnded) {
+            endingTerm.isEnded = true;
+            endingTerm.bodies.forEach(body -> stepper.afterwards(body.stop));
+            List<LeadershipListeners.Registration> registrations = List.copyOf(listeners.registrations());
+            endingTerm.listeners.addAll(registrations);
+            for (LeadershipListeners.Registration registration : registrations) {
+                Runnable onReturn = () -> stepper.act(now -> endingTerm.listeners.remove(registration));
+                stepper.afterwards(() -> registration.enqueue(listener -> listener.revoked(endingTerm), onReturn));
             }
         }
     }
@@ -229,8 +229,8 @@ final class GroupMember implements ElectionOutlet {
                 participant.locks(),
                 Resource.of("election", group),
                 options(LOCK_LEASE.plus(settings.window()), settings.window().multipliedBy(2)),
-                (acquired, now) -> election.at(now).lockTaken(acquired.token().value()),
-                now -> election.at(now).lockLost());
+                (acquired, now) -> election.at(now).onLockAcquired(acquired.token().value()),
+                now -> election.at(now).onLockLost());
     }
 
     @Override
@@ -288,8 +288,8 @@ final class GroupMember implements ElectionOutlet {
     }
 
     @Override
-    public Answer answer(long number, @Nullable Integer priority) {
-        return new Answer(
+    public CallResponse createAnswer(long number, @Nullable Integer priority) {
+        return new CallResponse(
                 number,
                 priority,
                 participant.clock().get(),

@@ -1,7 +1,7 @@
 package io.coordination.election;
 
 import io.coordination.ProcessId;
-import io.coordination.election.ElectionMessage.Standing;
+import io.coordination.election.ElectionMessage.LeaderReport;
 import io.coordination.election.GroupSettings.Preference;
 import io.coordination.lock.FencingToken;
 import io.coordination.time.Alarm;
@@ -34,7 +34,7 @@ final class GroupView {
     private final String group;
     private final ProcessId self;
     private final GroupSettings settings;
-    private final ElectionOutlet outlet;
+    private final ElectionEffects effects;
 
     private @Nullable ProcessId leader;
     private long term;
@@ -58,11 +58,11 @@ final class GroupView {
      */
     private record LinkedProcess(@Nullable Integer priority, boolean seesLeader, long since) {}
 
-    GroupView(String group, ProcessId self, GroupSettings settings, ElectionOutlet outlet) {
+    GroupView(String group, ProcessId self, GroupSettings settings, ElectionEffects effects) {
         this.group = group;
         this.self = self;
         this.settings = settings;
-        this.outlet = outlet;
+        this.effects = effects;
     }
 
     // ---- Leader
@@ -91,7 +91,7 @@ final class GroupView {
 
     void decided(ElectionResult result) {
         lastResult = result;
-        outlet.notifyObservers(observer -> observer.decided(group, result));
+        effects.notifyObservers(observer -> observer.decided(group, result));
     }
 
     /**
@@ -149,7 +149,7 @@ final class GroupView {
         if (!Objects.equals(reportedLeader, currentLeader)) {
             reportedLeader = currentLeader;
             reportedSince = now;
-            outlet.notifyObservers(observer -> observer.leader(group, currentLeader));
+            effects.notifyObservers(observer -> observer.leader(group, currentLeader));
         }
     }
 
@@ -170,9 +170,9 @@ final class GroupView {
     void link(ProcessId process, @Nullable Integer localPriority, long now) {
         linked.put(process, new LinkedProcess(null, true, now));
         if (process.equals(leader())) {
-            broadcastStanding(localPriority, now);
+            broadcastStatus(localPriority, now);
         } else {
-            sendStanding(process, localPriority, now);
+            sendStatus(process, localPriority, now);
         }
     }
 
@@ -187,7 +187,7 @@ final class GroupView {
         }
         lostAt = now;
         reportLeader(now);
-        broadcastStanding(localPriority, now);
+        broadcastStatus(localPriority, now);
         return true;
     }
 
@@ -195,24 +195,24 @@ final class GroupView {
      * Processes another process's report of the current leader and of its own candidacy. Returns whether this is new
      * information about a leader that is still alive.
      */
-    boolean update(ProcessId from, Standing standing, @Nullable Integer localPriority, long now) {
+    boolean update(ProcessId from, LeaderReport report, @Nullable Integer localPriority, long now) {
         linked.computeIfPresent(from, (key, previous) -> {
-            long since = Objects.equals(previous.priority, standing.priority()) ? previous.since : now;
-            return new LinkedProcess(standing.priority(), standing.seesLeader(), since);
+            long since = Objects.equals(previous.priority, report.priority()) ? previous.since : now;
+            return new LinkedProcess(report.priority(), report.seesLeader(), since);
         });
-        ProcessId currentLeader = standing.leader();
-        long at = now - Math.min(standing.age(), MAX_AGE_MILLIS) * NANOS_PER_MILLI;
+        ProcessId currentLeader = report.leader();
+        long at = now - Math.min(report.age(), MAX_AGE_MILLIS) * NANOS_PER_MILLI;
         if (currentLeader == null
                 || currentLeader.equals(self)
                 || self.equals(leader())
-                || !update(currentLeader, standing.term(), at, now)) {
+                || !update(currentLeader, report.term(), at, now)) {
             return false;
         }
         if (from.equals(currentLeader)) {
             // Relay the report to processes that have no link to the leader
             linked.forEach((other, known) -> {
                 if (!known.seesLeader && !other.equals(from)) {
-                    sendStanding(other, localPriority, now);
+                    sendStatus(other, localPriority, now);
                 }
             });
         }
@@ -262,24 +262,24 @@ final class GroupView {
     }
 
     void sendAll(ElectionMessage message) {
-        linked.keySet().forEach(process -> outlet.send(process, message));
+        linked.keySet().forEach(process -> effects.send(process, message));
     }
 
     /** @param localPriority the priority of this process, or null if it is not a candidate */
-    void sendStanding(ProcessId to, @Nullable Integer localPriority, long now) {
+    void sendStatus(ProcessId to, @Nullable Integer localPriority, long now) {
         ProcessId currentLeader = leader();
         boolean seesLeader = currentLeader != null && (currentLeader.equals(self) || linked.containsKey(currentLeader));
         long age = self.equals(leader) ? 0 : (now - lastSeenAt) / NANOS_PER_MILLI;
-        outlet.send(to, new Standing(localPriority, seesLeader, currentLeader, term, age));
+        effects.send(to, new LeaderReport(localPriority, seesLeader, currentLeader, term, age));
     }
 
-    void broadcastStanding(@Nullable Integer localPriority, long now) {
-        linked.keySet().forEach(process -> sendStanding(process, localPriority, now));
+    void broadcastStatus(@Nullable Integer localPriority, long now) {
+        linked.keySet().forEach(process -> sendStatus(process, localPriority, now));
     }
 
     void sendHeartbeatIfDue(@Nullable Integer localPriority, long now) {
         if (nextHeartbeatAt <= now) {
-            broadcastStanding(localPriority, now);
+            broadcastStatus(localPriority, now);
             nextHeartbeatAt = now + (self.equals(leader) ? LEADER_HEARTBEAT_NANOS : FOLLOWER_HEARTBEAT_NANOS);
         }
     }

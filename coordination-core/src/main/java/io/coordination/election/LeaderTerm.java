@@ -18,7 +18,7 @@ final class LeaderTerm implements Leadership {
     final Set<LeaderWork> bodies = new HashSet<>();
 
     /** The listeners that were notified of the end of the term and have not returned yet. */
-    final Set<Listeners.Registration> listeners = new HashSet<>();
+    final Set<LeadershipListeners.Registration> listeners = new HashSet<>();
 
     final CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
 
@@ -62,7 +62,7 @@ final class LeaderTerm implements Leadership {
     /** Work that has called {@link System#exit} counts as finished. */
     boolean isIdle() {
         return bodies.stream().allMatch(body -> body.isExiting.getAsBoolean())
-                && listeners.stream().allMatch(Listeners.Registration::isExiting);
+                && listeners.stream().allMatch(LeadershipListeners.Registration::isExiting);
     }
 
     @Override

@@ -36,7 +36,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
 
     private final @Nullable Channel channel;
     private final Stepper stepper;
-    private final Listeners listeners;
+    private final LeadershipListeners listeners;
     private final SortedMap<String, GroupMember> groups = new TreeMap<>();
     private final Duration stopWithin;
 
@@ -53,10 +53,10 @@ final class LeaseCoordinator implements InstanceCoordinator {
             List<ElectionObserver> customObservers) {
         channel = participant.channel();
         stepper = new Stepper(participant.time(), sharedScheduler, this::settle);
-        listeners = new Listeners(callbacks);
-        List<ElectionObserver> all = new ArrayList<>(customObservers);
-        all.add(listeners);
-        Observers<ElectionObserver> observers = new Observers<>(all);
+        listeners = new LeadershipListeners(callbacks);
+        List<ElectionObserver> allObservers = new ArrayList<>(customObservers);
+        allObservers.add(listeners);
+        Observers<ElectionObserver> observers = new Observers<>(allObservers);
         settingsByGroup.forEach((name, settings) ->
                 groups.put(name, new GroupMember(name, settings, participant, stepper, listeners, observers)));
         stopWithin = settingsByGroup.values().stream()
@@ -173,9 +173,9 @@ final class LeaseCoordinator implements InstanceCoordinator {
     public Subscription watch(LeadershipListener listener) {
         Objects.requireNonNull(listener, "listener");
         return stepper.take(now -> {
-            Listeners.Registration registration = listeners.add(listener);
+            LeadershipListeners.Registration registration = listeners.add(listener);
             groups.values().forEach(member -> member.notifyCurrentState(registration, now));
-            return () -> listeners.all().remove(registration);
+            return () -> listeners.registrations().remove(registration);
         });
     }
 

@@ -19,12 +19,12 @@ public final class Firing {
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
     private final JobWorker worker;
-    private final JobWatch job;
+    private final JobStateMachine job;
     private volatile boolean isEnded;
     private volatile @Nullable JobTick tick;
     private volatile boolean isClaimed;
 
-    Firing(JobWorker worker, JobWatch job) {
+    Firing(JobWorker worker, JobStateMachine job) {
         this.worker = worker;
         this.job = job;
     }
@@ -33,12 +33,12 @@ public final class Firing {
      * Ends this call if this instance has stopped or knows that the tick has been claimed, and returns whether it did
      * so. This matters because the call may have waited a long time for a thread.
      */
-    public boolean endIfTaken() {
+    public boolean endIfAlreadyClaimed() {
         if (worker.locked(now -> !worker.isStopped() && job.isDue(now))) {
             return false;
         }
         isEnded = true;
-        worker.change(job::dismiss);
+        worker.update(job::dismiss);
         return true;
     }
 
@@ -49,7 +49,7 @@ public final class Firing {
     public @Nullable JobTick begin(Hold hold) {
         Change change = worker.locked(now -> job.claim(hold, now));
         if (change == null) {
-            worker.change(now -> {});
+            worker.update(now -> {});
         } else {
             write(change);
         }
@@ -61,20 +61,20 @@ public final class Firing {
         try {
             if (!worker.locked(now -> job.isStoreUnavailable())) {
                 isClaimed = !worker.store().replace(List.of(change)).isEmpty();
-                worker.change(now -> onClaimResponse(change, now));
+                worker.update(now -> onClaimResponse(change, now));
                 return;
             }
         } catch (RuntimeException failure) {
             log.debug("The store did not respond to the claim for the job {}", job.name, failure);
         }
-        worker.change(now -> tick = job.onClaimFailure(now));
+        worker.update(now -> tick = job.onClaimFailure(now));
     }
 
     private void onClaimResponse(Change change, Now now) {
         tick = job.onClaimResponse(change, isClaimed, now);
         if (!isClaimed) {
             // One read saves the calls queued behind this one from making claims that would also fail
-            worker.jobs.values().stream().filter(JobWatch::isDispatched).forEach(waiting -> waiting.refresh(now));
+            worker.jobs.values().stream().filter(JobStateMachine::isDispatched).forEach(waiting -> waiting.refresh(now));
         }
     }
 
@@ -96,7 +96,7 @@ public final class Firing {
         }
         isEnded = true;
         String warning = worker.store().warning();
-        worker.change(now -> {
+        worker.update(now -> {
             if (tick == null) {
                 job.decline(ending, now);
             } else if (ending instanceof Ending.Ran ran) {
@@ -107,7 +107,7 @@ public final class Firing {
                 job.refused(ending, warning, now);
             }
         });
-        return worker.locked(now -> worker.whenWritten(job));
+        return worker.locked(now -> worker.whenEndStored(job));
     }
 
     /** A failure during shutdown counts as a crash, because a shutdown interrupts jobs and closes their resources. */

@@ -70,19 +70,19 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
             String job, JobSettings settings, Schedule schedule, Duration initialDelay, Consumer<Firing> dispatcher) {
         worker.open(stores);
         Registration registration = worker.locked(now -> {
-            JobWatch watch =
-                    worker.jobs.computeIfAbsent(job, name -> new JobWatch(name, settings, owners.get(), instance));
+            JobStateMachine watch =
+                    worker.jobs.computeIfAbsent(job, name -> new JobStateMachine(name, settings, owners.get(), instance));
             Timetable.Entry entry =
                     watch.timetable.add(schedule, now.nanos() + initialDelay.toNanos(), () -> fire(watch, dispatcher));
             watch.refresh(now);
-            return () -> worker.change(later -> watch.timetable.remove(entry));
+            return () -> worker.update(later -> watch.timetable.remove(entry));
         });
-        worker.change(now -> {});
+        worker.update(now -> {});
         listeners.forEach(listener -> listener.accept(job));
         return registration;
     }
 
-    private void fire(JobWatch job, Consumer<Firing> dispatcher) {
+    private void fire(JobStateMachine job, Consumer<Firing> dispatcher) {
         Firing firing = new Firing(worker, job);
         try {
             dispatcher.accept(firing);
@@ -98,7 +98,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
      * set its clock to a different date.
      */
     public void shiftClock(Duration shift) {
-        worker.change(now -> worker.clock.shiftBy(shift));
+        worker.update(now -> worker.clock.shiftBy(shift));
     }
 
     /** Sets the {@linkplain #currentTick() tick} of the calling thread, or removes it. */
@@ -114,18 +114,18 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
      * Stops calling jobs until {@link #resume} is called. Runs in progress continue, and count as crashed if they fail.
      */
     public void stop() {
-        worker.change(now -> worker.setStopped(true));
+        worker.update(now -> worker.setStopped(true));
     }
 
     /** Like {@link #stop}, but permanent. A run whose outcome cannot be stored then counts as crashed. */
     @Override
     public void close() {
-        worker.change(now -> worker.close());
+        worker.update(now -> worker.close());
     }
 
     /** Resumes calling jobs. */
     public void resume() {
-        worker.change(now -> worker.setStopped(false));
+        worker.update(now -> worker.setStopped(false));
     }
 
     /**
@@ -134,7 +134,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
      */
     public CompletableFuture<@Nullable Void> flush() {
         return CompletableFuture.allOf(worker.locked(
-                now -> worker.jobs.values().stream().map(worker::whenWritten).toArray(CompletableFuture<?>[]::new)));
+                now -> worker.jobs.values().stream().map(worker::whenEndStored).toArray(CompletableFuture<?>[]::new)));
     }
 
     @Override
@@ -149,7 +149,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
                 .toList());
     }
 
-    private Optional<JobWatch> find(String job) {
+    private Optional<JobStateMachine> find(String job) {
         return Optional.ofNullable(worker.jobs.get(job)).filter(watch -> !watch.timetable.isEmpty());
     }
 
@@ -180,7 +180,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
 
     @Override
     public void runNow(String job) {
-        worker.change(now -> find(job)
+        worker.update(now -> find(job)
                 .orElseThrow(() -> new IllegalArgumentException("The instance " + instance + " has no job \""
                         + LogText.of(job) + "\". Use a name that ScheduledJobs.names() returns."))
                 .request(now));

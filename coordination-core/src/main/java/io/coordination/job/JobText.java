@@ -33,7 +33,7 @@ final class JobText {
 
     private JobText() {}
 
-    static String of(JobState state) {
+    static String format(JobState state) {
         StringBuilder text = new StringBuilder(line(
                 "job",
                 state.lastCronTick(),
@@ -107,7 +107,7 @@ final class JobText {
                 duration(words[6]));
     }
 
-    static String of(JobRun run) {
+    static String format(JobRun run) {
         return line(
                 run.outcome(),
                 words(run.tick()),

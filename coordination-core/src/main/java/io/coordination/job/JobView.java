@@ -54,7 +54,7 @@ final class JobView {
     /** Versions are derived from the clock, so that they keep increasing even if the store loses the row. */
     Change change(JobState next, String history, Now now) {
         long nextVersion = Math.max(version + 1, now.time().toEpochMilli());
-        return new Change(job, version, new Row(nextVersion, JobText.of(next)), history);
+        return new Change(job, version, new Row(nextVersion, JobText.format(next)), history);
     }
 
     /** Continues with a state that is not in the store. No change can be written on top of it. */

@@ -2,7 +2,7 @@ package io.coordination.job;
 
 import io.coordination.job.JobStore.Change;
 import io.coordination.job.JobStore.Rows;
-import io.coordination.job.JobWatch.Effect;
+import io.coordination.job.JobStateMachine.Effect;
 import io.coordination.runtime.Outage;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Drives the {@link JobWatch} of every job on an instance. Jobs that are due at the same time share one read and one
+ * Drives the {@link JobStateMachine} of every job on an instance. Jobs that are due at the same time share one read and one
  * write. This object's monitor guards all watches, and is never held while calling the store or a job.
  */
 final class JobWorker {
@@ -41,20 +41,20 @@ final class JobWorker {
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
     /** A job in one round, with its claim count at the start of the round. */
-    private record DueJob(JobWatch job, long claims) {
+    private record DueJob(JobStateMachine job, long claims) {
 
         boolean isCurrent() {
             return job.claims() == claims;
         }
     }
 
-    final Map<String, JobWatch> jobs = new TreeMap<>();
+    final Map<String, JobStateMachine> jobs = new TreeMap<>();
     final StoreClock clock;
 
     private final TimeSource time;
     private final SerialTask task;
     private final Outage outage = new Outage("Job scheduling", "store", log);
-    private final Map<JobWatch, CompletableFuture<@Nullable Void>> unwrittenEnds = new LinkedHashMap<>();
+    private final Map<JobStateMachine, CompletableFuture<@Nullable Void>> unwrittenEnds = new LinkedHashMap<>();
     private final AtomicReference<@Nullable JobStore> store = new AtomicReference<>();
     private long refreshAt;
     private boolean isClosed;
@@ -63,7 +63,7 @@ final class JobWorker {
     JobWorker(Executor executor, TimeSource time, Scheduler scheduler) {
         this.time = time;
         this.clock = new StoreClock(time.now());
-        this.task = new SerialTask("Job scheduling", this::round, executor, time, scheduler);
+        this.task = new SerialTask("Job scheduling", this::runRound, executor, time, scheduler);
     }
 
     void open(Supplier<JobStore> stores) {
@@ -84,7 +84,7 @@ final class JobWorker {
     }
 
     /** Changes the watches and requests a round. */
-    void change(Consumer<Now> action) {
+    void update(Consumer<Now> action) {
         synchronized (this) {
             action.accept(clock.at(time.nanos()));
         }
@@ -115,13 +115,13 @@ final class JobWorker {
      * Returns a future that completes when the end of the job's last run has been stored, or storing it has failed. The
      * caller must hold the monitor.
      */
-    CompletableFuture<@Nullable Void> whenWritten(JobWatch job) {
+    CompletableFuture<@Nullable Void> whenEndStored(JobStateMachine job) {
         return job.hasUnwrittenEnd()
                 ? unwrittenEnds.computeIfAbsent(job, key -> new CompletableFuture<>())
                 : CompletableFuture.completedFuture(null);
     }
 
-    private void round() {
+    private void runRound() {
         List<Runnable> calls = new ArrayList<>();
         try {
             List<DueJob> due = locked(this::due);
@@ -160,11 +160,11 @@ final class JobWorker {
                 .toList();
     }
 
-    private Stream<JobWatch> active() {
+    private Stream<JobStateMachine> active() {
         return jobs.values().stream().filter(job -> !isStopped || (job.hasLocalRun() && !abandonsEndOf(job)));
     }
 
-    private boolean abandonsEndOf(JobWatch job) {
+    private boolean abandonsEndOf(JobStateMachine job) {
         return isClosed && job.hasUnwrittenEnd() && job.isStoreUnavailable();
     }
 
@@ -194,7 +194,7 @@ final class JobWorker {
         Map<DueJob, Change> changes = new LinkedHashMap<>();
         for (DueJob dueJob : due) {
             Effect effect = dueJob.isCurrent() && !dueJob.job.needsRead() ? dueJob.job.step(now) : null;
-            if (effect instanceof JobWatch.Write write) {
+            if (effect instanceof JobStateMachine.Write write) {
                 changes.put(dueJob, write.change());
             }
             dispatch(dueJob.job, effect, calls);
@@ -215,9 +215,9 @@ final class JobWorker {
         }
         synchronized (this) {
             Now now = clock.at(time.nanos());
-            changes.forEach((dueJob, change) -> {
+            changes.forEach((dueJob, update) -> {
                 if (dueJob.isCurrent()) {
-                    dueJob.job.written(change, written.contains(change.job()), now);
+                    dueJob.job.written(update, written.contains(update.job()), now);
                 }
             });
         }
@@ -233,10 +233,10 @@ final class JobWorker {
         }
     }
 
-    private void dispatch(JobWatch job, @Nullable Effect effect, List<Runnable> calls) {
-        if (effect instanceof JobWatch.Dispatch && isStopped) {
+    private void dispatch(JobStateMachine job, @Nullable Effect effect, List<Runnable> calls) {
+        if (effect instanceof JobStateMachine.Dispatch && isStopped) {
             job.dismiss(clock.at(time.nanos()));
-        } else if (effect instanceof JobWatch.Dispatch dispatch) {
+        } else if (effect instanceof JobStateMachine.Dispatch dispatch) {
             calls.add(dispatch.dispatcher());
         }
     }
@@ -248,8 +248,8 @@ final class JobWorker {
                 .removeIf(
                         end -> (!end.getKey().hasUnwrittenEnd() || end.getKey().isStoreUnavailable())
                                 && calls.add(() -> end.getValue().complete(null)));
-        jobs.values().removeIf(JobWatch::isRemoved);
-        long next = active().mapToLong(JobWatch::nextStepAt).min().orElse(Alarm.NEVER);
+        jobs.values().removeIf(JobStateMachine::isRemoved);
+        long next = active().mapToLong(JobStateMachine::nextStepAt).min().orElse(Alarm.NEVER);
         if (!isStopped && !jobs.isEmpty()) {
             next = Math.min(next, refreshAt);
         }

@@ -86,6 +86,6 @@ final class LocalRun {
         boolean repeats = result.outcome() == Outcome.SKIPPED
                 && state.wasSkipped()
                 && claim.tick().cause() != JobTick.Cause.MANUAL;
-        return repeats ? "" : JobText.of(result);
+        return repeats ? "" : JobText.format(result);
     }
 }

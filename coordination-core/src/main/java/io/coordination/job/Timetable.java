@@ -31,7 +31,7 @@ final class Timetable {
     /** A cursor further in the future than this was written with a wrong clock, and would stall the job. */
     private static final Duration MAXIMUM_LEAD = Duration.ofDays(1);
 
-    private static final Duration OVERDUE_AFTER = Duration.ofMinutes(1);
+    private static final Duration OVERDUE_THRESHOLD = Duration.ofMinutes(1);
 
     /**
      * One schedule.
@@ -47,7 +47,7 @@ final class Timetable {
 
     private final int catchUp;
     private final List<Entry> entries = new ArrayList<>();
-    private final Set<String> everStored = new HashSet<>();
+    private final Set<String> storedCursorIds = new HashSet<>();
 
     /** Ticks up to this time were missed by this instance. */
     private Instant missedUntil = Instant.EPOCH;
@@ -123,7 +123,7 @@ final class Timetable {
      * Returns the state with obsolete cursors removed and with a cursor for each cron schedule, so that a missed first
      * tick is detected too.
      */
-    JobState prepared(JobState state, Now now) {
+    JobState prepareState(JobState state, Now now) {
         Instant limit = now.time().plus(MAXIMUM_LEAD);
         Map<String, Instant> cursors = new HashMap<>(state.cursors());
         cursors.values().removeIf(limit::isBefore);
@@ -136,10 +136,10 @@ final class Timetable {
                 .forEach(cursors::remove);
         for (Entry entry : entries) {
             if (cursors.containsKey(entry.id)) {
-                everStored.add(entry.id);
+                storedCursorIds.add(entry.id);
             } else if (entry.schedule instanceof Cron) {
                 // If the store has lost the cursor, earlier ticks may already have run
-                cursors.put(entry.id, everStored.contains(entry.id) ? now.time() : now.timeAt(entry.startsAt));
+                cursors.put(entry.id, storedCursorIds.contains(entry.id) ? now.time() : now.timeAt(entry.startsAt));
             }
         }
         return state.withCursors(cursors, state.lastCronTick().isAfter(limit) ? Instant.EPOCH : state.lastCronTick());
@@ -201,10 +201,10 @@ final class Timetable {
 
     boolean isOverdue(JobState state, Now now) {
         Claim running = state.running();
-        Instant excusedUntil =
+        Instant graceUntil =
                 running == null ? state.heldUntil() : running.startedAt().plus(running.maximumHold());
-        Instant limit = now.time().minus(OVERDUE_AFTER);
-        return excusedUntil.isBefore(limit)
+        Instant limit = now.time().minus(OVERDUE_THRESHOLD);
+        return graceUntil.isBefore(limit)
                 && entries.stream()
                         .anyMatch(entry -> ticks(entry, state, now)
                                 .firstAfter(

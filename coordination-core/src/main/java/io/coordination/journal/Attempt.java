@@ -32,19 +32,19 @@ final class Attempt {
     }
 
     /** The owner's final write. */
-    sealed interface Closing {
+    sealed interface CloseAction {
 
         /** Nothing is left to undo. */
-        record Write(List<Change> changes) implements Closing {}
+        record Write(List<Change> changes) implements CloseAction {}
 
         /** Recovery undoes the remaining steps, using the results stored in the aborts. */
-        record Release(List<End> aborts) implements Closing {}
+        record Release(List<End> aborts) implements CloseAction {}
 
         /**
          * These steps kept running after the takeover, so their rollbacks must run again. The root comes first, even if
          * it needs no rollback.
          */
-        record Repeat(List<LateStep> steps) implements Closing {}
+        record Repeat(List<LateStep> steps) implements CloseAction {}
     }
 
     /**
@@ -226,23 +226,23 @@ final class Attempt {
     }
 
     /** Closes the attempt. Call this only when none of its bodies or rollbacks is still running in this process. */
-    Closing close() {
+    CloseAction close() {
         List<Step> pendingRollbacks =
                 steps.values().stream().filter(this::needsRollback).toList();
         if (verdict == Verdict.ABORTED) {
-            return new Closing.Repeat(lateSteps());
+            return new CloseAction.Repeat(lateSteps());
         }
         boolean isInDoubt = verdict == Verdict.IN_TRANSACTION || verdict == Verdict.UNANSWERED;
         if (isInDoubt || !pendingRollbacks.isEmpty() && verdict != Verdict.FORGOTTEN) {
-            return new Closing.Release(pendingRollbacks.stream()
+            return new CloseAction.Release(pendingRollbacks.stream()
                     .filter(step -> !step.result.isEmpty())
                     .map(step -> End.abort(step.intent.id(), step.result))
                     .toList());
         }
         boolean keepsResults = steps.values().stream().anyMatch(step -> step.intent.hasId() && isKept(step));
-        return new Closing.Write(steps.values().stream()
+        return new CloseAction.Write(steps.values().stream()
                 .map(step -> keepsResults
-                        ? Change.closing(step.intent, sentSuccess)
+                        ? Change.forClose(step.intent, sentSuccess)
                         : new Change(step.intent, Change.Kind.DELETE))
                 .toList());
     }

@@ -35,17 +35,17 @@ final class AttemptCloser {
     private final JournalContext context;
     private final Owner owner;
     private final LateSteps lateSteps;
-    private final Runnable recoverNow;
+    private final Runnable recoveryTrigger;
     private final BlockingQueue<Success> successes = new LinkedBlockingQueue<>(MAXIMUM_WAITING);
     private final Queue<Runnable> pendingRetries = new ConcurrentLinkedQueue<>();
     private final SerialTask writeTask;
     private final SerialTask retryTask;
 
-    AttemptCloser(JournalContext context, Owner owner, Runnable recoverNow) {
+    AttemptCloser(JournalContext context, Owner owner, Runnable recoveryTrigger) {
         this.context = context;
         this.owner = owner;
         this.lateSteps = new LateSteps(context, owner);
-        this.recoverNow = recoverNow;
+        this.recoveryTrigger = recoveryTrigger;
         this.writeTask = context.task("Cleaning up durable operations", this::writeSuccesses);
         this.retryTask = context.task("Closing a durable operation", this::retry);
     }
@@ -60,12 +60,12 @@ final class AttemptCloser {
         runOrRetry(attempt, () -> closeNow(attempt, success));
     }
 
-    private void runOrRetry(RunningAttempt attempt, Runnable closing) {
+    private void runOrRetry(RunningAttempt attempt, Runnable closeAction) {
         try {
-            closing.run();
+            closeAction.run();
         } catch (RuntimeException | Error failure) {
             log.debug("Closing the operation {} failed and will be retried", attempt.operationId(), failure);
-            pendingRetries.add(closing);
+            pendingRetries.add(closeAction);
             retryTask.requestAfter(DELAY);
         }
     }
@@ -86,8 +86,8 @@ final class AttemptCloser {
         if (attempt.queryState(Attempt::needsReadBeforeClose)) {
             attempt.resolveVerdict();
         }
-        Attempt.Closing closing = attempt.queryState(Attempt::close);
-        if (closing instanceof Attempt.Closing.Write write) {
+        Attempt.CloseAction closeAction = attempt.queryState(Attempt::close);
+        if (closeAction instanceof Attempt.CloseAction.Write write) {
             if (attempt.queryState(Attempt::verdict) == Attempt.Verdict.SUCCESS
                     && successes.offer(new Success(attempt.id, write.changes()))) {
                 writeTask.requestAfter(DELAY);
@@ -97,20 +97,20 @@ final class AttemptCloser {
             owner.leave(attempt.id);
             return;
         }
-        if (closing instanceof Attempt.Closing.Release release) {
+        if (closeAction instanceof Attempt.CloseAction.Release release) {
             owner.release(attempt.rootId(), release.aborts(), attempt.problem());
         }
         owner.leave(attempt.id);
-        if (closing instanceof Attempt.Closing.Repeat repeat && !repeat.steps().isEmpty()) {
+        if (closeAction instanceof Attempt.CloseAction.Repeat repeat && !repeat.steps().isEmpty()) {
             runOrRetry(attempt, () -> repeat(attempt, repeat.steps()));
         } else {
-            recoverNow.run();
+            recoveryTrigger.run();
         }
     }
 
     private void repeat(RunningAttempt attempt, List<Attempt.LateStep> steps) {
         if (lateSteps.write(attempt, steps)) {
-            recoverNow.run();
+            recoveryTrigger.run();
         } else {
             pendingRetries.add(() -> repeat(attempt, steps));
             retryTask.requestAfter(context.settings().pollInterval());
@@ -120,11 +120,11 @@ final class AttemptCloser {
     private void retry() {
         RuntimeException lastFailure = null;
         for (int remaining = pendingRetries.size(); remaining > 0; remaining--) {
-            Runnable closing = pendingRetries.remove();
+            Runnable closeAction = pendingRetries.remove();
             try {
-                closing.run();
+                closeAction.run();
             } catch (RuntimeException failure) {
-                pendingRetries.add(closing);
+                pendingRetries.add(closeAction);
                 lastFailure = failure;
             }
         }

@@ -33,7 +33,7 @@ final class AttemptLocks {
     }
 
     /** Returns the locks of a step that is about to begin on the calling thread. */
-    List<Resource> of(OperationContext step) {
+    List<Resource> collectLocks(OperationContext step) {
         Set<Resource> locks = new LinkedHashSet<>();
         step.lease()
                 .ifPresent(stepLease -> stepLease.byResource().values().forEach(held -> locks.add(held.resource())));
@@ -53,7 +53,7 @@ final class AttemptLocks {
 
     /** Runs a rollback under the retained locks. May be called on any thread. */
     void runUnder(Callable<?> rollback) throws Exception {
-        Rollbacks.runUnder(retained, rollback);
+        RollbackRunner.runWithLeases(retained, rollback);
     }
 
     void release() {

@@ -19,7 +19,7 @@ public record Change(Intent step, Kind kind) {
         DELETE
     }
 
-    static Change closing(Intent step, @Nullable End verdict) {
+    static Change forClose(Intent step, @Nullable End verdict) {
         return new Change(step, verdict != null && verdict.keeps(step.id()) ? Kind.KEEP : Kind.KEEP_WITHOUT_ID);
     }
 }

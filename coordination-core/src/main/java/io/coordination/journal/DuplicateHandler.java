@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Commits the intent of a call unless an earlier call has the same id. In that case, it returns the stored result,
  * waits for that result, or rejects the call.
  */
-record DuplicateHandler(InterceptedCall call, Definition definition, RunningAttempt attempt, JournalComponents parts) {
+record DuplicateHandler(InterceptedCall call, Definition definition, RunningAttempt attempt, JournalComponents components) {
 
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(10);
     private static final Duration MAX_BACKOFF = Duration.ofMillis(250);
@@ -22,8 +22,8 @@ record DuplicateHandler(InterceptedCall call, Definition definition, RunningAtte
     /** Returns null if the body may run. */
     OperationInterceptor.@Nullable Result begin(Intent intent) throws InterruptedException {
         while (true) {
-            String former = intent.hasId() ? stepWithFormerId(intent) : null;
-            String holder = former == null ? attempt.begin(intent) : former;
+            String formerStepId = intent.hasId() ? stepWithFormerId(intent) : null;
+            String holder = formerStepId == null ? attempt.begin(intent) : formerStepId;
             if (holder == null) {
                 return null;
             }
@@ -39,7 +39,7 @@ record DuplicateHandler(InterceptedCall call, Definition definition, RunningAtte
         String id = intent.operationId();
         boolean hasName = id.startsWith(intent.name() + ":");
         return definition.formerNames().stream()
-                .map(name -> parts.journal()
+                .map(name -> components.journal()
                         .stepWithId(
                                 name,
                                 hasName ? name + id.substring(intent.name().length()) : id))
@@ -56,8 +56,8 @@ record DuplicateHandler(InterceptedCall call, Definition definition, RunningAtte
                 throw new CancellationException(
                         "The operation " + call.id() + " was cancelled while it waited for an earlier call.");
             }
-            StoredAttempt other = parts.context().read(Intent.attemptOf(holder));
-            StoredAttempt.DuplicateOutcome status = other.duplicateOutcome(holder, intent.fingerprint());
+            StoredAttempt earlierAttempt = components.context().read(Intent.attemptOf(holder));
+            StoredAttempt.DuplicateOutcome status = earlierAttempt.duplicateOutcome(holder, intent.fingerprint());
             if (status == StoredAttempt.DuplicateOutcome.FREE) {
                 return null;
             }
@@ -69,39 +69,39 @@ record DuplicateHandler(InterceptedCall call, Definition definition, RunningAtte
                         null);
             }
             if (status == StoredAttempt.DuplicateOutcome.RESULT || attempt.hasSucceeded(holder)) {
-                return other.step(holder);
+                return earlierAttempt.step(holder);
             }
-            if (!isFreedByRecovery(other)) {
+            if (!isFreedByRecovery(earlierAttempt)) {
                 if (call.options().whenDuplicate() != WhenDuplicate.JOIN
                         || Intent.attemptOf(holder).equals(attempt.id)) {
                     throw call.duplicate(
                             "The operation " + call.id() + " was refused: a call with this id is still in progress."
                                     + " Retry later, or set whenDuplicate to JOIN.");
                 }
-                parts.context().sleep(backoff);
+                components.context().sleep(backoff);
                 backoff = Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
             }
         }
     }
 
     /** Recovers the attempt directly, because background recovery may be waiting for the turn that the caller holds. */
-    private boolean isFreedByRecovery(StoredAttempt other) throws InterruptedException {
-        if (!other.isOpen()) {
+    private boolean isFreedByRecovery(StoredAttempt earlierAttempt) throws InterruptedException {
+        if (!earlierAttempt.isOpen()) {
             // A paused owner inserted this step after the takeover, and its body never ran
-            parts.journal()
-                    .write(other.steps().stream()
+            components.journal()
+                    .write(earlierAttempt.steps().stream()
                             .filter(step -> step.progress().state() == Progress.State.NESTED)
                             .map(step -> new Change(step.intent(), Change.Kind.DELETE))
                             .toList());
             return true;
         }
-        boolean isClosed = !other.isWaiting()
-                && parts.owner().isOrphan(other)
-                && parts.recovery().recoverFor(call.context(), other);
-        String problem = other.root().progress().problem();
+        boolean isClosed = !earlierAttempt.isWaiting()
+                && components.owner().isOrphan(earlierAttempt)
+                && components.recovery().recoverFor(call.context(), earlierAttempt);
+        String problem = earlierAttempt.root().progress().problem();
         if (!isClosed && !problem.isEmpty()) {
-            throw Takeover.unfinished(
-                    "The id " + call.id(), other.root().intent().operationId(), problem);
+            throw Takeover.unfinishedError(
+                    "The id " + call.id(), earlierAttempt.root().intent().operationId(), problem);
         }
         return isClosed;
     }
@@ -110,7 +110,7 @@ record DuplicateHandler(InterceptedCall call, Definition definition, RunningAtte
         End end = step.end();
         try {
             Object value = definition.readResult(end == null ? "" : end.result());
-            parts.owner().storedResults.increment();
+            components.owner().storedResults.increment();
             return new OperationInterceptor.Result(value, null);
         } catch (RuntimeException ex) {
             throw new DurableOperationException(

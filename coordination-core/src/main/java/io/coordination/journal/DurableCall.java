@@ -18,14 +18,14 @@ import org.slf4j.Logger;
  * One call of a durable operation. It commits the intent before the body runs, records the end, and lets the rollback
  * run only if the journal allows it.
  */
-final class DurableCall implements Journaled {
+final class DurableCall implements JournaledInterceptor {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
     private final InterceptedCall call;
     private final CallArguments arguments;
     private final Definition definition;
-    private final JournalComponents parts;
+    private final JournalComponents components;
     private final OutermostInterceptor outermost;
     private final boolean isRoot;
     private @Nullable Intent intent;
@@ -38,22 +38,22 @@ final class DurableCall implements Journaled {
 
     private volatile Journal.@Nullable Transaction enclosingTransaction;
 
-    DurableCall(InterceptedCall call, CallArguments arguments, JournalComponents parts) {
+    DurableCall(InterceptedCall call, CallArguments arguments, JournalComponents components) {
         this.call = call;
         this.arguments = arguments;
         this.definition = arguments.definition();
-        this.parts = parts;
+        this.components = components;
         this.isRoot = call.outer() == null;
-        this.outermost = isRoot ? new OutermostInterceptor(call, this::toJson, parts) : rootOf(call.outermost(), parts);
+        this.outermost = isRoot ? new OutermostInterceptor(call, this::toJson, components) : rootOf(call.outermost(), components);
     }
 
-    private static OutermostInterceptor rootOf(InterceptedCall root, JournalComponents parts) {
+    private static OutermostInterceptor rootOf(InterceptedCall root, JournalComponents components) {
         OperationInterceptor existing = root.interceptor();
         if (existing == null) {
-            OutermostInterceptor created = new OutermostInterceptor(root, result -> "", parts);
+            OutermostInterceptor created = new OutermostInterceptor(root, result -> "", components);
             existing = root.interceptIfAbsent(created);
             if (!existing.equals(created)) {
-                parts.owner().leave(created.attempt().id);
+                components.owner().leave(created.attempt().id);
             }
         }
         return existing instanceof DurableCall durable ? durable.outermost : (OutermostInterceptor) existing;
@@ -83,11 +83,11 @@ final class DurableCall implements Journaled {
                 outermost.beginAsPlainRoot();
             }
             intent = newIntent();
-            stored = new DuplicateHandler(call, definition, attempt(), parts).begin(intent);
+            stored = new DuplicateHandler(call, definition, attempt(), components).begin(intent);
         } catch (OperationRejectedException | CancellationException | LeaseLostException refused) {
             throw refused;
         } catch (RuntimeException failure) {
-            parts.owner().refused.increment();
+            components.owner().refused.increment();
             throw DurableOperationException.unavailable("The operation " + call.id() + " has not begun", failure);
         }
         // If the lock was lost, its next holder may have checked for the intent before it was committed
@@ -105,7 +105,7 @@ final class DurableCall implements Journaled {
                 call.id(),
                 hasId,
                 Objects.requireNonNullElse(call.operation().key(), ""),
-                attempt().locks.of(call.context()),
+                attempt().locks.collectLocks(call.context()),
                 arguments.json(),
                 hasId ? arguments.fingerprint().get() : "",
                 definition.rollback() != null,
@@ -145,17 +145,17 @@ final class DurableCall implements Journaled {
         if (isRoot) {
             return outermost.afterBody(result);
         }
-        Journal.Transaction own = ownTransaction;
+        Journal.Transaction stepTransaction = ownTransaction;
         ownTransaction = null;
-        mayStillCommit |= own != null && !own.isCommitted();
+        mayStillCommit |= stepTransaction != null && !stepTransaction.isCommitted();
         if (!hasBegun() || result.failure() != null) {
             return result;
         }
         try {
-            enclosingTransaction = call.isAsync() ? null : parts.journal().transaction();
+            enclosingTransaction = call.isAsync() ? null : components.journal().transaction();
             // Commit separately: in an enclosing transaction, a crash would lose the result that the rollback needs
-            if (own == null || own.isCompleting() && !own.isCommitted()) {
-                End end = parts.journal().end(End.success(intent().id(), toJson(result.value())));
+            if (stepTransaction == null || stepTransaction.isCompleting() && !stepTransaction.isCommitted()) {
+                End end = components.journal().end(End.success(intent().id(), toJson(result.value())));
                 if (end == null || !end.isSuccess()) {
                     throw aborted();
                 }
@@ -190,7 +190,7 @@ final class DurableCall implements Journaled {
         attempt.updateState(state -> state.markLost(id, result));
         if (intent().hasRollback()) {
             try {
-                if (mayStillCommit && parts.journal().isEnding(id)) {
+                if (mayStillCommit && components.journal().isEnding(id)) {
                     throw new IllegalStateException("The transaction of the step has not ended in the database.");
                 }
                 attempt.resolveVerdict();
@@ -225,11 +225,11 @@ final class DurableCall implements Journaled {
                 original.lease(),
                 intent().attemptId());
         RollbackWatchdog watch = new RollbackWatchdog(
-                parts.context(),
-                parts.owner(),
+                components.context(),
+                components.owner(),
                 intent(),
-                (running, problem) -> parts.owner()
-                        .reportHanging(attempt().rootId(), parts.owner().running(), problem));
+                (running, problem) -> components.owner()
+                        .reportHanging(attempt().rootId(), components.owner().runningProgress(), problem));
         try {
             attempt().locks.runUnder(() -> {
                 rollback.undo(context);
@@ -254,7 +254,7 @@ final class DurableCall implements Journaled {
 
     private void markUndone() {
         try {
-            parts.journal().write(List.of(new Change(intent(), Change.Kind.UNDONE)));
+            components.journal().write(List.of(new Change(intent(), Change.Kind.UNDONE)));
         } catch (RuntimeException failure) {
             log.debug(
                     "Failed to record in the journal that {} was undone, so its rollback may run again",
@@ -265,7 +265,7 @@ final class DurableCall implements Journaled {
 
     @Override
     public void nested(String name) {
-        if (parts.definitions().isFirstPlainStep(name)) {
+        if (components.definitions().isFirstPlainStep(name)) {
             log.warn(
                     "The operation \"{}\" runs within the durable operation \"{}\", but is not durable. Its rollback will not run after a crash."
                             + " Make it durable too.",

@@ -23,12 +23,12 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
 
     private final Definition definition;
     private final Function<A, List<@Nullable Object>> toArguments;
-    private final JournalComponents parts;
+    private final JournalComponents components;
 
-    DurableOperation(Definition definition, Function<A, List<@Nullable Object>> toArguments, JournalComponents parts) {
+    DurableOperation(Definition definition, Function<A, List<@Nullable Object>> toArguments, JournalComponents components) {
         this.definition = definition;
         this.toArguments = toArguments;
-        this.parts = parts;
+        this.components = components;
     }
 
     /** Like {@link #of(Object, Operation)}, for a body that completes when it returns. */
@@ -54,30 +54,30 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
         try {
             stored = CallArguments.of(definition, arguments, operation.id() != null);
         } catch (DurableOperationException ex) {
-            parts.owner().refused.increment();
+            components.owner().refused.increment();
             throw ex;
         }
         // Always attach a rollback, so that the executor keeps the lease and notifies the journal if the step is
         // discarded
-        return operation.withInterceptor(new InterceptorFactory(stored, parts)).withRollback(context -> {
+        return operation.withInterceptor(new InterceptorFactory(stored, components)).withRollback(context -> {
             if (rollback != null) {
                 rollback.undo(arguments, context);
             }
         });
     }
 
-    private record InterceptorFactory(CallArguments arguments, JournalComponents parts)
+    private record InterceptorFactory(CallArguments arguments, JournalComponents components)
             implements OperationInterceptor.Factory {
 
         @Override
         public OperationInterceptor create(InterceptedCall call) {
-            return new DurableCall(call, arguments, parts);
+            return new DurableCall(call, arguments, components);
         }
 
         @Override
         public boolean mayJoin(OperationInterceptor.Factory other) {
-            return other instanceof InterceptorFactory calls
-                    && calls.arguments
+            return other instanceof InterceptorFactory factory
+                    && factory.arguments
                             .fingerprint()
                             .get()
                             .equals(arguments.fingerprint().get());
@@ -94,7 +94,7 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
          */
         @Override
         public LockOptions lockOptions(LockOptions configured) {
-            Duration lease = parts.context().settings().lease();
+            Duration lease = components.context().settings().lease();
             boolean isDefault = configured.renew()
                     && configured.lease().equals(LockOptions.defaults().lease());
             return isDefault && lease.compareTo(configured.lease()) < 0 ? configured.withLease(lease) : configured;

@@ -20,16 +20,16 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
     private final String name;
     private final Arguments<A> arguments;
     private final Type resultType;
-    private final JournalComponents parts;
+    private final JournalComponents components;
     private List<String> formerNames = List.of();
     private List<String> lockNames = List.of();
     private @Nullable DurableRollback<List<@Nullable Object>> rollback;
 
-    DurableOperationBuilder(String name, Arguments<A> arguments, Type resultType, JournalComponents parts) {
+    DurableOperationBuilder(String name, Arguments<A> arguments, Type resultType, JournalComponents components) {
         this.name = requireName(name);
         this.arguments = arguments;
         this.resultType = resultType == void.class ? Void.class : resultType;
-        this.parts = parts;
+        this.components = components;
     }
 
     private static String requireName(String name) {
@@ -67,7 +67,7 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
      * @throws IllegalStateException if the application has no journal
      */
     public DurableOperation<A, R> register() {
-        JournalContext context = parts.context();
+        JournalContext context = components.context();
         ValueCodec codec = context.codec().get();
         if (rollback != null) {
             arguments.types().forEach(codec::requireReadable);
@@ -75,7 +75,7 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
         if (resultType != Void.class) {
             codec.requireReadable(resultType);
         }
-        Objects.requireNonNull(parts.journal());
+        Objects.requireNonNull(components.journal());
         Definition definition = new Definition(
                 name,
                 formerNames,
@@ -84,9 +84,9 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
                 rollback,
                 codec,
                 context.settings().maximumSize());
-        parts.definitions().add(definition);
-        parts.definitions().addLockNames(lockNames);
-        parts.recovery().poll();
-        return new DurableOperation<>(definition, arguments.toValues(), parts);
+        components.definitions().add(definition);
+        components.definitions().addLockNames(lockNames);
+        components.recovery().poll();
+        return new DurableOperation<>(definition, arguments.toValues(), components);
     }
 }

@@ -32,7 +32,7 @@ public final class DurableOperations implements AutoCloseable {
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
     private static final Pattern ATTEMPT_ID = Pattern.compile("[0-9a-f]{32}");
 
-    private final JournalComponents parts;
+    private final JournalComponents components;
     private final LockGuard guard;
 
     public DurableOperations(JournalContext context) {
@@ -40,9 +40,9 @@ public final class DurableOperations implements AutoCloseable {
         Definitions definitions = new Definitions();
         Takeover takeover = new Takeover(context, owner, definitions);
         Recovery recovery = new Recovery(context, owner, definitions, takeover);
-        parts = new JournalComponents(
+        components = new JournalComponents(
                 context, owner, definitions, new AttemptCloser(context, owner, recovery::poll), recovery);
-        guard = new LockGuard(parts, takeover);
+        guard = new LockGuard(components, takeover);
     }
 
     /**
@@ -53,7 +53,7 @@ public final class DurableOperations implements AutoCloseable {
         @SuppressWarnings("unchecked") // the codec reads the declared type
         var arguments = new DurableOperationBuilder.Arguments<A>(
                 List.of(argumentType), Collections::singletonList, values -> (A) values.get(0));
-        return new DurableOperationBuilder<>(name, arguments, resultType, parts);
+        return new DurableOperationBuilder<>(name, arguments, resultType, components);
     }
 
     /** Like {@link #define(String, Class, Class)}, for multiple arguments or generic types. */
@@ -61,7 +61,7 @@ public final class DurableOperations implements AutoCloseable {
             String name, List<Type> argumentTypes, Type resultType) {
         var arguments = new DurableOperationBuilder.Arguments<List<@Nullable Object>>(
                 List.copyOf(argumentTypes), ArrayList::new, values -> values);
-        return new DurableOperationBuilder<>(name, arguments, resultType, parts);
+        return new DurableOperationBuilder<>(name, arguments, resultType, components);
     }
 
     /**
@@ -75,10 +75,10 @@ public final class DurableOperations implements AutoCloseable {
     public void succeedWithTransaction(@Nullable Object result) {
         InterceptedCall call = currentBody();
         if (call != null
-                && call.interceptor() instanceof Journaled journaled
+                && call.interceptor() instanceof JournaledInterceptor journaled
                 && !call.isAsync()
                 && !call.isInTransaction()) {
-            Journal.Transaction transaction = parts.journal().transaction();
+            Journal.Transaction transaction = components.journal().transaction();
             if (transaction != null && transaction.canWrite()) {
                 journaled.succeedIn(transaction, result);
             }
@@ -93,33 +93,33 @@ public final class DurableOperations implements AutoCloseable {
      */
     public void ensureNotAborted() {
         InterceptedCall call = currentBody();
-        if (call != null && call.outermost().interceptor() instanceof Journaled journaled) {
+        if (call != null && call.outermost().interceptor() instanceof JournaledInterceptor journaled) {
             journaled.attempt().ensureNotAborted();
         }
     }
 
     private @Nullable InterceptedCall currentBody() {
         InterceptedCall call = isInUse()
-                ? InterceptedCall.of(parts.context().executor().get().current().orElse(null))
+                ? InterceptedCall.of(components.context().executor().get().current().orElse(null))
                 : null;
         return call == null || call.isUndoing() ? null : call;
     }
 
     /** {@return whether any operation is registered} */
     public boolean isInUse() {
-        return !parts.definitions().isEmpty();
+        return !components.definitions().isEmpty();
     }
 
     /** {@return a stage that completes on the thread that registers the first operation} */
     public CompletionStage<?> whenInUse() {
-        return parts.definitions().firstAdded();
+        return components.definitions().firstAdded();
     }
 
     /** {@return the counts reported by meters} Does not block. */
     public JournalStatus status() {
-        boolean isCurrent = parts.recovery().isSurveyCurrent();
-        Journal.Survey survey = parts.recovery().lastSurvey();
-        Owner owner = parts.owner();
+        boolean isCurrent = components.recovery().isSurveyCurrent();
+        Journal.Survey survey = components.recovery().lastSurvey();
+        Owner owner = components.owner();
         return new JournalStatus(
                 isCurrent,
                 survey.open(),
@@ -137,7 +137,7 @@ public final class DurableOperations implements AutoCloseable {
     public List<StuckOperation> stuck(int maximum) {
         return !isInUse()
                 ? List.of()
-                : parts.journal().stuck(maximum).stream()
+                : components.journal().stuck(maximum).stream()
                         .map(root -> findStuck(Intent.attemptOf(root)))
                         .filter(Objects::nonNull)
                         .map(StuckOperation::of)
@@ -154,8 +154,8 @@ public final class DurableOperations implements AutoCloseable {
             return false;
         }
         Progress progress = stuck.root().progress();
-        boolean isDue = parts.journal().replace(stuck.root().id(), progress, progress.retried());
-        parts.recovery().poll();
+        boolean isDue = components.journal().replace(stuck.root().id(), progress, progress.retried());
+        components.recovery().poll();
         return isDue;
     }
 
@@ -166,14 +166,14 @@ public final class DurableOperations implements AutoCloseable {
      */
     public boolean resolve(String id) {
         StoredAttempt stuck = findStuck(id);
-        if (stuck == null || parts.journal().end(End.abort(stuck.root().id(), "")) == null) {
+        if (stuck == null || components.journal().end(End.abort(stuck.root().id(), "")) == null) {
             return false;
         }
-        parts.journal().write(parts.context().read(id).closing());
+        components.journal().write(components.context().read(id).closingChanges());
         log.warn(
                 "The stuck operation {} was marked as resolved. Its rollback will not run.",
                 stuck.root().intent().operationId());
-        parts.recovery().poll();
+        components.recovery().poll();
         return true;
     }
 
@@ -181,7 +181,7 @@ public final class DurableOperations implements AutoCloseable {
         if (!isInUse() || !ATTEMPT_ID.matcher(id).matches()) {
             return null;
         }
-        StoredAttempt attempt = parts.context().read(id);
+        StoredAttempt attempt = components.context().read(id);
         return attempt.isOpen() && !attempt.root().progress().problem().isEmpty() ? attempt : null;
     }
 
@@ -192,24 +192,24 @@ public final class DurableOperations implements AutoCloseable {
 
     /** Starts recovering the operations of other processes. Call this once the rollbacks are able to run. */
     public void startRecovery() {
-        parts.recovery().start();
+        components.recovery().start();
     }
 
     /** Stops starting new recoveries. Recoveries in progress continue as operations of the executor. */
     public void stopRecovery() {
-        parts.recovery().stop();
+        components.recovery().stop();
     }
 
     /** Closes the rows of operations that have succeeded. If this is not called, another instance closes them. */
     public CompletableFuture<?> flush() {
-        return parts.closings().flush();
+        return components.attemptCloser().flush();
     }
 
     /** Stops renewing the lease, so that other instances undo the operations that are still open. */
     @Override
     public void close() {
         stopRecovery();
-        parts.closings().close();
-        parts.owner().close();
+        components.attemptCloser().close();
+        components.owner().close();
     }
 }

@@ -17,43 +17,43 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Undoes the open attempts of earlier holders before the next holder of a lock begins its work. */
-record LockGuard(JournalComponents parts, Takeover takeover) implements LeaseGuard {
+record LockGuard(JournalComponents components, Takeover takeover) implements LeaseGuard {
 
     @Override
     public boolean guards(String name) {
         // Keep this order, because the first survey may add the name concurrently
-        return (parts.recovery().awaitsFirstSurvey() || parts.definitions().hasLockName(name))
+        return (components.recovery().awaitsFirstSurvey() || components.definitions().hasLockName(name))
                 && !takeover.isAcquiring();
     }
 
     @Override
     public Runnable waits(Consumer<String> refuse) {
-        if (parts.journal().transaction() == null) {
+        if (components.journal().transaction() == null) {
             return () -> {};
         }
-        Set<Consumer<String>> waiters = parts.owner().waitersInTransactions;
+        Set<Consumer<String>> waiters = components.owner().waitersInTransactions;
         waiters.add(refuse);
         return () -> waiters.remove(refuse);
     }
 
     @Override
     public CompletableFuture<?> check(List<Lease> leases) {
-        OperationContext caller = parts.context().executor().get().current().orElse(null);
+        OperationContext caller = components.context().executor().get().current().orElse(null);
         String lock = "The lock " + leases.get(0).resource();
         CompletableFuture<Boolean> result = new CompletableFuture<>();
-        Scheduler.Scheduled timeout = parts.context()
+        Scheduler.Scheduled timeout = components.context()
                 .after(
                         Recovery.CALLER_TIMEOUT,
                         () -> refuse(
                                 result,
-                                Takeover.unfinished(lock, "of its last holder", "The rollback is still running.")));
-        parts.context().workers().execute(() -> {
+                                Takeover.unfinishedError(lock, "of its last holder", "The rollback is still running.")));
+        components.context().workers().execute(() -> {
             try {
                 Takeover.Unfinished unfinished = undoAllUnder(leases, caller);
                 if (unfinished == null) {
                     result.complete(true);
                 } else {
-                    refuse(result, Takeover.unfinished(lock, unfinished.operationId(), unfinished.problem()));
+                    refuse(result, Takeover.unfinishedError(lock, unfinished.operationId(), unfinished.problem()));
                 }
             } catch (LeaseLostException | CancellationException ex) {
                 result.completeExceptionally(ex);
@@ -79,7 +79,7 @@ record LockGuard(JournalComponents parts, Takeover takeover) implements LeaseGua
         Map<Resource, Lease> held = new LinkedHashMap<>();
         try {
             leases.forEach(lease -> held.put(lease.resource(), lease.reenter()));
-            return Recovery.inTurnOf(caller, () -> takeover.undoAllUnder(held, ownAttempts));
+            return Recovery.callInTurnOf(caller, () -> takeover.undoAllUnder(held, ownAttempts));
         } finally {
             Takeover.release(held.values());
         }
@@ -91,14 +91,14 @@ record LockGuard(JournalComponents parts, Takeover takeover) implements LeaseGua
      */
     private static Set<String> attemptOf(@Nullable OperationContext caller) {
         InterceptedCall call = InterceptedCall.of(caller);
-        return call != null && call.outermost().interceptor() instanceof Journaled journaled
+        return call != null && call.outermost().interceptor() instanceof JournaledInterceptor journaled
                 ? Set.of(journaled.attempt().id)
                 : Set.of();
     }
 
     private void refuse(CompletableFuture<?> result, DurableOperationException refusal) {
         if (result.completeExceptionally(refusal)) {
-            parts.owner().refused.increment();
+            components.owner().refused.increment();
         }
     }
 }

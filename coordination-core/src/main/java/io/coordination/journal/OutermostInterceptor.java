@@ -15,14 +15,14 @@ import org.slf4j.Logger;
  * Writes the verdict when the outermost operation ends. That operation need not be durable itself; it serves as the
  * root of the durable operations nested in it.
  */
-final class OutermostInterceptor implements Journaled {
+final class OutermostInterceptor implements JournaledInterceptor {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
     private final InterceptedCall call;
     private final Function<@Nullable Object, String> toJson;
-    private final JournalComponents parts;
+    private final JournalComponents components;
     private final RunningAttempt attempt;
     private final ReentrantLock beginLock = new ReentrantLock();
 
@@ -35,11 +35,11 @@ final class OutermostInterceptor implements Journaled {
     private @Nullable End deferredSuccess;
 
     /** @param toJson returns an empty string if the result is not stored */
-    OutermostInterceptor(InterceptedCall call, Function<@Nullable Object, String> toJson, JournalComponents parts) {
+    OutermostInterceptor(InterceptedCall call, Function<@Nullable Object, String> toJson, JournalComponents components) {
         this.call = call;
         this.toJson = toJson;
-        this.parts = parts;
-        this.attempt = new RunningAttempt(parts.context(), parts.owner(), parts.definitions(), call.id());
+        this.components = components;
+        this.attempt = new RunningAttempt(components.context(), components.owner(), components.definitions(), call.id());
     }
 
     @Override
@@ -61,7 +61,7 @@ final class OutermostInterceptor implements Journaled {
                         call.id(),
                         false,
                         key,
-                        attempt.locks.of(call.context()),
+                        attempt.locks.collectLocks(call.context()),
                         "",
                         "",
                         false,
@@ -103,17 +103,17 @@ final class OutermostInterceptor implements Journaled {
         if (!attempt.queryState(Attempt::hasBegun)) {
             return result;
         }
-        Journal.Transaction own = ownTransaction;
+        Journal.Transaction bodyTransaction = ownTransaction;
         ownTransaction = null;
         try {
-            return own == null ? succeed(result) : own.isCompleting() ? afterOwnTransaction(result) : result;
+            return bodyTransaction == null ? succeed(result) : bodyTransaction.isCompleting() ? afterOwnTransaction(result) : result;
         } catch (RuntimeException | Error failure) {
             return new Result(null, failure);
         }
     }
 
     private Result succeed(Result result) {
-        Journal.Transaction enclosing = call.isAsync() ? null : parts.journal().transaction();
+        Journal.Transaction enclosing = call.isAsync() ? null : components.journal().transaction();
         if (enclosing != null) {
             // Check again before the commit, because the caller may catch our exception
             enclosing.beforeCommit(attempt::ensureNotAborted);
@@ -139,8 +139,8 @@ final class OutermostInterceptor implements Journaled {
     /** Retries until the operation's deadline, so that the operation survives a short outage. */
     private void succeedWithoutTransaction(End success) {
         Duration limit =
-                call.context().remaining().orElse(parts.context().settings().lease());
-        long deadline = parts.context().time().nanos() + limit.toNanos();
+                call.context().remaining().orElse(components.context().settings().lease());
+        long deadline = components.context().time().nanos() + limit.toNanos();
         Exception lastFailure = null;
         while (true) {
             try {
@@ -151,7 +151,7 @@ final class OutermostInterceptor implements Journaled {
             if (attempt.queryState(Attempt::verdict) == Attempt.Verdict.SUCCESS) {
                 return;
             }
-            if (attempt.queryState(Attempt::isDecided) || parts.context().time().nanos() >= deadline || !pause()) {
+            if (attempt.queryState(Attempt::isDecided) || components.context().time().nanos() >= deadline || !pause()) {
                 throw attempt.notCommittedError(lastFailure);
             }
         }
@@ -159,7 +159,7 @@ final class OutermostInterceptor implements Journaled {
 
     private boolean pause() {
         try {
-            parts.context().sleep(RETRY_DELAY);
+            components.context().sleep(RETRY_DELAY);
             return true;
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
@@ -203,7 +203,7 @@ final class OutermostInterceptor implements Journaled {
     @Override
     public void ended() {
         try {
-            parts.closings().close(attempt, deferredSuccess != null && call.hasSucceeded() ? deferredSuccess : null);
+            components.attemptCloser().close(attempt, deferredSuccess != null && call.hasSucceeded() ? deferredSuccess : null);
         } finally {
             attempt.locks.release();
         }

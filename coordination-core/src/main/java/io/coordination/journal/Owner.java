@@ -82,7 +82,7 @@ final class Owner {
 
     /**
      * Renews the lease if it has expired, because other instances would otherwise take over new work immediately.
-     * Returns a marker for {@link #isUnbroken}.
+     * Returns a marker for {@link #isLeaseHeldSince}.
      */
     long holdLease() {
         Moment now = context.time().now();
@@ -98,10 +98,10 @@ final class Owner {
         }
     }
 
-    boolean isUnbroken(long mark) {
+    boolean isLeaseHeldSince(long mark) {
         Moment now = context.time().now();
         synchronized (lease) {
-            return lease.isUnbroken(mark, now);
+            return lease.isHeldSince(mark, now);
         }
     }
 
@@ -128,7 +128,7 @@ final class Owner {
         return attempt;
     }
 
-    long attemptsBegun() {
+    long startedAttemptCount() {
         return attempts.get();
     }
 
@@ -145,7 +145,7 @@ final class Owner {
     }
 
     /** The progress of an attempt that this process has begun. */
-    Progress running() {
+    Progress runningProgress() {
         return new Progress(Progress.State.OPEN, id, 0, 0, "", Duration.ZERO);
     }
 
@@ -167,11 +167,11 @@ final class Owner {
     void release(String rootId, List<End> aborts, String problem) {
         Journal journal = context.journal().get();
         aborts.forEach(journal::end);
-        Progress running = running();
+        Progress runningProgress = runningProgress();
         Progress released = problem.isEmpty()
-                ? running.released("", Duration.ZERO)
-                : running.withTryCounted().released(problem, context.settings().backoff(1));
-        boolean unused = journal.replace(rootId, running, released);
+                ? runningProgress.released("", Duration.ZERO)
+                : runningProgress.withTryCounted().released(problem, context.settings().backoff(1));
+        boolean unused = journal.replace(rootId, runningProgress, released);
     }
 
     /** Waits until this process is no longer working on an attempt. Returns false on timeout. */

@@ -13,7 +13,7 @@ final class OwnerLease {
     private final long length;
 
     /** When the last confirmed renewal was sent; null before the first renewal. */
-    private @Nullable Moment renewedFrom;
+    private @Nullable Moment lastRenewalSentAt;
 
     /** The time since which all renewals have been confirmed promptly; null after a failure. */
     private @Nullable Moment steadySince;
@@ -31,8 +31,8 @@ final class OwnerLease {
         if (steadySince == null || !wasRenewedWithin(length / 2, now)) {
             steadySince = now;
         }
-        if (renewedFrom == null || sentAt.nanos() > renewedFrom.nanos()) {
-            renewedFrom = sentAt;
+        if (lastRenewalSentAt == null || sentAt.nanos() > lastRenewalSentAt.nanos()) {
+            lastRenewalSentAt = sentAt;
         }
     }
 
@@ -51,7 +51,7 @@ final class OwnerLease {
     }
 
     /** Whether no instance has had a reason to consider this process dead since the given period began. */
-    boolean isUnbroken(long since, Moment now) {
+    boolean isHeldSince(long since, Moment now) {
         return period == since && isHeld(now);
     }
 
@@ -63,6 +63,6 @@ final class OwnerLease {
     }
 
     private boolean wasRenewedWithin(long nanos, Moment now) {
-        return renewedFrom != null && now.nanosSince(renewedFrom) < nanos;
+        return lastRenewalSentAt != null && now.nanosSince(lastRenewalSentAt) < nanos;
     }
 }

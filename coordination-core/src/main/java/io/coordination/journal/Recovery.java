@@ -54,7 +54,7 @@ final class Recovery {
     private volatile Journal.Survey survey = new Journal.Survey(Set.of(), 0, 0, 0);
     private volatile @Nullable Long surveyedAtNanos;
     private volatile boolean hasTriedSurvey;
-    private String lastUnknown = "";
+    private String unknownCursor = "";
 
     Recovery(JournalContext context, Owner owner, Definitions definitions, Takeover takeover) {
         this.context = context;
@@ -134,7 +134,7 @@ final class Recovery {
             do {
                 last = scanPage(Progress.State.OPEN, last, PAGE_SIZE);
             } while (!last.isEmpty() && isRunning);
-            lastUnknown = scanPage(Progress.State.UNKNOWN, lastUnknown, UNKNOWN_PAGE_SIZE);
+            unknownCursor = scanPage(Progress.State.UNKNOWN, unknownCursor, UNKNOWN_PAGE_SIZE);
         }
     }
 
@@ -241,7 +241,7 @@ final class Recovery {
         CompletableFuture<T> result = new CompletableFuture<>();
         context.workers().execute(() -> {
             try {
-                result.complete(inTurnOf(caller, work));
+                result.complete(callInTurnOf(caller, work));
             } catch (Exception | Error failure) {
                 result.completeExceptionally(failure);
             }
@@ -253,7 +253,7 @@ final class Recovery {
      * A rollback may call operations while the waiting caller holds the only slot, so it runs in the caller's turn if
      * there is one.
      */
-    static <T extends @Nullable Object> T inTurnOf(@Nullable OperationContext caller, Callable<T> work)
+    static <T extends @Nullable Object> T callInTurnOf(@Nullable OperationContext caller, Callable<T> work)
             throws Exception {
         return caller == null ? work.call() : caller.execute(operation(work));
     }

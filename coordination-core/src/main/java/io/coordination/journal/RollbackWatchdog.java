@@ -44,9 +44,9 @@ final class RollbackWatchdog implements AutoCloseable {
 
     private void freeConnections() {
         long previous = attempts;
-        attempts = owner.attemptsBegun();
+        attempts = owner.startedAttemptCount();
         // As long as new operations are starting, connections are still being released
-        if (attempts == previous && !owner.waitersInTransactions.isEmpty() && waitsForConnection()) {
+        if (attempts == previous && !owner.waitersInTransactions.isEmpty() && isWaitingForConnection()) {
             String reason =
                     "This caller waited within a transaction, while the rollback of " + LogText.of(step.operationId())
                             + " waited for a connection of the exhausted pool. Try again, and take the lock before the transaction.";
@@ -57,7 +57,7 @@ final class RollbackWatchdog implements AutoCloseable {
         }
     }
 
-    private boolean waitsForConnection() {
+    private boolean isWaitingForConnection() {
         Throwable stack = running.stack();
         return stack != null
                 && Arrays.stream(stack.getStackTrace())

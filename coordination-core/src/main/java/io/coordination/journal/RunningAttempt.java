@@ -188,7 +188,7 @@ final class RunningAttempt {
         readRootAfterPause();
         Object unused = queryState(attempt -> attempt.trySendSuccess(success, Attempt.Verdict.UNANSWERED));
         End verdict = queryState(Attempt::isDecided) ? null : journal.end(success);
-        if (verdict != null && owner.isUnbroken(leaseMark)) {
+        if (verdict != null && owner.isLeaseHeldSince(leaseMark)) {
             updateState(attempt -> attempt.decided(verdict.isSuccess()));
         } else if (verdict != null) {
             // After a pause longer than the retention, an abort record would have been deleted along with the root
@@ -197,7 +197,7 @@ final class RunningAttempt {
     }
 
     private void readRootAfterPause() {
-        if (queryState(Attempt::hasBegun) && !owner.isUnbroken(leaseMark)) {
+        if (queryState(Attempt::hasBegun) && !owner.isLeaseHeldSince(leaseMark)) {
             readRoot();
         }
     }
@@ -231,7 +231,7 @@ final class RunningAttempt {
     }
 
     void rollbackFailed(String name, Throwable failure) {
-        problem = Rollbacks.problem(name, failure);
+        problem = RollbackRunner.problem(name, failure);
     }
 
     /** Returns the rollback problem, which is empty unless a rollback has failed in this process. */

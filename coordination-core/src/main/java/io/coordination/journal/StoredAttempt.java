@@ -96,9 +96,9 @@ record StoredAttempt(List<StoredStep> steps) {
      * Returns the changes that close the attempt. All rows are retained, because a paused owner needs its verdict,
      * whatever that is.
      */
-    List<Change> closing() {
+    List<Change> closingChanges() {
         return steps.stream()
-                .map(step -> Change.closing(step.intent(), verdict()))
+                .map(step -> Change.forClose(step.intent(), verdict()))
                 .toList();
     }
 

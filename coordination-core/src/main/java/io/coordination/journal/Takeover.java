@@ -33,16 +33,16 @@ final class Takeover {
 
     private final JournalContext context;
     private final Owner owner;
-    private final Rollbacks rollbacks;
+    private final RollbackRunner rollbacks;
     private final ThreadLocal<Boolean> isAcquiring = ThreadLocal.withInitial(() -> false);
 
     Takeover(JournalContext context, Owner owner, Definitions definitions) {
         this.context = context;
         this.owner = owner;
-        this.rollbacks = new Rollbacks(context, owner, definitions);
+        this.rollbacks = new RollbackRunner(context, owner, definitions);
     }
 
-    static DurableOperationException unfinished(String subject, String operationId, String problem) {
+    static DurableOperationException unfinishedError(String subject, String operationId, String problem) {
         return new DurableOperationException(
                 DurableOperationException.Reason.UNFINISHED,
                 subject + " cannot be used until the operation " + operationId + " is undone. " + problem
@@ -62,13 +62,13 @@ final class Takeover {
     @Nullable
     String closeWithoutRollback(StoredAttempt attempt) {
         if (attempt.hasSucceeded() && attempt.stepsToUndo().isEmpty()) {
-            context.journal().get().write(attempt.closing());
+            context.journal().get().write(attempt.closingChanges());
             return "";
         }
         try {
             Object unused = rollbacks.read(attempt);
             return null;
-        } catch (Rollbacks.UnreadableException unreadable) {
+        } catch (RollbackRunner.UnreadableException unreadable) {
             return reportUnknown(attempt, attempt.root().progress(), unreadable);
         }
     }
@@ -103,12 +103,12 @@ final class Takeover {
     @Nullable
     Unfinished undoAllUnder(Map<Resource, Lease> held, Set<String> ownAttempts) throws InterruptedException {
         for (String id : attemptsUnder(held.keySet(), ownAttempts)) {
-            boolean hasLeft = owner.awaitInactive(id, HOLDER_TIMEOUT);
+            boolean isInactive = owner.awaitInactive(id, HOLDER_TIMEOUT);
             StoredAttempt attempt = context.read(id);
             if (!attempt.isOpen()) {
                 continue;
             }
-            String problem = hasLeft ? undoForHolder(attempt, held) : BUSY;
+            String problem = isInactive ? undoForHolder(attempt, held) : BUSY;
             if (!problem.isEmpty() && context.read(id).isOpen()) {
                 return new Unfinished(attempt.root().intent().operationId(), problem);
             }
@@ -174,10 +174,10 @@ final class Takeover {
     private String claimAndUndo(StoredAttempt attempt, Progress observed, Map<Resource, Lease> held) {
         Journal journal = context.journal().get();
         String rootId = attempt.root().id();
-        List<Rollbacks.Undoable> steps;
+        List<RollbackRunner.Undoable> steps;
         try {
             steps = rollbacks.read(attempt);
-        } catch (Rollbacks.UnreadableException unreadable) {
+        } catch (RollbackRunner.UnreadableException unreadable) {
             return reportUnknown(attempt, observed, unreadable);
         }
         if (attempt.hasCrashedTooOften()) {
@@ -192,8 +192,8 @@ final class Takeover {
             return BUSY;
         }
         String problem = "";
-        for (Rollbacks.Undoable step : steps) {
-            if (!owner.isUnbroken(leaseMark) && !isClaimed(rootId, claim)) {
+        for (RollbackRunner.Undoable step : steps) {
+            if (!owner.isLeaseHeldSince(leaseMark) && !isClaimed(rootId, claim)) {
                 return BUSY;
             }
             String failure = rollbacks.run(
@@ -207,7 +207,7 @@ final class Takeover {
             return report(
                     attempt, claim, claim.released(problem, context.settings().backoff(claim.tries())));
         }
-        journal.write(attempt.closing());
+        journal.write(attempt.closingChanges());
         if (!steps.isEmpty()) {
             owner.recovered.increment();
             log.info(
@@ -232,7 +232,7 @@ final class Takeover {
                 attempt, observed, next.delayed(problem, context.settings().backoff(next.tries())));
     }
 
-    private String reportUnknown(StoredAttempt attempt, Progress observed, Rollbacks.UnreadableException unreadable) {
+    private String reportUnknown(StoredAttempt attempt, Progress observed, RollbackRunner.UnreadableException unreadable) {
         String problem = String.valueOf(unreadable.getMessage());
         log.debug("{}", problem, unreadable);
         return observed.state() == Progress.State.UNKNOWN

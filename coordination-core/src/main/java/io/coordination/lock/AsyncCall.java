@@ -12,10 +12,10 @@ final class AsyncCall {
     private AsyncCall() {}
 
     static <T extends @Nullable Object> CompletableFuture<T> run(
-            CompletableFuture<Lease> acquiring, Function<? super Lease, ? extends CompletionStage<T>> body) {
+            CompletableFuture<Lease> acquisition, Function<? super Lease, ? extends CompletionStage<T>> body) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        cancelWith(result, acquiring);
-        acquiring.whenComplete((lease, refused) -> {
+        propagateCancellation(result, acquisition);
+        acquisition.whenComplete((lease, refused) -> {
             if (lease == null) {
                 result.completeExceptionally(refused);
                 return;
@@ -26,13 +26,13 @@ final class AsyncCall {
             } catch (RuntimeException | Error failed) {
                 work = CompletableFuture.failedFuture(failed);
             }
-            cancelWith(result, work);
+            propagateCancellation(result, work);
             work.whenComplete((value, failure) -> finish(lease, value, failure, result));
         });
         return result;
     }
 
-    private static void cancelWith(CompletableFuture<?> result, CompletableFuture<?> part) {
+    private static void propagateCancellation(CompletableFuture<?> result, CompletableFuture<?> part) {
         result.whenComplete((value, failure) -> {
             if (result.isCancelled()) {
                 part.cancel(true);

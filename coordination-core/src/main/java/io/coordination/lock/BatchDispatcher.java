@@ -124,8 +124,8 @@ final class BatchDispatcher {
         startWorker(needsWorker);
     }
 
-    boolean renewalsAreBehind() {
-        return locked(() -> queue.renewalsAreBehind(time.nanos()));
+    boolean areRenewalsBehind() {
+        return locked(() -> queue.areRenewalsBehind(time.nanos()));
     }
 
     StoreCounts counts() {
@@ -186,7 +186,7 @@ final class BatchDispatcher {
                 boolean unused = locked(() -> inFlightBatches.add(inFlight));
                 alarm.ringNoLaterThan(inFlight.deadline());
                 Object unusedStage =
-                        CompletableFuture.allOf(pending).whenComplete((all, failure) -> completeBatch(inFlight));
+                        CompletableFuture.allOf(pending).whenComplete((ignored, failure) -> completeBatch(inFlight));
             }
         }
     }
@@ -207,7 +207,7 @@ final class BatchDispatcher {
             }
             batches++;
             requests += batch.calls().size();
-            needsWorker = sender.blocks() && reserveWorker(now);
+            needsWorker = sender.isBlocking() && reserveWorker(now);
         } finally {
             lock.unlock();
         }
@@ -262,10 +262,10 @@ final class BatchDispatcher {
         return locked(() -> {
             List<Reply> replies = new ArrayList<>(answered.size());
             for (int i = 0; i < answered.size(); i++) {
-                queue.answered(answered.get(i).call(), answers.get(i), replies);
+                queue.onResponse(answered.get(i).call(), answers.get(i), replies);
             }
             if (ended != null) {
-                queue.returned(ended);
+                queue.onBatchReturned(ended);
             }
             completeIfDrained();
             return replies;
@@ -284,7 +284,7 @@ final class BatchDispatcher {
                         .filter(inFlight -> inFlight.deadline() <= now)
                         .toList())
                 .forEach(this::completeBatch);
-        if (locked(queue::due) <= now) {
+        if (locked(queue::nextDeadline) <= now) {
             Throwable timeout = listener.timedOut();
             dispatchReplies(locked(() -> {
                 List<Reply> replies = new ArrayList<>();
@@ -294,7 +294,7 @@ final class BatchDispatcher {
             }));
         }
         return locked(() ->
-                inFlightBatches.stream().mapToLong(InFlightBatch::deadline).reduce(queue.due(), Math::min));
+                inFlightBatches.stream().mapToLong(InFlightBatch::deadline).reduce(queue.nextDeadline(), Math::min));
     }
 
     private static void dispatchReplies(List<Reply> replies) {

@@ -29,7 +29,7 @@ final class BatchSender {
         return batches != null;
     }
 
-    boolean blocks() {
+    boolean isBlocking() {
         return batches == null || !batches.isAsynchronous();
     }
 
@@ -37,7 +37,7 @@ final class BatchSender {
     List<SentCall> send(Batch batch) {
         List<StoreCall> calls = batch.calls();
         try {
-            StoreCall reacquisition = blocks() ? batch.reacquisition() : null;
+            StoreCall reacquisition = isBlocking() ? batch.reacquisition() : null;
             AcquireAnswer granted =
                     reacquisition == null ? null : store.reacquire(calls.get(0).ticket, reacquisition.request());
             if (reacquisition != null && granted != null) {

@@ -142,12 +142,12 @@ final class BlockedHolders implements LongWaits {
     /** Returns the time at which the next wait becomes long. */
     private long moveLongWaits(List<Wait> moved) {
         long now = time.nanos();
-        for (var each = shortWaits.values().iterator(); each.hasNext(); ) {
-            BlockedThread blocked = each.next();
+        for (var element = shortWaits.values().iterator(); element.hasNext(); ) {
+            BlockedThread blocked = element.next();
             if (blocked.longWaitAt > now) {
                 return blocked.longWaitAt;
             }
-            each.remove();
+            element.remove();
             longWaits.put(blocked.wait, blocked);
             moved.add(blocked.wait);
         }
@@ -160,8 +160,8 @@ final class BlockedHolders implements LongWaits {
         // Search again, because a lease with several holders can be part of several cycles
         do {
             found = DeadlockSearch.from(from, holdsOf).stream()
-                    .filter(each ->
-                            each.holds().stream().map(Hold::holder).distinct().count() >= minThreads)
+                    .filter(element ->
+                            element.holds().stream().map(Hold::holder).distinct().count() >= minThreads)
                     .toList();
             for (Deadlock deadlock : found) {
                 // Leases and waits can end during a search. If all of them still exist, they existed at the same time.

@@ -34,7 +34,7 @@ final class BlockingGroupAcquisition {
                 closed.closeAndWait();
             }
             if (failure instanceof LockNotAcquiredException refused) {
-                throw group.explain(refused);
+                throw group.translateFailure(refused);
             }
             throw failure;
         }

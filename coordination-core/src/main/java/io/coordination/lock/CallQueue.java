@@ -57,7 +57,7 @@ final class CallQueue {
     private final Queue<StoreCall> releases = new ArrayDeque<>();
 
     /** For each resource with unfinished acquisitions or releases, the last of them. */
-    private final Map<Resource, StoreCall> last = new HashMap<>();
+    private final Map<Resource, StoreCall> lastCallByResource = new HashMap<>();
 
     /** Sorted by deadline. */
     private final Queue<Caller> callers = new ArrayDeque<>();
@@ -92,13 +92,13 @@ final class CallQueue {
     }
 
     private void addInOrder(StoreCall call) {
-        StoreCall previous = last.get(call.resource);
-        if (previous != null && repeats(call, previous)) {
+        StoreCall previous = lastCallByResource.get(call.resource);
+        if (previous != null && isDuplicateRelease(call, previous)) {
             previous.merge(call);
             return;
         }
         unfinished++;
-        last.put(call.resource, call);
+        lastCallByResource.put(call.resource, call);
         if (previous == null) {
             ready(call.kind).add(call);
         } else {
@@ -106,7 +106,7 @@ final class CallQueue {
         }
     }
 
-    private static boolean repeats(StoreCall call, StoreCall previous) {
+    private static boolean isDuplicateRelease(StoreCall call, StoreCall previous) {
         return call.kind == Kind.RELEASE
                 && previous.kind == Kind.RELEASE
                 && !previous.isSent
@@ -119,7 +119,7 @@ final class CallQueue {
     }
 
     /**
-     * Returns the next batch, which occupies a slot until {@link #returned} is called, or null if no batch may be sent
+     * Returns the next batch, which occupies a slot until {@link #onBatchReturned} is called, or null if no batch may be sent
      * now.
      */
     @Nullable
@@ -176,12 +176,12 @@ final class CallQueue {
     }
 
     /** Frees the slot of a batch. Some of its responses may still arrive. */
-    void returned(Batch batch) {
+    void onBatchReturned(Batch batch) {
         countBatch(batch.kind(), -1);
     }
 
     /** Called when the store has responded to a call. */
-    void answered(StoreCall call, Object answer, List<Reply> replies) {
+    void onResponse(StoreCall call, Object answer, List<Reply> replies) {
         finish(call);
         addReplies(call, answer, replies);
         StoreCall duplicate = isOutcomeOfRenewal(answer) ? renewals.removeDuplicate(call) : null;
@@ -193,7 +193,7 @@ final class CallQueue {
 
     /** Replies to the callers whose deadline has passed. Their releases and renewals are still sent. */
     void expire(long now, Throwable cause, List<Reply> replies) {
-        while (due() <= now) {
+        while (nextDeadline() <= now) {
             Caller caller = callers.remove();
             caller.isAnswered = true;
             replies.add(new Reply(caller, StoreCall.unknown(caller.kind, cause)));
@@ -201,7 +201,7 @@ final class CallQueue {
     }
 
     /** Returns the time, on the monotonic clock, at which {@link #expire} must next be called. */
-    long due() {
+    long nextDeadline() {
         removeAnsweredCallers();
         return callers.isEmpty() ? Alarm.NEVER : callers.element().deadline;
     }
@@ -216,7 +216,7 @@ final class CallQueue {
         return size() == 0 && renewalBatches + otherBatches == 0;
     }
 
-    boolean renewalsAreBehind(long now) {
+    boolean areRenewalsBehind(long now) {
         return renewals.areBehind(now);
     }
 
@@ -234,7 +234,7 @@ final class CallQueue {
             unfinished--;
             StoreCall next = call.next;
             if (next == null) {
-                last.remove(call.resource);
+                lastCallByResource.remove(call.resource);
             } else {
                 ready(next.kind).add(next);
             }

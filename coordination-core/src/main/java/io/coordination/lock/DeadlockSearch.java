@@ -121,7 +121,7 @@ public final class DeadlockSearch {
         Set<Node> seen = new HashSet<>();
         List<Node> starts = new ArrayList<>();
         for (Node node : nodes) {
-            if (!reach(node, each -> each.blocked, seen).isEmpty()) {
+            if (!findReachable(node, current -> current.blocked, seen).isEmpty()) {
                 starts.add(node);
             }
         }
@@ -129,7 +129,7 @@ public final class DeadlockSearch {
         seen.clear();
         List<Deadlock> found = new ArrayList<>();
         for (Node start : starts) {
-            if (!reach(start, each -> each.blocked, seen).isEmpty()) {
+            if (!findReachable(start, current -> current.blocked, seen).isEmpty()) {
                 found.add(deadlockOf(start));
             }
         }
@@ -145,14 +145,14 @@ public final class DeadlockSearch {
     }
 
     private List<Hold> holdsFrom(Node start) {
-        return reach(start, each -> each.blockers, new HashSet<>()).stream()
+        return findReachable(start, current -> current.blockers, new HashSet<>()).stream()
                 .flatMap(node -> node.holds.stream())
                 .filter(hold -> nodeOf(hold.holder()).isStuck())
                 .toList();
     }
 
     /** Returns the stuck nodes that were not seen before, nearest first, and adds them to {@code seen}. */
-    private static List<Node> reach(Node start, Function<Node, List<Node>> edges, Set<Node> seen) {
+    private static List<Node> findReachable(Node start, Function<Node, List<Node>> edges, Set<Node> seen) {
         List<Node> reached = new ArrayList<>();
         if (start.isStuck() && seen.add(start)) {
             reached.add(start);

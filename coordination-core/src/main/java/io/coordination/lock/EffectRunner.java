@@ -48,7 +48,7 @@ final class EffectRunner {
             return;
         }
         if (effect instanceof Effect.Acquire acquire) {
-            requestLease(acquire.request(), answer -> answered(acquire.request(), answer));
+            requestLease(acquire.request(), answer -> onAcquireResponse(acquire.request(), answer));
         } else if (effect instanceof Effect.Renew renew) {
             renew(renew.request());
         } else if (effect instanceof Effect.Release release) {
@@ -58,14 +58,14 @@ final class EffectRunner {
         } else if (effect instanceof Effect.DeliverGrant deliverGrant) {
             deliverGrant(deliverGrant.grant());
         } else if (effect instanceof Effect.Refuse refuse) {
-            counters.settled();
+            counters.waiterSettled();
             reject(refuse.waiter(), refuse.refusal(), refuse.at());
         } else if (effect instanceof Effect.Waiting waiting) {
             Waiter waiter = waiting.waiter();
             log.debug("{} waits for {} with ticket {}", waiter.holder, waiter.resource, waiter.ticket);
             observers.tell(observer -> observer.waiting(waiter.resource));
         } else if (effect instanceof Effect.GaveUp gaveUp) {
-            counters.settled();
+            counters.waiterSettled();
             log.debug("{} no longer waits for {}", gaveUp.waiter().holder, gaveUp.waiter().resource);
             notAcquired(gaveUp.waiter(), null, gaveUp.at());
         } else if (effect instanceof Effect.AtRisk atRisk) {
@@ -89,40 +89,40 @@ final class EffectRunner {
         }
     }
 
-    private void answered(LeaseRequest request, AcquireAnswer answer) {
+    private void onAcquireResponse(LeaseRequest request, AcquireAnswer answer) {
         log.trace("Store response to {}: {}", request, answer);
         // Always run a step, even if no waiter is left here, because a late grant must be released.
         stripes.apply(request.resource()).step(request.resource(), (lock, now) -> {
-            lock.answered(request, answer, now);
+            lock.onAcquireResponse(request, answer, now);
             return lock;
         });
     }
 
     private void renew(LeaseRequest request) {
         try {
-            store.renew(request, answer -> renewalAnswered(request, answer));
+            store.renew(request, answer -> onRenewResponse(request, answer));
         } catch (RuntimeException failure) {
-            renewalAnswered(request, new RenewAnswer.Unknown(failure));
+            onRenewResponse(request, new RenewAnswer.Unknown(failure));
         }
     }
 
-    private void renewalAnswered(LeaseRequest request, RenewAnswer answer) {
+    private void onRenewResponse(LeaseRequest request, RenewAnswer answer) {
         log.trace("Store response to renewal {}: {}", request, answer);
         stripes.apply(request.resource())
-                .stepIfPresent(request.resource(), (lock, now) -> lock.renewalAnswered(request, answer, now));
+                .stepIfPresent(request.resource(), (lock, now) -> lock.onRenewResponse(request, answer, now));
     }
 
     private void release(Resource resource, Ticket ticket) {
         try {
-            store.release(resource, ticket, answer -> releaseAnswered(resource, ticket, answer));
+            store.release(resource, ticket, answer -> onReleaseResponse(resource, ticket, answer));
         } catch (RuntimeException failure) {
-            releaseAnswered(resource, ticket, new ReleaseAnswer.Unknown(failure));
+            onReleaseResponse(resource, ticket, new ReleaseAnswer.Unknown(failure));
         }
     }
 
-    private void releaseAnswered(Resource resource, Ticket ticket, ReleaseAnswer answer) {
+    private void onReleaseResponse(Resource resource, Ticket ticket, ReleaseAnswer answer) {
         log.trace("Store response to release of {}: {}", ticket, answer);
-        stripes.apply(resource).stepIfPresent(resource, (lock, now) -> lock.releaseAnswered(ticket, answer, now));
+        stripes.apply(resource).stepIfPresent(resource, (lock, now) -> lock.onReleaseResponse(ticket, answer, now));
     }
 
     // ---- waiters
@@ -133,7 +133,7 @@ final class EffectRunner {
 
     private void deliverGrant(Grant grant) {
         Waiter waiter = grant.waiter;
-        counters.settled();
+        counters.waiterSettled();
         if (log.isDebugEnabled()) {
             log.debug("{} granted to {} with token {}", waiter.resource, waiter.holder, grant.token());
         }

@@ -20,8 +20,8 @@ public record FencingToken(long value) implements Comparable<FencingToken> {
         }
     }
 
-    static FencingToken of(long base, int handOver) {
-        return new FencingToken(Math.addExact(Math.multiplyExact(base, BLOCK), handOver));
+    static FencingToken of(long base, int handOverCount) {
+        return new FencingToken(Math.addExact(Math.multiplyExact(base, BLOCK), handOverCount));
     }
 
     @Override

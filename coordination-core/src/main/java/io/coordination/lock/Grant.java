@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The grant of a lock to one waiter, which lasts from the issue of its token until its last handle is closed or the
  * lease is lost. Only the {@link ResourceLock} that issued the grant writes its state; any thread may read it.
  */
-final class Grant implements Outcome {
+final class Grant implements WaitOutcome {
 
     private static final AtomicIntegerFieldUpdater<Grant> HANDLES =
             AtomicIntegerFieldUpdater.newUpdater(Grant.class, "handles");
@@ -36,7 +36,7 @@ final class Grant implements Outcome {
     private @Nullable LossListeners lossListeners;
 
     /** Null while the waiter's options apply, measured from the time of the grant. */
-    private @Nullable ChangedHold changed;
+    private @Nullable ChangedHold changedHold;
 
     private record ChangedHold(LockOptions holdOptions, long since) {}
 
@@ -70,7 +70,7 @@ final class Grant implements Outcome {
 
     void holdFor(LockOptions holdOptions, Moment now) {
         if (!hasEnded()) {
-            changed = new ChangedHold(holdOptions, now.nanos());
+            changedHold = new ChangedHold(holdOptions, now.nanos());
             warnedAboutLongHold = false;
         }
     }
@@ -115,16 +115,16 @@ final class Grant implements Outcome {
         return Duration.ofNanos(Math.max(0, endedAt - grantedAt.nanos()));
     }
 
-    void atRisk(boolean risk) {
-        state = risk ? LeaseState.AT_RISK : LeaseState.HELD;
+    void setAtRisk(boolean isAtRisk) {
+        state = isAtRisk ? LeaseState.AT_RISK : LeaseState.HELD;
     }
 
-    void released(Moment now) {
+    void markReleased(Moment now) {
         endedAt = now.nanos();
         state = LeaseState.RELEASED;
     }
 
-    void lost(LeaseLoss.Reason reason, Moment now) {
+    void markLost(LeaseLoss.Reason reason, Moment now) {
         loss = new LeaseLoss(waiter.resource, token(), waiter.holder, reason);
         endedAt = now.nanos();
         state = LeaseState.LOST;
@@ -145,8 +145,8 @@ final class Grant implements Outcome {
     }
 
     /** Returns the time, on the monotonic clock, at which the lock needs its next step. */
-    long due() {
-        if (isLeftToStore()) {
+    long nextStepAt() {
+        if (isHoldDelegatedToStore()) {
             return minimumHoldEnd();
         }
         long leaseDue = waiter.options.renew() ? Math.min(tenure.deadline(), tenure.renewalDue()) : tenure.deadline();
@@ -160,7 +160,7 @@ final class Grant implements Outcome {
     }
 
     /** Returns whether only the minimum hold remains, and it needs no further renewal. */
-    boolean isLeftToStore() {
+    boolean isHoldDelegatedToStore() {
         return storedHold != null && hasEnded() && !storedHold.needsRenewals();
     }
 
@@ -191,11 +191,11 @@ final class Grant implements Outcome {
 
     /** Returns the options that define the minimum and maximum hold. */
     LockOptions hold() {
-        return changed == null ? waiter.options : changed.holdOptions;
+        return changedHold == null ? waiter.options : changedHold.holdOptions;
     }
 
     private long holdSince() {
-        return changed == null ? grantedAt.nanos() : changed.since;
+        return changedHold == null ? grantedAt.nanos() : changedHold.since;
     }
 
     boolean hasOneHandle() {

@@ -22,7 +22,7 @@ final class GroupAcquisition {
     private final Runnable onLoss;
     private final long startedAt;
     private final long waitNanos;
-    private final boolean interrupts;
+    private final boolean interruptsWhenLost;
     private final Map<Resource, Lease> acquired = new LinkedHashMap<>();
     private final List<Runnable> lossListenerRemovals = new ArrayList<>();
 
@@ -42,7 +42,7 @@ final class GroupAcquisition {
         this.onLoss = onLoss;
         this.startedAt = time.nanos();
         this.waitNanos = locks.waitAtMost().toNanos();
-        this.interrupts = locks.interruptsWhenLost();
+        this.interruptsWhenLost = locks.interruptsWhenLost();
         this.nanosLeft = waitNanos;
     }
 
@@ -61,7 +61,7 @@ final class GroupAcquisition {
             nanosLeft = Math.max(1, waitNanos - (time.nanos() - startedAt));
         }
         LockOptions options = locks.options().get(acquired.size()).withWaitAtMost(Duration.ofNanos(nanosLeft));
-        return interrupts ? options.withOnLost(OnLost.INTERRUPT) : options;
+        return interruptsWhenLost ? options.withOnLost(OnLost.INTERRUPT) : options;
     }
 
     /** Adds the lease of the next resource. */
@@ -125,7 +125,7 @@ final class GroupAcquisition {
      * Returns the exception for the caller. A store that had only the last part of the wait to respond does not count
      * as unavailable; otherwise the caller might proceed without its locks even though the store works.
      */
-    LockNotAcquiredException explain(LockNotAcquiredException refused) {
+    LockNotAcquiredException translateFailure(LockNotAcquiredException refused) {
         if (isStoreFailure(refused) && refused.getCause() instanceof TimeoutException && nanosLeft < waitNanos / 2) {
             Refusal busy = Refusal.busy(null)
                     .withBottleneck("The preceding locks in the same call (" + acquired.size() + " of "

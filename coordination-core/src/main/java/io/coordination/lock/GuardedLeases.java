@@ -23,7 +23,7 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
     }
 
     /** Blocks until the waiter has an outcome. The guard may refuse the waiter in the meantime. */
-    Outcome outcomeOf(Waiter waiter, BiConsumer<Waiter, Refusal> refuse)
+    WaitOutcome outcomeOf(Waiter waiter, BiConsumer<Waiter, Refusal> refuse)
             throws InterruptedException, ExecutionException {
         if (guard == null || waiter.isDone() || !guard.guards(waiter.resource.name())) {
             return waiter.get();
@@ -73,8 +73,8 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
         if (lease instanceof LeaseHandle) {
             return needsCheck(guard, lease) ? guard.check(List.of(lease)) : null;
         }
-        List<Lease> all = List.copyOf(lease.byResource().values());
-        return all.stream().anyMatch(each -> needsCheck(guard, each)) ? guard.check(all) : null;
+        List<Lease> leases = List.copyOf(lease.byResource().values());
+        return leases.stream().anyMatch(candidate -> needsCheck(guard, candidate)) ? guard.check(leases) : null;
     }
 
     private static boolean needsCheck(LeaseGuard guard, Lease lease) {

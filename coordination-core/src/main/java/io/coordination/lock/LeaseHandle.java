@@ -68,8 +68,8 @@ final class LeaseHandle implements Lease {
             action.accept(handle);
             return;
         }
-        for (Lease each : lease.byResource().values()) {
-            if (each instanceof LeaseHandle handle) {
+        for (Lease resourceLease : lease.byResource().values()) {
+            if (resourceLease instanceof LeaseHandle handle) {
                 action.accept(handle);
             }
         }
@@ -106,7 +106,7 @@ final class LeaseHandle implements Lease {
             Moment now = manager.time.now();
             if (grant.tenure.isExpired(now)) {
                 // The loss is final, even if the clock later moves back
-                step((lock, later) -> lock.expireIfDue(now));
+                step((lock, stepTime) -> lock.expireIfDue(now));
             }
         }
         LeaseState state = grant.state();
@@ -269,7 +269,7 @@ final class LeaseHandle implements Lease {
         }
         return grant.hasEnded()
                 ? stripe.step(resource(), grant, (lock, ended, now) -> lock.confirmation(ended))
-                : Releases.NONE_PENDING;
+                : PendingReleases.NONE_PENDING;
     }
 
     private void prepareCallingThread() {

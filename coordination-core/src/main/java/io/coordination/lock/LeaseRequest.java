@@ -27,7 +27,7 @@ public record LeaseRequest(
     }
 
     /** Returns the request for exactly this permit. */
-    public LeaseRequest only(Permit value) {
-        return new LeaseRequest(value.resource(), ticket, lease, holder, sentAt);
+    public LeaseRequest only(Permit exactPermit) {
+        return new LeaseRequest(exactPermit.resource(), ticket, lease, holder, sentAt);
     }
 }

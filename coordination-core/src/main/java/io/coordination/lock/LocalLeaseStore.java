@@ -100,15 +100,15 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
 
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-        boolean othersWait = false;
+        boolean hasOtherWaiters = false;
         LocalRecord record = records.get(resource);
         if (record != null) {
             synchronized (record) {
-                othersWait = record.release(ticket, time);
+                hasOtherWaiters = record.release(ticket, time);
             }
         }
         reply.accept(RELEASED);
-        if (othersWait) {
+        if (hasOtherWaiters) {
             listeners.forEach(listener -> listener.accept(resource));
         }
     }

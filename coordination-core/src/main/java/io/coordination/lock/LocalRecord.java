@@ -81,14 +81,14 @@ final class LocalRecord {
             return new RenewAnswer.NotHeld();
         }
         extend(request.lease(), now);
-        return new RenewAnswer.Renewed(request.sentAt(), othersWait(request.ticket()));
+        return new RenewAnswer.Renewed(request.sentAt(), hasOtherWaiters(request.ticket()));
     }
 
     /** Returns whether other waiters remain. */
     boolean release(Ticket ticket, TimeSource time) {
         queue.remove(ticket);
-        boolean othersWait = !queue.isEmpty();
-        if (othersWait) {
+        boolean hasOtherWaiters = !queue.isEmpty();
+        if (hasOtherWaiters) {
             Moment now = time.now();
             expire(now);
             if (owns(ticket)) {
@@ -98,7 +98,7 @@ final class LocalRecord {
         if (owns(ticket)) {
             owner = null;
         }
-        return othersWait;
+        return hasOtherWaiters;
     }
 
     boolean isEmpty(Moment now) {
@@ -155,10 +155,10 @@ final class LocalRecord {
     }
 
     private AcquireAnswer.Granted granted(LeaseRequest request) {
-        return new AcquireAnswer.Granted(base, request.sentAt(), othersWait(request.ticket()));
+        return new AcquireAnswer.Granted(base, request.sentAt(), hasOtherWaiters(request.ticket()));
     }
 
-    private boolean othersWait(Ticket ticket) {
+    private boolean hasOtherWaiters(Ticket ticket) {
         return !queue.isEmpty()
                 && queue.keySet().stream().anyMatch(waiting -> !waiting.owner().equals(ticket.owner()));
     }

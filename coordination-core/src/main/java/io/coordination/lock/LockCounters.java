@@ -44,7 +44,7 @@ final class LockCounters {
         return entries.get() < maximumResources;
     }
 
-    void settled() {
+    void waiterSettled() {
         waiting.decrementAndGet();
     }
 

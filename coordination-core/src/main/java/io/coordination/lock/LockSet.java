@@ -82,7 +82,7 @@ public final class LockSet {
 
     /** {@return whether any of the locks has {@link OnLost#INTERRUPT}} */
     public boolean interruptsWhenLost() {
-        return options.stream().anyMatch(each -> each.onLost() == OnLost.INTERRUPT);
+        return options.stream().anyMatch(lockOptions -> lockOptions.onLost() == OnLost.INTERRUPT);
     }
 
     /** {@return the total time a call waits for all resources, which is the shortest wait among their options} */

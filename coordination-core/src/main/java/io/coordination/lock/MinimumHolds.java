@@ -62,7 +62,7 @@ final class MinimumHolds {
     /** Called when the work has ended before the hold has elapsed. */
     static void onWorkEnded(Grant ended, Moment now, Queue<Effect> effects) {
         if (ended.storedHold != null) {
-            ended.storedHold.forgetIfRenewedSince();
+            ended.storedHold.resetConfirmationIfRenewed();
             ended.storedHold.retryUnlessOutstanding(now);
             tick(ended, now, effects);
         }
@@ -74,7 +74,7 @@ final class MinimumHolds {
     static CompletableFuture<Boolean> confirmation(Grant idleGrant) {
         StoredHold hold = idleGrant.storedHold;
         if (hold == null || hold.isConfirmed() || hold.requestedUntil() == 0) {
-            return Releases.NONE_PENDING;
+            return PendingReleases.NONE_PENDING;
         }
         return hold.confirmation != null ? hold.confirmation : CompletableFuture.completedFuture(false);
     }
@@ -97,8 +97,8 @@ final class MinimumHolds {
     }
 
     /** Whether the hold has elapsed according to the wall clock. That clock may be wrong, so the store must decide. */
-    static boolean mayHavePassed(Grant idleGrant, Moment now) {
-        return idleGrant.storedHold != null && idleGrant.storedHold.hasPassedByAnyClock(now);
+    static boolean mayHaveElapsed(Grant idleGrant, Moment now) {
+        return idleGrant.storedHold != null && idleGrant.storedHold.hasElapsedByAnyClock(now);
     }
 
     /**

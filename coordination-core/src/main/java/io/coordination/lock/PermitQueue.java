@@ -51,7 +51,7 @@ final class PermitQueue {
     }
 
     /** The effects of a step, which are executed in order after the step. */
-    interface Outlet {
+    interface Effects {
 
         void search(LeaseRequest request);
 
@@ -78,7 +78,7 @@ final class PermitQueue {
     private final Resource lock;
     private final Tickets tickets;
     private final View view;
-    private final Outlet outlet;
+    private final Effects effects;
     final Waiters callers = new Waiters();
     private int nonWaitingCallers;
     private final Map<Ticket, LeaseRequest> searches = new LinkedHashMap<>();
@@ -97,11 +97,11 @@ final class PermitQueue {
     private long requeueDue = Alarm.NEVER;
     private long requeuedAt = Long.MIN_VALUE;
 
-    PermitQueue(Resource lock, Tickets tickets, View view, Outlet outlet) {
+    PermitQueue(Resource lock, Tickets tickets, View view, Effects effects) {
         this.lock = lock;
         this.tickets = tickets;
         this.view = view;
-        this.outlet = outlet;
+        this.effects = effects;
     }
 
     // ---- events, each followed by settle()
@@ -111,8 +111,8 @@ final class PermitQueue {
         // that has released it.
         caller.ticket = tickets.next(now);
         callers.add(caller);
-        nonWaitingCallers += caller.triesOnce() ? 1 : 0;
-        if (isSaturated && caller.triesOnce()) {
+        nonWaitingCallers += caller.isSingleAttempt() ? 1 : 0;
+        if (isSaturated && caller.isSingleAttempt()) {
             refuse(caller, refusal(caller), now);
         } else if (isSaturated) {
             reportWaiting(caller);
@@ -121,13 +121,13 @@ final class PermitQueue {
 
     void giveUp(Waiter caller, Moment now) {
         if (remove(caller)) {
-            outlet.report(new Effect.GaveUp(caller, now));
+            effects.report(new Effect.GaveUp(caller, now));
         }
     }
 
     void refuse(Waiter caller, Refusal refusal, Moment now) {
         if (remove(caller)) {
-            outlet.report(new Effect.Refuse(caller, refusal, now));
+            effects.report(new Effect.Refuse(caller, refusal, now));
         }
     }
 
@@ -135,7 +135,7 @@ final class PermitQueue {
         List.copyOf(callers.queue).forEach(caller -> refuse(caller, refusal, now));
     }
 
-    void searchAnswered(LeaseRequest search, AcquireAnswer answer) {
+    void onSearchResponse(LeaseRequest search, AcquireAnswer answer) {
         Permit first = Objects.requireNonNull(search.permit());
         boolean isAwaited = searches.remove(search.ticket()) != null;
         if (isAwaited) {
@@ -146,7 +146,7 @@ final class PermitQueue {
         } else if (answer instanceof AcquireAnswer.Granted granted) {
             found(search.only(first), first, granted, isAwaited);
         } else if (!isAwaited) {
-            outlet.forward(search.only(first), answer);
+            effects.forward(search.only(first), answer);
         } else if (answer instanceof AcquireAnswer.NoFreePermit) {
             lastMiss = busy(first.limit());
             missed.set(0, first.limit());
@@ -154,11 +154,11 @@ final class PermitQueue {
             // Placeholders retry with a backoff
             lastMiss = Refusal.storeUnavailable(unknown.cause());
             missed.set(0, first.limit());
-            outlet.withdraw(search.only(first));
+            effects.withdraw(search.only(first));
         } else {
             lastMiss = busy(first.limit());
             missed.set(first.number());
-            outlet.withdraw(search.only(first));
+            effects.withdraw(search.only(first));
         }
     }
 
@@ -166,17 +166,17 @@ final class PermitQueue {
         Waiter first = callers.queue.peek();
         if (isAwaited && first != null && isEligible(first, permit, request.lease())) {
             serve(first);
-            outlet.adopt(request, granted, first);
+            effects.adopt(request, granted, first);
         } else {
-            outlet.forward(request, granted);
+            effects.forward(request, granted);
         }
     }
 
-    void placeholderAnswered(Placeholder placeholder) {
+    void onPlaceholderResponse(Placeholder placeholder) {
         placeholders.replace(placeholder, true);
     }
 
-    void placeholderEnded(Placeholder placeholder, Outcome outcome, Moment now) {
+    void onPlaceholderEnded(Placeholder placeholder, WaitOutcome outcome, Moment now) {
         if (placeholders.remove(placeholder) == null) {
             // The placeholder is already leaving, which releases its grant
             return;
@@ -191,9 +191,9 @@ final class PermitQueue {
             serve(first);
             // Add placeholders first, so that a fast holder finds the next one to hand over to
             addPlaceholders(now);
-            outlet.reassign((Grant) outcome, first);
+            effects.reassign((Grant) outcome, first);
         } else {
-            outlet.leave(placeholder);
+            effects.leave(placeholder);
         }
     }
 
@@ -202,21 +202,21 @@ final class PermitQueue {
      */
     long settle(Moment now) {
         while (searchDue() <= now.nanos()) {
-            searchAnswered(
+            onSearchResponse(
                     oldestSearch(), new AcquireAnswer.Unknown(new TimeoutException("no response from the store")));
         }
         for (Waiter expired : callers.takeTimedOut(now)) {
-            nonWaitingCallers -= expired.triesOnce() ? 1 : 0;
-            outlet.report(new Effect.Refuse(expired, refusal(expired), now));
+            nonWaitingCallers -= expired.isSingleAttempt() ? 1 : 0;
+            effects.report(new Effect.Refuse(expired, refusal(expired), now));
         }
         if (!isSaturated) {
             search(now);
         }
         if (isSaturated && searches.isEmpty() && nonWaitingCallers > 0) {
-            callers.queue.stream().filter(Waiter::triesOnce).toList().forEach(each -> refuse(each, refusal(each), now));
+            callers.queue.stream().filter(Waiter::isSingleAttempt).toList().forEach(caller -> refuse(caller, refusal(caller), now));
         }
         if (callers.queue.isEmpty()) {
-            leaveAll();
+            removePlaceholders();
         } else if (isSaturated) {
             requeue(now);
             addPlaceholders(now);
@@ -246,7 +246,7 @@ final class PermitQueue {
 
     private boolean remove(Waiter caller) {
         boolean isRemoved = callers.queue.remove(caller);
-        nonWaitingCallers -= isRemoved && caller.triesOnce() ? 1 : 0;
+        nonWaitingCallers -= isRemoved && caller.isSingleAttempt() ? 1 : 0;
         return isRemoved;
     }
 
@@ -266,7 +266,7 @@ final class PermitQueue {
                     new LeaseRequest(permit.resource(), ticket, first.options.lease(), first.holder, now, permit);
             requested.set(permit.number());
             searches.put(ticket, search);
-            outlet.search(search);
+            effects.search(search);
         }
     }
 
@@ -301,7 +301,7 @@ final class PermitQueue {
             Placeholder placeholder = new Placeholder(new Permit(lock, number, limit), first, now);
             requested.set(number);
             placeholders.put(placeholder, false);
-            outlet.join(placeholder);
+            effects.join(placeholder);
         }
     }
 
@@ -331,7 +331,7 @@ final class PermitQueue {
      * A placeholder leaves only after its first response. Otherwise, fast callers could generate requests faster than
      * the store can serve them.
      */
-    private void leaveAll() {
+    private void removePlaceholders() {
         isSaturated = false;
         missed.clear();
         lastMiss = null;
@@ -346,7 +346,7 @@ final class PermitQueue {
     private void leave(Placeholder placeholder) {
         placeholders.remove(placeholder);
         requested.clear(placeholder.permit.number());
-        outlet.leave(placeholder);
+        effects.leave(placeholder);
     }
 
     private LeaseRequest oldestSearch() {
@@ -369,7 +369,7 @@ final class PermitQueue {
         if (answers.isEmpty() && lastMiss != null) {
             return lastMiss;
         }
-        if (answers.isEmpty() && !caller.triesOnce() && !searches.isEmpty()) {
+        if (answers.isEmpty() && !caller.isSingleAttempt() && !searches.isEmpty()) {
             return Refusal.storeUnavailable(new TimeoutException("no response before the wait timed out"));
         }
         return answers.stream()
@@ -383,9 +383,9 @@ final class PermitQueue {
     }
 
     private void reportWaiting(Waiter caller) {
-        if (!caller.isReported && !caller.triesOnce()) {
+        if (!caller.isReported && !caller.isSingleAttempt()) {
             caller.isReported = true;
-            outlet.report(new Effect.Waiting(caller));
+            effects.report(new Effect.Waiting(caller));
         }
     }
 }

@@ -110,7 +110,7 @@ final class PermitQueues {
     /**
      * One queue, from its first caller until it becomes idle. Late responses from the store still reach it after that.
      */
-    private final class ActiveQueue implements PermitQueue.View, PermitQueue.Outlet {
+    private final class ActiveQueue implements PermitQueue.View, PermitQueue.Effects {
 
         private final Resource lock;
         private final PermitQueue queue;
@@ -160,7 +160,7 @@ final class PermitQueues {
         @Override
         public boolean seemsFree(Permit permit) {
             Resource resource = permit.resource();
-            Boolean isHeld = manager.stripes.apply(resource).read(resource, each -> each.held() != null);
+            Boolean isHeld = manager.stripes.apply(resource).read(resource, permitLock -> permitLock.held() != null);
             return !Boolean.TRUE.equals(isHeld) && manager.store.seemsFree(resource);
         }
 
@@ -171,7 +171,7 @@ final class PermitQueues {
 
         @Override
         public void search(LeaseRequest request) {
-            Consumer<AcquireAnswer> reply = answer -> step((unusedQueue, now) -> queue.searchAnswered(request, answer));
+            Consumer<AcquireAnswer> reply = answer -> step((unusedQueue, now) -> queue.onSearchResponse(request, answer));
             stepper.afterwards(() -> manager.runner.requestLease(request, reply));
         }
 
@@ -207,14 +207,14 @@ final class PermitQueues {
         @Override
         public void forward(LeaseRequest request, AcquireAnswer answer) {
             stepper.afterwards(
-                    () -> stepLock(request.resource(), (permit, now) -> permit.answered(request, answer, now)));
+                    () -> stepLock(request.resource(), (permit, now) -> permit.onAcquireResponse(request, answer, now)));
         }
 
         @Override
         public void join(Placeholder placeholder) {
-            placeholder.firstAnswer.thenRun(() -> step((unusedQueue, now) -> queue.placeholderAnswered(placeholder)));
+            placeholder.firstAnswer.thenRun(() -> step((unusedQueue, now) -> queue.onPlaceholderResponse(placeholder)));
             placeholder.thenAccept(
-                    outcome -> step((unusedQueue, now) -> queue.placeholderEnded(placeholder, outcome, now)));
+                    outcome -> step((unusedQueue, now) -> queue.onPlaceholderEnded(placeholder, outcome, now)));
             stepper.afterwards(() -> {
                 if (manager.counters.hasResourceCapacity()) {
                     stepLock(placeholder.resource, (permit, now) -> permit.acquire(placeholder, now));

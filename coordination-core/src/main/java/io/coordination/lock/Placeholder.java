@@ -37,8 +37,8 @@ final class Placeholder extends Waiter {
         if (!(effect.waiter() instanceof Placeholder placeholder)) {
             return false;
         }
-        if (effect instanceof Effect.DeliverGrant give) {
-            placeholder.complete(give.grant());
+        if (effect instanceof Effect.DeliverGrant delivery) {
+            placeholder.complete(delivery.grant());
         } else if (effect instanceof Effect.Refuse refuse) {
             placeholder.complete(refuse.refusal());
         } else if (effect instanceof Effect.Waiting) {

@@ -11,7 +11,7 @@ record Refusal(
         @Nullable Throwable cause,
         @Nullable String bottleneck,
         @Nullable Deadlock deadlock)
-        implements Outcome {
+        implements WaitOutcome {
 
     static final Refusal SHUT_DOWN = new Refusal(Reason.SHUT_DOWN, null, null, null, null);
     static final Refusal FULL = new Refusal(Reason.FULL, null, null, null, null);

@@ -11,7 +11,7 @@ final class Renewals {
 
     static void tick(Grant held, Moment now, Queue<Effect> effects) {
         Tenure current = held.tenure;
-        if (held.waiter.options.renew() && !held.isLeftToStore() && current.renewalDue() <= now.nanos()) {
+        if (held.waiter.options.renew() && !held.isHoldDelegatedToStore() && current.renewalDue() <= now.nanos()) {
             if (current.renewalSent(now)) {
                 markAtRisk(held, null, effects);
             }
@@ -24,22 +24,22 @@ final class Renewals {
         }
     }
 
-    static void answered(Grant held, LeaseRequest request, RenewAnswer answer, Moment now, Queue<Effect> effects) {
+    static void onResponse(Grant held, LeaseRequest request, RenewAnswer answer, Moment now, Queue<Effect> effects) {
         // Any other renewal belongs to a minimum hold
         if (held.waiter.options.renew() && request.lease().equals(held.tenure.lease)) {
-            leaseAnswered(held, request, answer, now, effects);
+            onLeaseResponse(held, request, answer, now, effects);
         }
         MinimumHolds.onRenewAnswer(held, request, answer, effects);
     }
 
-    private static void leaseAnswered(
+    private static void onLeaseResponse(
             Grant held, LeaseRequest request, RenewAnswer answer, Moment now, Queue<Effect> effects) {
         if (answer instanceof RenewAnswer.Renewed renewed) {
             held.tenure.renewed(renewed, now);
             if (!held.hasEnded()) {
-                held.atRisk(false);
+                held.setAtRisk(false);
             }
-        } else if (answer instanceof RenewAnswer.Unknown unknown && !held.tenure.countsFromAfter(request.sentAt())) {
+        } else if (answer instanceof RenewAnswer.Unknown unknown && !held.tenure.isRenewedAfter(request.sentAt())) {
             held.tenure.renewalFailed();
             markAtRisk(held, unknown.cause(), effects);
         }
@@ -47,7 +47,7 @@ final class Renewals {
 
     private static void markAtRisk(Grant held, @Nullable Throwable cause, Queue<Effect> effects) {
         if (!held.hasEnded()) {
-            held.atRisk(true);
+            held.setAtRisk(true);
             effects.add(new Effect.AtRisk(held, cause));
         }
     }

@@ -32,7 +32,7 @@ final class ResourceLock {
     private final @Nullable FastPath fastPath;
     private final Queue<Effect> effects;
     final Waiters waiters = new Waiters();
-    private final Releases releases;
+    private final PendingReleases releases;
 
     /** Non-null exactly in the ASKING state. */
     private @Nullable StoreRequest storeRequest;
@@ -47,7 +47,7 @@ final class ResourceLock {
         this.tickets = tickets;
         this.fastPath = fastPath;
         this.effects = effects;
-        this.releases = new Releases(resource, effects);
+        this.releases = new PendingReleases(resource, effects);
     }
 
     // ---- steps
@@ -71,7 +71,7 @@ final class ResourceLock {
         waiters.add(waiter);
         if (grant == null && storeRequest == null) {
             requestFromStore(waiter, now);
-        } else if (waiter.triesOnce()) {
+        } else if (waiter.isSingleAttempt()) {
             waiters.queue.remove(waiter);
             effects.add(new Effect.Refuse(waiter, refusal(), now));
         } else {
@@ -90,7 +90,7 @@ final class ResourceLock {
             withdrawIfNoWaiters(now);
         } else if (grant != null && grant.waiter == waiter) {
             // No work was done under this grant, so its minimum hold does not apply.
-            GrantEnds.release(grant, now, effects);
+            GrantTerminator.release(grant, now, effects);
             handOverOrRelease(grant, now);
         }
     }
@@ -111,7 +111,7 @@ final class ResourceLock {
             return false;
         }
         grantTo(waiter, newTenure, now);
-        refuse(waiters.take(Waiter::triesOnce), refusal(), now);
+        refuse(waiters.take(Waiter::isSingleAttempt), refusal(), now);
         if (storeRequest != null) {
             releases.begin(storeRequest.ticket, storeRequest.lease, now);
             storeRequest = null;
@@ -145,19 +145,19 @@ final class ResourceLock {
         }
     }
 
-    void answered(LeaseRequest request, AcquireAnswer answer, Moment now) {
+    void onAcquireResponse(LeaseRequest request, AcquireAnswer answer, Moment now) {
         expireIfDue(now);
         if (answer instanceof AcquireAnswer.Granted granted) {
             onGranted(request, granted, now);
         } else if (answer instanceof AcquireAnswer.TakenAway) {
-            renewalAnswered(request, new RenewAnswer.NotHeld(), now);
+            onRenewResponse(request, new RenewAnswer.NotHeld(), now);
         } else if (storeRequest != null && storeRequest.isOutstanding(request)) {
-            storeRequest.notGranted(answer, now);
+            storeRequest.onNotGranted(answer, now);
             afterFailedAttempt(now);
         }
     }
 
-    void renewalAnswered(LeaseRequest request, RenewAnswer answer, Moment now) {
+    void onRenewResponse(LeaseRequest request, RenewAnswer answer, Moment now) {
         expireIfDue(now);
         Grant held = grant;
         if (held == null || !held.tenure.ticket.equals(request.ticket())) {
@@ -166,16 +166,16 @@ final class ResourceLock {
         if (answer instanceof RenewAnswer.NotHeld) {
             lose(held, LeaseLoss.Reason.TAKEN, now);
         } else {
-            Renewals.answered(held, request, answer, now, effects);
+            Renewals.onResponse(held, request, answer, now, effects);
             leaveIfShuttingDown(now);
         }
     }
 
-    void releaseAnswered(Ticket ticket, ReleaseAnswer answer, Moment now) {
+    void onReleaseResponse(Ticket ticket, ReleaseAnswer answer, Moment now) {
         expireIfDue(now);
-        if (releases.answered(ticket, answer) && storeRequest != null) {
+        if (releases.onResponse(ticket, answer) && storeRequest != null) {
             // Our own lease may have been blocking our request.
-            storeRequest.cleared(now);
+            storeRequest.onOwnLeaseReleased(now);
             attemptIfDue(now);
         }
     }
@@ -190,7 +190,7 @@ final class ResourceLock {
         if (grant != ended || ended.hasEnded()) {
             return;
         }
-        GrantEnds.release(ended, now, effects);
+        GrantTerminator.release(ended, now, effects);
         if (ended.minimumHoldEnd() <= now.nanos()) {
             handOverOrRelease(ended, now);
         } else {
@@ -267,7 +267,7 @@ final class ResourceLock {
     long due() {
         long due = Math.min(releases.due(), waiters.due());
         due = storeRequest == null ? due : Math.min(due, storeRequest.due());
-        return grant == null ? due : Math.min(due, grant.due());
+        return grant == null ? due : Math.min(due, grant.nextStepAt());
     }
 
     boolean isIdle() {
@@ -317,7 +317,7 @@ final class ResourceLock {
     }
 
     private void afterFailedAttempt(Moment now) {
-        refuse(waiters.take(Waiter::triesOnce), refusal(), now);
+        refuse(waiters.take(Waiter::isSingleAttempt), refusal(), now);
         waiters.reportAllWaiting(effects);
         attemptIfDue(now);
     }
@@ -374,10 +374,10 @@ final class ResourceLock {
     }
 
     private void lose(Grant held, LeaseLoss.Reason reason, Moment now) {
-        GrantEnds.lose(held, reason, now, effects);
+        GrantTerminator.lose(held, reason, now, effects);
         if (reason != LeaseLoss.Reason.EXPIRED || !MinimumHolds.outlastsLease(held, now, effects)) {
             end(held.tenure, now);
-        } else if (isShuttingDown || MinimumHolds.mayHavePassed(held, now)) {
+        } else if (isShuttingDown || MinimumHolds.mayHaveElapsed(held, now)) {
             clearGrant(now);
         }
     }

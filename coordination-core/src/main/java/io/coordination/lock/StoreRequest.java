@@ -24,9 +24,9 @@ final class StoreRequest {
     private final long retryInterval;
     private @Nullable LeaseRequest outstanding;
     private boolean wokenDuringAttempt;
-    private boolean clearedDuringAttempt;
+    private boolean releasedDuringAttempt;
     private long due;
-    private long wokenSince;
+    private long wakeUpWindowStart;
     private int woken;
     private int failures;
     private @Nullable Throwable failure;
@@ -55,13 +55,13 @@ final class StoreRequest {
         LeaseRequest request = new LeaseRequest(resource, ticket, lease, holder, now);
         outstanding = request;
         wokenDuringAttempt = false;
-        clearedDuringAttempt = false;
+        releasedDuringAttempt = false;
         // A lease is measured from the start of its attempt, so a response that takes longer than the lease is useless.
         due = now.nanos() + lease.toNanos();
         return request;
     }
 
-    void notGranted(AcquireAnswer answer, Moment now) {
+    void onNotGranted(AcquireAnswer answer, Moment now) {
         if (answer instanceof AcquireAnswer.Busy refusal) {
             busy(refusal, now);
         } else if (answer instanceof AcquireAnswer.Unknown unknown) {
@@ -77,8 +77,8 @@ final class StoreRequest {
         boolean isTooLong = answer.remaining().compareTo(LockOptions.LONGEST) > 0;
         Duration remaining = isTooLong ? LockOptions.LONGEST : answer.remaining();
         due = now.nanos() + Math.max(retryInterval, remaining.toNanos());
-        if (clearedDuringAttempt) {
-            cleared(now);
+        if (releasedDuringAttempt) {
+            onOwnLeaseReleased(now);
         } else if (wokenDuringAttempt) {
             woken(now);
         }
@@ -96,9 +96,9 @@ final class StoreRequest {
      * This happens once per release, so it needs no limit. It must not consume the single wake-up with which a store
      * signals that this request is next.
      */
-    void cleared(Moment now) {
+    void onOwnLeaseReleased(Moment now) {
         if (outstanding != null) {
-            clearedDuringAttempt = true;
+            releasedDuringAttempt = true;
         } else {
             due = Math.min(due, now.nanos());
         }
@@ -110,11 +110,11 @@ final class StoreRequest {
             wokenDuringAttempt = true;
             return;
         }
-        if (woken == 0 || now.nanos() - wokenSince >= retryInterval) {
-            wokenSince = now.nanos();
+        if (woken == 0 || now.nanos() - wakeUpWindowStart >= retryInterval) {
+            wakeUpWindowStart = now.nanos();
             woken = 0;
         }
-        long attempt = woken < MAX_WAKE_UPS ? now.nanos() : wokenSince + retryInterval;
+        long attempt = woken < MAX_WAKE_UPS ? now.nanos() : wakeUpWindowStart + retryInterval;
         if (attempt < due) {
             due = attempt;
             woken++;

@@ -53,7 +53,7 @@ final class StoredHold {
     }
 
     boolean isConfirmed() {
-        return until <= Math.max(confirmedUntil, tenure.endInStore());
+        return until <= Math.max(confirmedUntil, tenure.storeExpiry());
     }
 
     boolean needsRenewals() {
@@ -66,7 +66,7 @@ final class StoredHold {
     }
 
     /** Checks both clocks, because the monotonic clock stops while the machine is suspended. */
-    boolean hasPassedByAnyClock(Moment now) {
+    boolean hasElapsedByAnyClock(Moment now) {
         return now.nanosSince(since) >= until - since.nanos();
     }
 
@@ -105,8 +105,8 @@ final class StoredHold {
     }
 
     /** A store written for release 0.1 or 0.2 may let an ordinary renewal shorten the lease. */
-    void forgetIfRenewedSince() {
-        if (tenure.countsFromAfter(confirmedFrom)) {
+    void resetConfirmationIfRenewed() {
+        if (tenure.isRenewedAfter(confirmedFrom)) {
             confirmedUntil = 0;
         }
     }

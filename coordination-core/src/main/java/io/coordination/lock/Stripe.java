@@ -41,7 +41,7 @@ final class Stripe {
     private final LockCounters counters;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final BooleanSupplier tryToEnter = lock::tryLock;
+    private final BooleanSupplier tryLock = lock::tryLock;
     private final Map<Resource, Entry> entries = new HashMap<>();
     private final ArrayDeque<Entry> lingering = new ArrayDeque<>();
     final TreeSet<Entry> timers = new TreeSet<>((first, second) -> first.timer != second.timer
@@ -106,7 +106,7 @@ final class Stripe {
         Entry entry;
         T result;
         Effect first;
-        enter();
+        acquireLock();
         try {
             entry = entries.get(resource);
             if (entry == null) {
@@ -130,7 +130,7 @@ final class Stripe {
     void stepIfPresent(Resource resource, BiConsumer<ResourceLock, Moment> step) {
         Entry entry;
         Effect first;
-        enter();
+        acquireLock();
         try {
             entry = entries.get(resource);
             if (entry == null || !entry.active) {
@@ -149,7 +149,7 @@ final class Stripe {
         while (true) {
             Entry entry;
             Effect first;
-            enter();
+            acquireLock();
             try {
                 if (timers.isEmpty()) {
                     return Alarm.NEVER;
@@ -194,7 +194,7 @@ final class Stripe {
 
     /** Returns null if this stripe has no lock for the resource. */
     <T> @Nullable T read(Resource resource, Function<ResourceLock, @Nullable T> query) {
-        enter();
+        acquireLock();
         try {
             Entry entry = entries.get(resource);
             return entry == null ? null : query.apply(entry.lock);
@@ -204,7 +204,7 @@ final class Stripe {
     }
 
     void forEach(BiConsumer<Resource, ResourceLock> action) {
-        enter();
+        acquireLock();
         try {
             entries.forEach((resource, entry) -> action.accept(resource, entry.lock));
         } finally {
@@ -214,8 +214,8 @@ final class Stripe {
 
     /** Spins briefly first. Steps are short, so the lock is usually free again before a thread could be parked. */
     @SuppressWarnings("LockNotBeforeTry") // the try block is in the callers
-    private void enter() {
-        if (!lock.tryLock() && !BriefSpin.until(tryToEnter)) {
+    private void acquireLock() {
+        if (!lock.tryLock() && !BriefSpin.until(tryLock)) {
             lock.lock();
         }
     }
@@ -245,7 +245,7 @@ final class Stripe {
             } catch (RuntimeException | Error ex) {
                 log.error("{} failed. Later steps still run. Please report this as a bug.", effect, ex);
             }
-            enter();
+            acquireLock();
             try {
                 effect = entry.effects.poll();
                 if (effect == null) {

@@ -40,10 +40,10 @@ final class StripedLockManager implements DistributedLockManager {
     private final UnaryOperator<Runnable> decorator;
     private final LockOptions defaults;
     private final Duration maxLease;
-    private final Map<String, LockOptions> named;
+    private final Map<String, LockOptions> namedOptions;
     private final UnaryOperator<String> optionsKeyResolver;
     private final Tickets tickets;
-    private final @Nullable Scheduler ownScheduler;
+    private final @Nullable Scheduler ownedScheduler;
     private final LockCounters counters;
     private final Alarm alarm;
     private final EffectRunner runner;
@@ -51,7 +51,7 @@ final class StripedLockManager implements DistributedLockManager {
     private final ThreadFrames frames = new ThreadFrames();
     final BlockedHolders blockedHolders;
     private final PermitQueues permits;
-    private final LockStatuses statuses;
+    private final LockStatusReader statuses;
     private final GuardedLeases guarded;
     private final LeaseHandle.Manager handleManager;
     private final Stripe.Step<LockOptions, Waiter> acquireStep = this::acquireStep;
@@ -59,25 +59,25 @@ final class StripedLockManager implements DistributedLockManager {
     private final ThreadLocal<@Nullable Holder> holders = new ThreadLocal<>();
     private final WakeUps.@Nullable Subscription wakeUps;
 
-    StripedLockManager(LockManagerBuilder from, LeaseStore store, Tickets tickets) {
-        this.time = from.timeSource;
-        this.executor = from.executor;
-        this.decorator = from.decorator;
-        this.defaults = from.defaultOptions;
-        this.named = from.namedOptions;
-        this.optionsKeyResolver = from.keyOfName;
+    StripedLockManager(LockManagerBuilder builder, LeaseStore store, Tickets tickets) {
+        this.time = builder.timeSource;
+        this.executor = builder.executor;
+        this.decorator = builder.decorator;
+        this.defaults = builder.defaultOptions;
+        this.namedOptions = builder.namedOptions;
+        this.optionsKeyResolver = builder.keyOfName;
         this.maxLease = store.longestLease();
         this.tickets = tickets;
-        this.guarded = new GuardedLeases(from.guard);
-        Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(time);
-        this.ownScheduler = from.scheduler != null ? null : scheduler;
-        this.counters = new LockCounters(from.maximumWaiting, from.maximumResources);
-        this.runner = new EffectRunner(store, from.observers, counters, this::stripe, time);
+        this.guarded = new GuardedLeases(builder.guard);
+        Scheduler scheduler = builder.scheduler != null ? builder.scheduler : new SystemScheduler(time);
+        this.ownedScheduler = builder.scheduler != null ? null : scheduler;
+        this.counters = new LockCounters(builder.maximumWaiting, builder.maximumResources);
+        this.runner = new EffectRunner(store, builder.observers, counters, this::stripe, time);
         this.handleManager = new LeaseHandle.Manager(
                 time,
                 this::stripe,
                 frames,
-                new WorkListeners(from.workListeners, time),
+                new WorkListeners(builder.workListeners, time),
                 new HoldLimit(maxLease),
                 this::callback);
         this.alarm = new Alarm(scheduler, this::tick);
@@ -87,15 +87,15 @@ final class StripedLockManager implements DistributedLockManager {
         Arrays.setAll(stripes, i -> new Stripe(time, tickets, fastPath, runner::run, alarm, counters));
         this.permits = new PermitQueues(
                 new PermitQueues.Manager(time, scheduler, tickets, store, counters, runner, this::stripe));
-        this.statuses = new LockStatuses(time, List.of(stripes), this::stripe, permits);
-        this.wakeUps = from.wakeUps == null
+        this.statuses = new LockStatusReader(time, List.of(stripes), this::stripe, permits);
+        this.wakeUps = builder.wakeUps == null
                 ? null
-                : from.wakeUps.subscribe(resource -> stripe(resource).stepIfPresent(resource, ResourceLock::onWakeUp));
+                : builder.wakeUps.subscribe(resource -> stripe(resource).stepIfPresent(resource, ResourceLock::onWakeUp));
     }
 
     @Override
     public Lease acquire(Resource resource, LockOptions options) throws InterruptedException {
-        return readyForWork(take(resource, options));
+        return prepareForWork(doAcquire(resource, options));
     }
 
     @Override
@@ -105,28 +105,28 @@ final class StripedLockManager implements DistributedLockManager {
             return Optional.of(entered);
         }
         Waiter waiter = begin(resource, options);
-        Outcome outcome = await(waiter);
+        WaitOutcome outcome = await(waiter);
         return outcome instanceof Refusal refusal && refusal.reason() == LockNotAcquiredException.Reason.BUSY
                 ? Optional.empty()
-                : Optional.of(readyForWork(leaseOfThisThread(waiter, outcome)));
+                : Optional.of(prepareForWork(leaseForCurrentThread(waiter, outcome)));
     }
 
-    private Lease take(Resource resource, LockOptions options) throws InterruptedException {
+    private Lease doAcquire(Resource resource, LockOptions options) throws InterruptedException {
         Lease entered = frames.reenter(resource);
         if (entered != null) {
             return entered;
         }
         Waiter waiter = begin(resource, options);
-        return leaseOfThisThread(waiter, await(waiter));
+        return leaseForCurrentThread(waiter, await(waiter));
     }
 
-    private Lease leaseOfThisThread(Waiter waiter, Outcome outcome) {
+    private Lease leaseForCurrentThread(Waiter waiter, WaitOutcome outcome) {
         LeaseHandle lease = lease(waiter, outcome);
         lease.assignToCallingThread();
         return lease;
     }
 
-    private Lease readyForWork(Lease lease) throws InterruptedException {
+    private Lease prepareForWork(Lease lease) throws InterruptedException {
         try {
             guarded.await(lease);
             LeaseHandle.forEach(LeaseHandle.prepareThreadFor(lease), LeaseHandle::storeHold);
@@ -140,11 +140,11 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public CompletableFuture<Lease> acquireAsync(Resource resource, LockOptions options) {
-        return takeAsync(resource, options, LeaseHandle::storeHold);
+        return doAcquireAsync(resource, options, LeaseHandle::storeHold);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage added here is propagated to the result
-    private CompletableFuture<Lease> takeAsync(Resource resource, LockOptions options, Consumer<LeaseHandle> onReady) {
+    private CompletableFuture<Lease> doAcquireAsync(Resource resource, LockOptions options, Consumer<LeaseHandle> onReady) {
         Waiter waiter = begin(resource, options);
         CompletableFuture<Lease> result = new CompletableFuture<>();
         if (waiter.isDone()) {
@@ -195,13 +195,13 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public Lease acquireAll(LockSet locks) throws InterruptedException {
-        return readyForWork(BlockingGroupAcquisition.acquire(locks, time, this::take));
+        return prepareForWork(BlockingGroupAcquisition.acquire(locks, time, this::doAcquire));
     }
 
     @Override
     public CompletableFuture<Lease> acquireAllAsync(LockSet locks, Map<Resource, Lease> held) {
         return AsyncGroupAcquisition.acquire(
-                locks, held, time, (resource, options) -> takeAsync(resource, options, lease -> {}));
+                locks, held, time, (resource, options) -> doAcquireAsync(resource, options, lease -> {}));
     }
 
     @Override
@@ -222,7 +222,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public LockOptions optionsFor(Resource resource) {
-        return named.getOrDefault(optionsKeyResolver.apply(resource.name()), defaults);
+        return namedOptions.getOrDefault(optionsKeyResolver.apply(resource.name()), defaults);
     }
 
     @Override
@@ -277,8 +277,8 @@ final class StripedLockManager implements DistributedLockManager {
         alarm.close();
         permits.close();
         blockedHolders.close();
-        if (ownScheduler != null) {
-            ownScheduler.close();
+        if (ownedScheduler != null) {
+            ownedScheduler.close();
         }
     }
 
@@ -290,14 +290,14 @@ final class StripedLockManager implements DistributedLockManager {
     // ---- waiting
 
     @SuppressWarnings("try") // the registration variable exists only to be closed
-    private Outcome await(Waiter waiter) throws InterruptedException {
+    private WaitOutcome await(Waiter waiter) throws InterruptedException {
         waiter.thread = RunningBody.thread();
         try {
             if (waiter.isNextToHolder && !waiter.isDone()) {
                 // The holder is likely to be about to hand over.
                 boolean unused = BriefSpin.until(waiter::isDone);
             }
-            if (waiter.isDone() || waiter.triesOnce() || !frames.mayHoldLease()) {
+            if (waiter.isDone() || waiter.isSingleAttempt() || !frames.mayHoldLease()) {
                 return guarded.outcomeOf(waiter, refuse);
             }
             frames.publish();
@@ -363,7 +363,7 @@ final class StripedLockManager implements DistributedLockManager {
         }
     }
 
-    private LeaseHandle lease(Waiter waiter, Outcome outcome) {
+    private LeaseHandle lease(Waiter waiter, WaitOutcome outcome) {
         if (outcome instanceof Refusal refusal) {
             Duration waited = Duration.ofNanos(Math.max(0, time.nanos() - waiter.since.nanos()));
             throw refusal.deadlock() == null

@@ -22,18 +22,18 @@ final class Tenure {
     final Duration lease;
 
     private final long base;
-    private volatile Moment countsFrom;
+    private volatile Moment leaseStart;
     private @Nullable Moment contendedSince;
     private short handOvers;
     private byte contendedHandOvers;
     private long renewalDue;
     private boolean renewalUnanswered;
 
-    Tenure(Ticket ticket, Duration lease, long base, Moment countsFrom) {
+    Tenure(Ticket ticket, Duration lease, long base, Moment leaseStart) {
         this.ticket = ticket;
         this.lease = lease;
         this.base = base;
-        this.countsFrom = countsFrom;
+        this.leaseStart = leaseStart;
         scheduleRenewal();
     }
 
@@ -45,20 +45,20 @@ final class Tenure {
 
     /** Whether the lease has expired for its holder, according to the faster of its two clocks. */
     boolean isExpired(Moment now) {
-        return now.nanosSince(countsFrom) >= usableNanos();
+        return now.nanosSince(leaseStart) >= usableNanos();
     }
 
     long deadline() {
-        return countsFrom.nanos() + usableNanos();
+        return leaseStart.nanos() + usableNanos();
     }
 
     /** Returns the time until which the store keeps the lease, at a minimum. */
-    long endInStore() {
-        return countsFrom.nanos() + lease.toNanos();
+    long storeExpiry() {
+        return leaseStart.nanos() + lease.toNanos();
     }
 
     Duration remaining(Moment now) {
-        return Duration.ofNanos(Math.max(0, usableNanos() - now.nanosSince(countsFrom)));
+        return Duration.ofNanos(Math.max(0, usableNanos() - now.nanosSince(leaseStart)));
     }
 
     short handOvers() {
@@ -78,7 +78,7 @@ final class Tenure {
         return handOvers + 1 < FencingToken.BLOCK
                 && next.options.renew()
                 && next.options.lease().equals(lease)
-                && now.nanosSince(countsFrom) < lease.toNanos() / 3
+                && now.nanosSince(leaseStart) < lease.toNanos() / 3
                 && !mustYield(now);
     }
 
@@ -118,15 +118,15 @@ final class Tenure {
     void renewed(RenewAnswer.Renewed answer, Moment now) {
         renewalUnanswered = false;
         recordContention(answer.othersMayWait(), now);
-        if (answer.countsFrom().nanos() > countsFrom.nanos()) {
-            countsFrom = answer.countsFrom();
+        if (answer.countsFrom().nanos() > leaseStart.nanos()) {
+            leaseStart = answer.countsFrom();
         }
         scheduleRenewal();
     }
 
     /** Whether a renewal that was sent later has succeeded. */
-    boolean countsFromAfter(Moment sentAt) {
-        return countsFrom.nanos() > sentAt.nanos();
+    boolean isRenewedAfter(Moment sentAt) {
+        return leaseStart.nanos() > sentAt.nanos();
     }
 
     void renewalFailed() {
@@ -136,7 +136,7 @@ final class Tenure {
     private void scheduleRenewal() {
         // Add up to a tenth of jitter, so that leases acquired in a burst are not all renewed at the same time.
         long spread = Math.floorMod(ticket.micros() * 0x9E3779B97F4A7C15L, lease.toNanos() / 30 + 1);
-        renewalDue = countsFrom.nanos() + lease.toNanos() / 3 - spread;
+        renewalDue = leaseStart.nanos() + lease.toNanos() / 3 - spread;
     }
 
     void recordContention(boolean othersMayWait, Moment now) {

@@ -65,7 +65,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
         Limits limits = sender.supportsBatches()
                 ? new Limits(
                         LeaseBatches.MAXIMUM_SIZE,
-                        sender.blocks() ? MAX_CONCURRENT_BLOCKING_BATCHES : MAX_CONCURRENT_ASYNC_BATCHES,
+                        sender.isBlocking() ? MAX_CONCURRENT_BLOCKING_BATCHES : MAX_CONCURRENT_ASYNC_BATCHES,
                         MAXIMUM_WAITING,
                         timeout)
                 : new Limits(1, MAX_CONCURRENT_SINGLE_CALLS, MAXIMUM_WAITING, timeout);
@@ -74,7 +74,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
         this.dispatcher = new BatchDispatcher(
                 sender,
                 limits,
-                sender.blocks() ? threads : Runnable::run,
+                sender.isBlocking() ? threads : Runnable::run,
                 time,
                 scheduler,
                 new BatchDispatcher.Listener() {
@@ -109,7 +109,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
     @Override
     public @Nullable String bottleneck() {
         String storeBottleneck = store.bottleneck();
-        if (storeBottleneck != null || lastFailure != null || !dispatcher.renewalsAreBehind()) {
+        if (storeBottleneck != null || lastFailure != null || !dispatcher.areRenewalsBehind()) {
             return storeBottleneck;
         }
         return "The store does not keep up with the renewals of the held leases, which take priority."

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * One acquisition and the future of its outcome. The ticket and {@code isReported} are owned by the
  * {@link ResourceLock} that created the waiter.
  */
-class Waiter extends CompletableFuture<Outcome> {
+class Waiter extends CompletableFuture<WaitOutcome> {
 
     final Resource resource;
 
@@ -56,7 +56,7 @@ class Waiter extends CompletableFuture<Outcome> {
     }
 
     /** Whether the wait time is zero, so that a single attempt decides the outcome. */
-    boolean triesOnce() {
+    boolean isSingleAttempt() {
         return options.waitNanos() == 0;
     }
 
@@ -65,6 +65,6 @@ class Waiter extends CompletableFuture<Outcome> {
      * duration.
      */
     long deadline() {
-        return since.nanos() + (triesOnce() ? options.lease().toNanos() : options.waitNanos());
+        return since.nanos() + (isSingleAttempt() ? options.lease().toNanos() : options.waitNanos());
     }
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class WarningLimit {
 
-    private static final int WARNINGS = 10;
+    private static final int MAX_WARNINGS = 10;
     private static final long PERIOD = TimeUnit.SECONDS.toNanos(10);
 
     private final TimeSource time;
@@ -27,7 +27,7 @@ final class WarningLimit {
                 periodStart = now;
                 warnings = 0;
             }
-            return ++warnings <= WARNINGS;
+            return ++warnings <= MAX_WARNINGS;
         }
     }
 }

@@ -42,7 +42,7 @@ final class CallRunner {
      * Runs the operation on the calling thread. Returns when the operation has finished or continues on another thread,
      * or immediately if its turn never came.
      */
-    void runHere(OperationCall<?> call) {
+    void runOnCallingThread(OperationCall<?> call) {
         new Execution(call, false).run(takeFirst(call));
     }
 
@@ -53,10 +53,10 @@ final class CallRunner {
         } catch (RuntimeException | Error rejected) {
             steps.step((now, after) -> {
                 call.cancellation = rejected;
-                return call.begun().cancel(OperationOutcome.FAILED, rejected, now.nanos());
+                return call.requireRun().cancel(OperationOutcome.FAILED, rejected, now.nanos());
             });
             // Ending this operation starts the next one, which is rejected too. The queue avoids recursion.
-            rejectedCalls.add(() -> runHere(call));
+            rejectedCalls.add(() -> runOnCallingThread(call));
             rejectedCalls.run();
         }
     }
@@ -141,10 +141,10 @@ final class CallRunner {
             if (number == 1) {
                 joinTransaction();
             }
-            UserCode code = new UserCode(threads, call);
+            UserCodeInvocation code = new UserCodeInvocation(threads, call);
             Object result = code.runBody();
             return call.operation.isAsync() && result != null
-                    ? follow(number, (CompletionStage<?>) result)
+                    ? awaitStage(number, (CompletionStage<?>) result)
                     : onBodyExit(number, code.hasStarted, result, code.thrown);
         }
 
@@ -167,14 +167,14 @@ final class CallRunner {
          * Waits for the stage without blocking. The operation is continued by whichever comes second: this thread after
          * registering its callback, or the thread that completes the stage.
          */
-        private @Nullable Step follow(int attempt, CompletionStage<?> stage) {
+        private @Nullable Step awaitStage(int attempt, CompletionStage<?> stage) {
             AtomicReference<@Nullable Result> end = new AtomicReference<>();
             AtomicBoolean isSecond = new AtomicBoolean();
             try {
                 stage.whenComplete((value, failure) -> {
                     Result result = new Result(value, failure);
                     if (end.compareAndSet(null, result) && isSecond.getAndSet(true)) {
-                        new Execution(call, false).completedLater(attempt, result);
+                        new Execution(call, false).onAsyncCompletion(attempt, result);
                     }
                 });
             } catch (RuntimeException | Error callbackFailure) {
@@ -184,7 +184,7 @@ final class CallRunner {
         }
 
         /** Called on the thread that completed the stage, which must not be blocked by an interceptor. */
-        private void completedLater(int attempt, Result end) {
+        private void onAsyncCompletion(int attempt, Result end) {
             if (call.interceptor == null) {
                 Object unused = offload(completed(attempt, end));
             } else {
@@ -204,12 +204,12 @@ final class CallRunner {
         }
 
         private @Nullable Step onBodyExit(
-                int attempt, boolean reached, @Nullable Object value, @Nullable Throwable thrown) {
+                int attempt, boolean bodyStarted, @Nullable Object value, @Nullable Throwable thrown) {
             OperationInterceptor interceptor = call.interceptor;
             Result bodyResult = new Result(value, thrown);
             Result end = interceptor == null ? bodyResult : interceptor.afterBody(bodyResult);
             return offloadIfCallerReleased(report((now, after) ->
-                    lifecycle.bodyExited(call, attempt, reached, end.value(), end.failure(), now, after)));
+                    lifecycle.bodyExited(call, attempt, bodyStarted, end.value(), end.failure(), now, after)));
         }
 
         /**
@@ -245,7 +245,7 @@ final class CallRunner {
         }
 
         private @Nullable Step undo(OperationCall<?> target, RollbackContext context) {
-            UserCode code = new UserCode(threads, call);
+            UserCodeInvocation code = new UserCodeInvocation(threads, call);
             Rollback rollback = target.operation.rollback();
             if (rollback != null) {
                 code.runRollback(target, rollback, context);
@@ -267,7 +267,7 @@ final class CallRunner {
         private @Nullable Step report(StepLock.Action<Step> event) {
             boolean hasLeases = call.hasLeases();
             boolean endsImmediately = !hasLeases && call.interceptor == null;
-            AfterStep after = new AfterStep(steps.targets, false);
+            StepEffects after = new StepEffects(steps.targets, false);
             Step nextStep = steps.step(
                     (now, out) -> {
                         Step next = event.run(now, out);
@@ -294,7 +294,7 @@ final class CallRunner {
                 interceptor.ended();
             }
             releaseLeases();
-            AfterStep after = new AfterStep(steps.targets, false);
+            StepEffects after = new StepEffects(steps.targets, false);
             steps.step(
                     (now, out) -> {
                         lifecycle.end(call, now, out);
@@ -304,7 +304,7 @@ final class CallRunner {
             return finish(after);
         }
 
-        private @Nullable Step finish(AfterStep after) {
+        private @Nullable Step finish(StepEffects after) {
             threads.forgetTransaction(call);
             if (isOnWorker) {
                 next = after.runAndTakeOne();

@@ -68,7 +68,7 @@ record CallView(OperationCall<?> call) implements InterceptedCall {
 
     @Override
     public boolean hasSucceeded() {
-        return call.owner.locked(() -> call.begun().hasSucceeded());
+        return call.owner.locked(() -> call.requireRun().hasSucceeded());
     }
 
     @Override

@@ -43,7 +43,7 @@ final class CallingThreads {
         steps.locked(() -> {
             call.unregisterTransaction = unregister;
             call.caller = caller;
-            call.begun().joinTransaction(call.lease != null);
+            call.requireRun().joinTransaction(call.lease != null);
             caller.enter(call);
             String key = call.operation.key();
             if (call.key == null && key != null && call.operation.isAsync()) {
@@ -83,7 +83,7 @@ final class CallingThreads {
      * Records the operation that the calling thread is waiting for. Returns whether other threads may be waiting for
      * this thread's transactions.
      */
-    boolean awaits(Turn turn) {
+    boolean recordWait(Turn turn) {
         Caller caller = callers.get();
         if (caller != null) {
             steps.locked(() -> caller.awaits = turn);
@@ -96,16 +96,16 @@ final class CallingThreads {
      * none.
      */
     @Nullable
-    OperationCall<?> waitsWithin(OperationCall<?> target) {
+    OperationCall<?> findLender(OperationCall<?> target) {
         OperationCall<?> within = current.get();
         Caller caller = callers.get();
         if (within != null || caller == null) {
             return within;
         }
-        boolean unused = awaits(target);
+        boolean unused = recordWait(target);
         // The target may need a key that this thread holds until its transaction completes
         return steps.locked(() -> {
-            if (target.caller == caller && target.begun().awaitsTransaction()) {
+            if (target.caller == caller && target.requireRun().awaitsTransaction()) {
                 throw new OperationDeadlockException(List.of(target.id, target.id));
             }
             Turn holder = target.key == null ? null : steps.lifecycle.turns.registry.queue.holder(target.key);

@@ -19,7 +19,7 @@ final class DependencyOrder {
     private DependencyOrder() {}
 
     /** Sorts the members of a group so that dependencies come first, and otherwise keeps the given order. */
-    static List<Operation<?>> ofGroup(List<? extends Operation<?>> members) {
+    static List<Operation<?>> sortGroup(List<? extends Operation<?>> members) {
         Map<String, Operation<?>> byId = new HashMap<>();
         for (Operation<?> member : members) {
             if (member.id() != null && byId.put(member.id(), member) != null) {

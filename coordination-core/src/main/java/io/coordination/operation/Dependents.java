@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.List;
 
 /** Releases or skips the operations that depend on a finished operation. */
-record Dependents(OperationRegistry book) {
+record Dependents(OperationRegistry registry) {
 
     /**
      * Called when the caller has been notified that a running operation failed. Dependents that only require its
@@ -34,27 +34,27 @@ record Dependents(OperationRegistry book) {
 
     void satisfy(Turn turn) {
         if (turn.state == Turn.State.WAITING && --turn.unmetDependencies == 0) {
-            book.enqueue(turn);
+            registry.enqueue(turn);
         }
     }
 
     private void skip(Turn.Edge edge, Turn cause, Ending ending) {
-        skip(new Skipped(edge.waiting(), null, cause.id, ending));
+        skip(new SkipCause(edge.waiting(), null, cause.id, ending));
     }
 
     /**
      * Skips an operation and all operations that require its success. Uses a work list instead of recursion, because
      * chains may be long.
      */
-    void skip(Skipped start) {
-        Deque<Skipped> pending = new ArrayDeque<>();
+    void skip(SkipCause start) {
+        Deque<SkipCause> pending = new ArrayDeque<>();
         pending.add(start);
         while (!pending.isEmpty()) {
-            Skipped next = pending.poll();
+            SkipCause next = pending.poll();
             if (next.turn().state != Turn.State.WAITING) {
                 continue;
             }
-            book.drop(
+            registry.drop(
                     next.turn(),
                     new Ending(
                             OperationOutcome.SKIPPED,
@@ -62,7 +62,7 @@ record Dependents(OperationRegistry book) {
                             next.ending().at()));
             for (Turn.Edge edge : next.turn().takeDependents()) {
                 if (edge.needsSuccess()) {
-                    pending.add(new Skipped(edge.waiting(), next, next.cause(), next.ending()));
+                    pending.add(new SkipCause(edge.waiting(), next, next.cause(), next.ending()));
                 } else {
                     satisfy(edge.waiting());
                 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EndedIds {
 
-    private record Ended(OperationOutcome outcome, long at) {}
+    private record Ended(OperationOutcome outcome, long endedAt) {}
 
     private final Map<String, Ended> ended = new LinkedHashMap<>();
     private final int maxSize;
@@ -32,7 +32,7 @@ final class EndedIds {
     @Nullable
     OperationOutcome outcome(String id, long now) {
         Ended found = ended.get(id);
-        return found == null || now - found.at() > retentionNanos ? null : found.outcome();
+        return found == null || now - found.endedAt() > retentionNanos ? null : found.outcome();
     }
 
     int size() {
@@ -42,7 +42,7 @@ final class EndedIds {
     private void evict(long now) {
         Iterator<Ended> oldest = ended.values().iterator();
         while (oldest.hasNext()) {
-            if (now - oldest.next().at() <= retentionNanos && ended.size() <= maxSize) {
+            if (now - oldest.next().endedAt() <= retentionNanos && ended.size() <= maxSize) {
                 return;
             }
             oldest.remove();

@@ -11,19 +11,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives operations from submission to completion. {@link Turns} decides which operation runs next, {@link OperationRun} tracks
+ * Drives operations from submission to completion. {@link TurnScheduler} decides which operation runs next, {@link OperationRun} tracks
  * the progress of that operation, and this class connects the two. It is a pure state machine that receives the time
  * and emits {@link Effects}. Each caller is notified of exactly one outcome, each operation ends once, and its turn is
  * passed on once.
  */
 final class Lifecycle {
 
-    final Turns turns;
+    final TurnScheduler turns;
     private final StallDetector stall;
     private final SlotShortageDetector shortage = new SlotShortageDetector();
     private final Set<Turn> begun = new LinkedHashSet<>();
 
-    Lifecycle(Turns turns, Duration stallThreshold) {
+    Lifecycle(TurnScheduler turns, Duration stallThreshold) {
         this.turns = turns;
         this.stall = new StallDetector(stallThreshold);
     }
@@ -31,8 +31,8 @@ final class Lifecycle {
     /** Starts an operation within the turn of another one, unless it first has to wait for something else. */
     Admission nest(Turn turn, Turn outer, Moment now, Effects out) {
         Turn other = turns.registry.find(turn.id);
-        if (other != null && turn.replaces() && other.hasNotBegun()) {
-            turns.endUnstarted(other, Turns.replaced(other, now.nanos()));
+        if (other != null && turn.replacesDuplicate() && other.isPending()) {
+            turns.endUnstarted(other, TurnScheduler.replacementEnding(other, now.nanos()));
         }
         Admission.Refused refused = turns.validateNested(turn, outer, now.nanos());
         if (refused != null) {
@@ -42,21 +42,21 @@ final class Lifecycle {
         if (unmet != null) {
             return new Admission.Blocked(new Wait.OnTurn(unmet));
         }
-        Skipped skipped = turns.skippedWithin(turn, now.nanos());
+        SkipCause skipped = turns.findNestedSkipCause(turn, now.nanos());
         if (skipped != null) {
             turn.outer = outer;
-            turn.state = Turn.State.OVER;
+            turn.state = Turn.State.FINISHED;
             settle(turn, new Ending(OperationOutcome.SKIPPED, skipped.exception(), now.nanos()), now, out);
             return new Admission.Entered();
         }
-        Wait keyWait = turn.key == null ? null : turns.takeKey(turn.key, outer);
+        Wait keyWait = turn.key == null ? null : turns.tryAcquireKey(turn.key, outer);
         if (keyWait != null) {
             return new Admission.Blocked(keyWait);
         }
         turns.beginWithin(turn, outer);
-        OperationRun outerRun = outer.begun();
+        OperationRun outerRun = outer.requireRun();
         outer.nested = Turn.with(outer.nested, turn);
-        outer.blockedBy(new Wait.OnTurn(turn));
+        outer.addWait(new Wait.OnTurn(turn));
         turn.isForRollback = !outerRun.isBodyRunning() || outer.isRollback;
         begin(turn, turn.isForRollback ? Alarm.NEVER : outerRun.bodyDeadline, now, out);
         return new Admission.Entered();
@@ -75,7 +75,7 @@ final class Lifecycle {
         if (shortage.shouldReport(turns.registry.queue.first(), now.nanos())) {
             out.slotShortage();
         }
-        stall.queued(turns.registry.queued, now.nanos());
+        stall.recordQueueSize(turns.registry.queued, now.nanos());
         if (turns.registry.unstartedCount() > 0) {
             out.wakeAt(Math.min(turns.registry.nextExpiry(), stall.due()));
         }
@@ -100,7 +100,7 @@ final class Lifecycle {
     Step bodyExited(
             Turn turn,
             int attempt,
-            boolean reached,
+            boolean bodyStarted,
             @Nullable Object value,
             @Nullable Throwable thrown,
             Moment now,
@@ -108,15 +108,15 @@ final class Lifecycle {
         if (thrown != null) {
             cancelNested(turn, now, out);
         }
-        return follow(turn, turn.begun().bodyExited(attempt, reached, value, thrown, now.nanos()), now, out);
+        return afterTransition(turn, turn.requireRun().bodyExited(attempt, bodyStarted, value, thrown, now.nanos()), now, out);
     }
 
     Step nestedExited(Turn turn, Moment now, Effects out) {
-        return follow(turn, turn.begun().nestedExited(now.nanos()), now, out);
+        return afterTransition(turn, turn.requireRun().nestedExited(now.nanos()), now, out);
     }
 
     Step pauseElapsed(Turn turn, Moment now, Effects out) {
-        return follow(turn, turn.begun().pauseElapsed(now.nanos()), now, out);
+        return afterTransition(turn, turn.requireRun().pauseElapsed(now.nanos()), now, out);
     }
 
     /**
@@ -124,12 +124,12 @@ final class Lifecycle {
      * nested in it.
      */
     Step undone(Turn turn, Turn target, @Nullable Throwable thrown, boolean ran, Moment now, Effects out) {
-        Step next = turn.begun().undone(thrown, ran, now.nanos());
+        Step next = turn.requireRun().undone(thrown, ran, now.nanos());
         boolean isRetried = next instanceof Step.Pause pause && !pause.endsEarly();
         if (target != turn && !isRetried) {
-            turns.undone(target, new Ending(OperationOutcome.FAILED, thrown, now.nanos()));
+            turns.onRolledBack(target, new Ending(OperationOutcome.FAILED, thrown, now.nanos()));
         }
-        return follow(turn, next, now, out);
+        return afterTransition(turn, next, now, out);
     }
 
     /**
@@ -141,11 +141,11 @@ final class Lifecycle {
             invalidate(turn, "the transaction in which it was called was rolled back", now, out);
         }
         turn.awaitsTransaction = false;
-        return follow(turn, turn.begun().leaveTransaction(now.nanos()), now, out);
+        return afterTransition(turn, turn.requireRun().leaveTransaction(now.nanos()), now, out);
     }
 
-    private Step follow(Turn turn, Step next, Moment now, Effects out) {
-        OperationRun run = turn.begun();
+    private Step afterTransition(Turn turn, Step next, Moment now, Effects out) {
+        OperationRun run = turn.requireRun();
         if (run.awaitsTransaction() && !turn.awaitsTransaction) {
             notifyCaller(turn, now, out);
             out.awaitsTransaction(turn);
@@ -160,9 +160,9 @@ final class Lifecycle {
     long tick(Moment now, Effects out) {
         long next = turns.registry.nextExpiry();
         for (Turn turn : begun()) {
-            for (OperationRun.DueAction due : turn.begun().tick(now.nanos())) {
+            for (OperationRun.DueAction due : turn.requireRun().tick(now.nanos())) {
                 switch (due) {
-                    case TELL -> notifyCaller(turn, now, out);
+                    case NOTIFY_CALLER -> notifyCaller(turn, now, out);
                     case STOP_BODY -> stop(turn, now, out);
                     case STOP_ROLLBACK -> {
                         out.stopRollback(turn);
@@ -171,7 +171,7 @@ final class Lifecycle {
                     case ABANDON -> abandon(turn, now, out);
                 }
             }
-            next = Math.min(next, turn.begun().wakeAt());
+            next = Math.min(next, turn.requireRun().wakeAt());
         }
         if (stall.isDue(now.nanos()) && turns.registry.queued > 0) {
             out.stalled(stall.threshold, now);
@@ -202,7 +202,7 @@ final class Lifecycle {
 
     /** Cancels an operation, whether or not it is running. Returns false if its outcome has already been decided. */
     boolean cancel(Turn turn, Throwable cause, Moment now, Effects out) {
-        if (turn.hasNotBegun()) {
+        if (turn.isPending()) {
             turns.endUnstarted(turn, new Ending(OperationOutcome.CANCELLED, cause, now.nanos()));
             return true;
         }
@@ -216,7 +216,7 @@ final class Lifecycle {
     }
 
     private void stop(Turn turn, Moment now, Effects out) {
-        OperationRun run = turn.begun();
+        OperationRun run = turn.requireRun();
         notifyCaller(turn, now, out);
         out.stop(turn, Objects.requireNonNull(run.failure));
         if (run.isBodyRunning()) {
@@ -232,16 +232,16 @@ final class Lifecycle {
 
     private void invalidate(Turn turn, String reason, Moment now, Effects out) {
         Throwable cause = new OperationCancelledException(turn, reason);
-        turn.begun().invalidateSuccess(cause);
+        turn.requireRun().invalidateSuccess(cause);
         cancel(turn, cause, now, out);
     }
 
     /** Cancels the operations whose turn has not come, and returns their number. */
-    int cancelQueued(String reason, boolean sparesCritical, Moment now, Effects out) {
+    int cancelQueued(String reason, boolean keepCritical, Moment now, Effects out) {
         int count = 0;
         for (Turn turn : turns.registry.unstarted()) {
-            boolean isSpared = sparesCritical && turn.priority == Priority.CRITICAL;
-            if (!isSpared && turn.hasNotBegun()) {
+            boolean isKept = keepCritical && turn.priority == Priority.CRITICAL;
+            if (!isKept && turn.isPending()) {
                 cancel(turn, new OperationCancelledException(turn, reason), now, out);
                 count++;
             }
@@ -259,21 +259,21 @@ final class Lifecycle {
     }
 
     private void notifyCaller(Turn turn, Moment now, Effects out) {
-        OperationRun run = turn.begun();
+        OperationRun run = turn.requireRun();
         if (!run.markCallerNotified()) {
             return;
         }
         Ending ending = run.ending(now.nanos());
         out.notifyCaller(turn, ending, run.result);
         if (!ending.isSuccess()) {
-            turns.failed(turn, ending);
+            turns.onFailure(turn, ending);
         }
     }
 
     /** Ends a running operation without waiting for it, because the executor is closed. */
     void forceEnd(Turn turn, Moment now, Effects out) {
-        turn.begun()
-                .giveUp(
+        turn.requireRun()
+                .forceEnd(
                         new OperationCancelledException(turn, "the executor was closed while it was running"),
                         now.nanos());
         end(turn, now, out);
@@ -284,7 +284,7 @@ final class Lifecycle {
         if (turn.report != null) {
             return;
         }
-        OperationRun run = turn.begun();
+        OperationRun run = turn.requireRun();
         begun.remove(turn);
         run.markCallerNotified();
         Ending ending = run.ending(now.nanos());
@@ -301,7 +301,7 @@ final class Lifecycle {
     }
 
     private static void endNested(Turn turn, OperationRun run, Turn outer) {
-        OperationRun outerRun = outer.begun();
+        OperationRun outerRun = outer.requireRun();
         outer.nested = Turn.without(outer.nested, turn);
         if (run.hasSucceeded() && !outer.isRollback && (outerRun.isBodyRunning() || outerRun.awaitsTransaction())) {
             outerRun.adopt(run);

@@ -16,7 +16,7 @@ final class ObserverQueue {
 
     private final List<OperationObserver> observers;
     private final EffectQueue queue = new EffectQueue();
-    private volatile boolean used;
+    private volatile boolean isUsed;
 
     ObserverQueue(List<OperationObserver> observers) {
         this.observers = List.copyOf(observers);
@@ -31,12 +31,12 @@ final class ObserverQueue {
 
     void addTask(Runnable task) {
         queue.add(task);
-        used = true;
+        isUsed = true;
     }
 
     /** Dispatches all queued events. Must be called without holding the executor's lock. */
     void dispatch() {
-        if (used) {
+        if (isUsed) {
             queue.run();
         }
     }

@@ -39,7 +39,7 @@ public final class Operation<T extends @Nullable Object> {
     private final List<Dependency> dependencies;
     private final @Nullable Rollback rollback;
     private final @Nullable LockSet lock;
-    private final @Nullable UnaryOperator<OperationOptions> changes;
+    private final @Nullable UnaryOperator<OperationOptions> optionsCustomizer;
     private final OperationInterceptor.@Nullable Factory interceptor;
 
     private Operation(
@@ -51,7 +51,7 @@ public final class Operation<T extends @Nullable Object> {
             List<Dependency> dependencies,
             @Nullable Rollback rollback,
             @Nullable LockSet lock,
-            @Nullable UnaryOperator<OperationOptions> changes,
+            @Nullable UnaryOperator<OperationOptions> optionsCustomizer,
             OperationInterceptor.@Nullable Factory interceptor) {
         this.name = name;
         this.body = body;
@@ -61,7 +61,7 @@ public final class Operation<T extends @Nullable Object> {
         this.dependencies = dependencies;
         this.rollback = rollback;
         this.lock = lock;
-        this.changes = changes;
+        this.optionsCustomizer = optionsCustomizer;
         this.interceptor = interceptor;
     }
 
@@ -88,7 +88,7 @@ public final class Operation<T extends @Nullable Object> {
      */
     @SuppressWarnings("NullAway") // On JDK 17, NullAway does not see that the type argument is nullable
     public static Operation<@Nullable Void> group(String name, List<? extends Operation<?>> members) {
-        List<Operation<?>> ordered = DependencyOrder.ofGroup(members);
+        List<Operation<?>> ordered = DependencyOrder.sortGroup(members);
         return of(name, context -> {
             for (Operation<?> member : ordered) {
                 context.execute(member);
@@ -108,13 +108,13 @@ public final class Operation<T extends @Nullable Object> {
      */
     public Operation<T> withId(String value) {
         requireValid("The id of an operation", value);
-        return new Operation<>(name, body, isAsync, value, key, dependencies, rollback, lock, changes, interceptor);
+        return new Operation<>(name, body, isAsync, value, key, dependencies, rollback, lock, optionsCustomizer, interceptor);
     }
 
     /** Sets a non-blank key. Operations with the same key never overlap, regardless of the executor's concurrency. */
     public Operation<T> withKey(String value) {
         requireValid("The key of an operation", value);
-        return new Operation<>(name, body, isAsync, id, value, dependencies, rollback, lock, changes, interceptor);
+        return new Operation<>(name, body, isAsync, id, value, dependencies, rollback, lock, optionsCustomizer, interceptor);
     }
 
     /** Adds the ids of operations that must succeed first. */
@@ -139,7 +139,7 @@ public final class Operation<T extends @Nullable Object> {
                     + ". Let it depend on an intermediate operation that depends on some of them.");
         }
         return new Operation<>(
-                name, body, isAsync, id, key, List.copyOf(combined), rollback, lock, changes, interceptor);
+                name, body, isAsync, id, key, List.copyOf(combined), rollback, lock, optionsCustomizer, interceptor);
     }
 
     /** Sets the rollback that runs if the operation fails, is cancelled or times out after it has started. */
@@ -153,7 +153,7 @@ public final class Operation<T extends @Nullable Object> {
                 dependencies,
                 Objects.requireNonNull(value, "rollback"),
                 lock,
-                changes,
+                optionsCustomizer,
                 interceptor);
     }
 
@@ -179,7 +179,7 @@ public final class Operation<T extends @Nullable Object> {
                 dependencies,
                 rollback,
                 Objects.requireNonNull(value, "locks"),
-                changes,
+                optionsCustomizer,
                 interceptor);
     }
 
@@ -194,17 +194,17 @@ public final class Operation<T extends @Nullable Object> {
     }
 
     /** Customizes the options, starting from the executor's defaults. */
-    public Operation<T> withOptions(UnaryOperator<OperationOptions> change) {
-        Objects.requireNonNull(change.apply(OperationOptions.defaults()), "options");
-        UnaryOperator<OperationOptions> previous = changes;
+    public Operation<T> withOptions(UnaryOperator<OperationOptions> customizer) {
+        Objects.requireNonNull(customizer.apply(OperationOptions.defaults()), "options");
+        UnaryOperator<OperationOptions> previous = optionsCustomizer;
         UnaryOperator<OperationOptions> combined =
-                previous == null ? change : options -> change.apply(previous.apply(options));
+                previous == null ? customizer : options -> customizer.apply(previous.apply(options));
         return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, lock, combined, interceptor);
     }
 
     /** Adds an interceptor to each call. Not intended for application code. */
     public Operation<T> withInterceptor(OperationInterceptor.Factory value) {
-        return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, lock, changes, value);
+        return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, lock, optionsCustomizer, value);
     }
 
     /** {@return the name, which identifies the kind of operation} */
@@ -229,7 +229,7 @@ public final class Operation<T extends @Nullable Object> {
 
     /** {@return the effective options, using {@code defaults} for those that were not set} */
     public OperationOptions options(OperationOptions defaults) {
-        return changes == null ? defaults : changes.apply(defaults);
+        return optionsCustomizer == null ? defaults : optionsCustomizer.apply(defaults);
     }
 
     /** Returns the result, or the stage that completes with it if the operation {@link #isAsync}. */

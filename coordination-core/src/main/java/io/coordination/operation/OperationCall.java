@@ -2,7 +2,7 @@ package io.coordination.operation;
 
 import io.coordination.lock.Lease;
 import io.coordination.operation.OperationSurroundings.Surrounding;
-import io.coordination.operation.ResultFuture.End;
+import io.coordination.operation.ResultFuture.Milestone;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.RunningBody;
 import io.coordination.time.Alarm;
@@ -37,9 +37,9 @@ final class OperationCall<T extends @Nullable Object> extends Turn
          * Waits until an operation has reached the given milestone, and lends it the calling thread's turn if
          * necessary. Returns immediately if the thread has no turn. Returns false on timeout.
          */
-        boolean await(OperationCall<?> call, End end, long nanos) throws InterruptedException;
+        boolean await(OperationCall<?> call, Milestone milestone, long nanos) throws InterruptedException;
 
-        <R extends @Nullable Object> OperationHandle<R> nest(Operation<R> operation, OperationCall<?> outer)
+        <R extends @Nullable Object> OperationHandle<R> startNested(Operation<R> operation, OperationCall<?> outer)
                 throws InterruptedException;
 
         /** See {@link OperationContext#attach}. */
@@ -67,7 +67,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     private volatile @Nullable ResultFuture<OperationReport> settled;
 
     /** The leases of nested operations that may still be rolled back. */
-    private List<CallLease> keptLeases = List.of();
+    private List<CallLease> retainedLeases = List.of();
     /** Signaled when the turn comes, or null if no thread is waiting for it. */
     @Nullable
     Condition granted;
@@ -151,7 +151,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
             if (future != null) {
                 return future;
             }
-            future = new ResultFuture<>(this, End.TOLD, outcomeFuture);
+            future = new ResultFuture<>(this, Milestone.CALLER_NOTIFIED, outcomeFuture);
             result = future;
         }
         if (outcomeFuture.isDone()) {
@@ -166,7 +166,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         return owner.locked(() -> {
             ResultFuture<OperationReport> future = settled;
             if (future == null) {
-                future = new ResultFuture<>(this, End.SETTLED, new CompletableFuture<>());
+                future = new ResultFuture<>(this, Milestone.SETTLED, new CompletableFuture<>());
                 settled = future;
                 if (report != null) {
                     future.setResult(report);
@@ -181,7 +181,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     public T await() throws InterruptedException {
         try {
             if (!outcomeFuture.isDone()) {
-                owner.await(this, End.TOLD, Long.MAX_VALUE);
+                owner.await(this, Milestone.CALLER_NOTIFIED, Long.MAX_VALUE);
             }
             return outcomeFuture.get();
         } catch (ExecutionException failed) {
@@ -203,7 +203,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     @Override
     public int attempt() {
-        return owner.locked(() -> begun().attempt);
+        return owner.locked(() -> requireRun().attempt);
     }
 
     @Override
@@ -255,7 +255,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     @Override
     public Optional<Duration> remaining() {
-        long deadline = owner.locked(() -> begun().bodyDeadline);
+        long deadline = owner.locked(() -> requireRun().bodyDeadline);
         return deadline == Alarm.NEVER
                 ? Optional.empty()
                 : Optional.of(
@@ -275,17 +275,17 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     @Override
     public <R extends @Nullable Object> OperationHandle<R> start(Operation<R> nested) throws InterruptedException {
-        return owner.nest(nested, this);
+        return owner.startNested(nested, this);
     }
 
     /** Must be called under the executor's lock. */
-    boolean hasReached(End end) {
-        return report != null || end == End.TOLD && run != null && run.isCallerNotified;
+    boolean hasReached(Milestone milestone) {
+        return report != null || milestone == Milestone.CALLER_NOTIFIED && run != null && run.isCallerNotified;
     }
 
     @Override
-    public boolean await(End end, long nanos) throws InterruptedException {
-        return owner.await(this, end, nanos);
+    public boolean await(Milestone milestone, long nanos) throws InterruptedException {
+        return owner.await(this, milestone, nanos);
     }
 
     /**
@@ -338,7 +338,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     }
 
     boolean hasLeases() {
-        return lease != null || !keptLeases.isEmpty();
+        return lease != null || !retainedLeases.isEmpty();
     }
 
     /**
@@ -346,15 +346,15 @@ final class OperationCall<T extends @Nullable Object> extends Turn
      * transferred to the outer operation. Must be called under the executor's lock.
      */
     List<CallLease> takeLeases() {
-        List<CallLease> local = keptLeases;
-        keptLeases = List.of();
-        OperationCall<?> parent = begun().outcome() == OperationOutcome.SUCCEEDED ? (OperationCall<?>) outer : null;
+        List<CallLease> local = retainedLeases;
+        retainedLeases = List.of();
+        OperationCall<?> parent = requireRun().outcome() == OperationOutcome.SUCCEEDED ? (OperationCall<?>) outer : null;
         if (parent != null) {
-            local.forEach(parent::keep);
+            local.forEach(parent::retain);
             local = List.of();
         }
         if (parent != null && lease != null && operation.rollback() != null) {
-            parent.keep(lease);
+            parent.retain(lease);
             return local;
         }
         return lease == null ? local : with(local, lease);
@@ -370,7 +370,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         return current == null ? null : current.lease;
     }
 
-    private void keep(CallLease kept) {
-        keptLeases = with(keptLeases, kept);
+    private void retain(CallLease retained) {
+        retainedLeases = with(retainedLeases, retained);
     }
 }

@@ -115,7 +115,7 @@ final class OperationRegistry {
         } else {
             waiting--;
         }
-        turn.state = Turn.State.OVER;
+        turn.state = Turn.State.FINISHED;
         turn.clearPrerequisites();
         expiring.remove(turn);
         active.remove(turn.id, turn);
@@ -129,7 +129,7 @@ final class OperationRegistry {
         remaining.add(turn);
         while (!remaining.isEmpty()) {
             Turn next = remaining.poll();
-            if (!next.hasNotBegun() || next.priority.compareTo(priority) <= 0) {
+            if (!next.isPending() || next.priority.compareTo(priority) <= 0) {
                 continue;
             }
             if (next.state == Turn.State.QUEUED) {
@@ -155,16 +155,16 @@ final class OperationRegistry {
 
     /** Returns the operations that have not started, in execution order, with those that wait for dependencies last. */
     List<Turn> unstarted() {
-        List<Turn> all = new ArrayList<>(waiting + queued);
+        List<Turn> turns = new ArrayList<>(waiting + queued);
         for (Turn turn : active.values()) {
-            if (turn.hasNotBegun()) {
-                all.add(turn);
+            if (turn.isPending()) {
+                turns.add(turn);
             }
         }
-        all.sort(Comparator.<Turn, Turn.State>comparing(turn -> turn.state)
+        turns.sort(Comparator.<Turn, Turn.State>comparing(turn -> turn.state)
                 .reversed()
                 .thenComparing(rules::compare));
-        return all;
+        return turns;
     }
 
     int unstartedCount() {

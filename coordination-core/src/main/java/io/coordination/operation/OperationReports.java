@@ -54,20 +54,20 @@ final class OperationReports {
         return switch (turn.state) {
             case WAITING -> OperationState.WAITING;
             case QUEUED -> OperationState.QUEUED;
-            case TAKEN -> OperationState.RUNNING;
-            case OVER -> OperationState.SETTLED;
+            case STARTED -> OperationState.RUNNING;
+            case FINISHED -> OperationState.SETTLED;
         };
     }
 
     private static List<String> waitsFor(Turn turn) {
         return turn.prerequisites.stream()
-                .filter(prerequisite -> prerequisite.state != Turn.State.OVER)
+                .filter(prerequisite -> prerequisite.state != Turn.State.FINISHED)
                 .limit(OperationStatus.MOST_SHOWN)
                 .map(prerequisite -> prerequisite.id)
                 .toList();
     }
 
-    static OperationCounts counts(Turns turns, List<Turn> running) {
+    static OperationCounts counts(TurnScheduler turns, List<Turn> running) {
         Map<Priority, Integer> queued = new EnumMap<>(Priority.class);
         for (Priority priority : Priority.values()) {
             queued.put(priority, turns.registry.queue.size(priority));

@@ -17,7 +17,7 @@ final class OperationRun {
 
     /** Timer-driven actions that can become due in addition to the next step. */
     enum DueAction {
-        TELL,
+        NOTIFY_CALLER,
         STOP_BODY,
         STOP_ROLLBACK,
         ABANDON
@@ -300,7 +300,7 @@ final class OperationRun {
                     OperationOutcome.TIMED_OUT,
                     OperationTimeoutException.running(turn.operation.name(), turn.id, ran, mayBeUndone()),
                     now);
-            return List.of(DueAction.TELL, DueAction.STOP_BODY);
+            return List.of(DueAction.NOTIFY_CALLER, DueAction.STOP_BODY);
         }
         if (phase == Phase.UNDO && rollbackStack.shouldStop(now)) {
             abandonAt = Alarm.after(now, options.cancelGrace());
@@ -312,7 +312,7 @@ final class OperationRun {
                 outcome = OperationOutcome.FAILED;
                 failure = bodyFailure;
             }
-            return isCallerNotified ? List.of(DueAction.ABANDON) : List.of(DueAction.TELL, DueAction.ABANDON);
+            return isCallerNotified ? List.of(DueAction.ABANDON) : List.of(DueAction.NOTIFY_CALLER, DueAction.ABANDON);
         }
         return List.of();
     }
@@ -350,7 +350,7 @@ final class OperationRun {
     }
 
     /** Ends the run without waiting for the body or the rollback, because the executor is closed. */
-    void giveUp(Throwable cause, long now) {
+    void forceEnd(Throwable cause, long now) {
         if (outcome == null) {
             outcome = OperationOutcome.CANCELLED;
             failure = cause;
@@ -358,7 +358,7 @@ final class OperationRun {
         if (phase == Phase.BODY) {
             body = BodyOutcome.STILL_RUNNING;
         } else if (phase == Phase.UNDO || phase == Phase.UNDO_PAUSE) {
-            rollbackStack.giveUp(cause, now);
+            rollbackStack.forceEnd(cause, now);
         }
         end(now);
     }

@@ -64,10 +64,10 @@ record OperationSubmitter(
      * Queues either all of the given operations or none. Returns their handles, or the handles of the operations that
      * they join.
      */
-    List<OperationHandle<?>> enter(List<OperationCall<?>> calls) {
+    List<OperationHandle<?>> submit(List<OperationCall<?>> calls) {
         OperationCall<?> outer = threads.current();
         List<OperationHandle<?>> handles = new ArrayList<>(calls);
-        Admission admission = steps.step((now, after) -> enterOrWait(calls, handles, outer, after));
+        Admission admission = steps.step((now, after) -> admitOrWait(calls, handles, outer, after));
         if (admission instanceof Refused refused) {
             throw reject((OperationCall<?>) refused.turn(), refused);
         }
@@ -79,25 +79,25 @@ record OperationSubmitter(
      * executor's lock.
      */
     @Nullable
-    OperationCall<?> joined(OperationCall<?> call) {
+    OperationCall<?> joinTarget(OperationCall<?> call) {
         boolean joins = call.options.whenDuplicate() == WhenDuplicate.JOIN && !steps.shutdown.rejectsSubmissions;
         Turn other = joins ? steps.lifecycle.turns.registry.find(call.id) : null;
         return other != null && call.operation.mayJoin(other.operation) ? (OperationCall<?>) other : null;
     }
 
-    private Admission enterOrWait(
+    private Admission admitOrWait(
             List<OperationCall<?>> calls,
             List<OperationHandle<?>> handles,
             @Nullable OperationCall<?> outer,
-            AfterStep after) {
+            StepEffects after) {
         long remaining = offerTimeout.toNanos();
         while (true) {
             // Check on every iteration: an operation to join may have been submitted during the wait.
             List<OperationCall<?>> added = new ArrayList<>(calls.size());
             for (int i = 0; i < calls.size(); i++) {
-                OperationCall<?> joined = joined(calls.get(i));
-                handles.set(i, joined == null ? calls.get(i) : joined);
-                if (joined == null) {
+                OperationCall<?> joinTarget = joinTarget(calls.get(i));
+                handles.set(i, joinTarget == null ? calls.get(i) : joinTarget);
+                if (joinTarget == null) {
                     added.add(calls.get(i));
                 }
             }
@@ -123,7 +123,7 @@ record OperationSubmitter(
         }
     }
 
-    private Admission admit(List<OperationCall<?>> calls, @Nullable OperationCall<?> outer, AfterStep after) {
+    private Admission admit(List<OperationCall<?>> calls, @Nullable OperationCall<?> outer, StepEffects after) {
         if (steps.shutdown.rejectsSubmissions) {
             return new Refused(calls.get(0), Reason.SHUT_DOWN, List.of());
         }

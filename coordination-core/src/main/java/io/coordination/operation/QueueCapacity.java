@@ -17,7 +17,7 @@ record QueueCapacity(OperationRegistry registry, Dependents dependents) {
      * fit.
      */
     @Nullable
-    Turn makeSpace(List<? extends Turn> turns, long now) {
+    Turn reserveCapacity(List<? extends Turn> turns, long now) {
         List<Turn> replacedTurns = new ArrayList<>(0);
         for (Turn turn : turns) {
             Turn replaced = registry.find(turn.id);
@@ -27,7 +27,7 @@ record QueueCapacity(OperationRegistry registry, Dependents dependents) {
         }
         int occupied = registry.unstartedCount() - replacedTurns.size();
         List<Turn> evicted = new ArrayList<>(0);
-        Set<Turn> spared = null;
+        Set<Turn> protectedTurns = null;
         for (Turn turn : turns) {
             int limit = turn.priority == Priority.CRITICAL
                     ? registry.rules.capacity()
@@ -39,15 +39,15 @@ record QueueCapacity(OperationRegistry registry, Dependents dependents) {
             if (!registry.rules.evicts()) {
                 return turn;
             }
-            if (spared == null) {
-                spared = prerequisitesOf(turns);
-                spared.addAll(replacedTurns);
+            if (protectedTurns == null) {
+                protectedTurns = prerequisitesOf(turns);
+                protectedTurns.addAll(replacedTurns);
             }
-            Turn victim = victim(turn, spared);
+            Turn victim = victim(turn, protectedTurns);
             if (victim == null) {
                 return turn;
             }
-            spared.add(victim);
+            protectedTurns.add(victim);
             evicted.add(victim);
         }
         for (Turn victim : evicted) {
@@ -69,7 +69,7 @@ record QueueCapacity(OperationRegistry registry, Dependents dependents) {
      * never evicted for them.
      */
     Set<Turn> prerequisitesOf(List<? extends Turn> turns) {
-        Set<Turn> all = new HashSet<>();
+        Set<Turn> prerequisites = new HashSet<>();
         Deque<Turn> remaining = new ArrayDeque<>();
         for (Turn turn : turns) {
             for (Dependency dependency : turn.operation.dependencies()) {
@@ -81,21 +81,21 @@ record QueueCapacity(OperationRegistry registry, Dependents dependents) {
         }
         while (!remaining.isEmpty()) {
             Turn turn = remaining.poll();
-            if (all.add(turn)) {
+            if (prerequisites.add(turn)) {
                 remaining.addAll(turn.prerequisites);
             }
         }
-        return all;
+        return prerequisites;
     }
 
     /** Returns the operation to evict for a higher-priority one, or null if there is none. */
     @Nullable
-    Turn victim(Turn turn, Set<Turn> spared) {
+    Turn victim(Turn turn, Set<Turn> protectedTurns) {
         for (Turn victim : registry.evictable) {
             if (victim.priority.compareTo(turn.priority) <= 0) {
                 return null;
             }
-            if (!spared.contains(victim)) {
+            if (!protectedTurns.contains(victim)) {
                 return victim;
             }
         }

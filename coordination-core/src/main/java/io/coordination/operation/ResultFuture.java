@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T> {
 
-    enum End {
-        TOLD,
+    enum Milestone {
+        CALLER_NOTIFIED,
         SETTLED
     }
 
@@ -30,18 +30,18 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         String id();
 
         /** Returns whether the operation reached the given point before the timeout. */
-        boolean await(End end, long nanos) throws InterruptedException;
+        boolean await(Milestone milestone, long nanos) throws InterruptedException;
 
         boolean cancel(String reason);
     }
 
     private final Source call;
-    private final End end;
+    private final Milestone milestone;
     private final CompletableFuture<T> delegate;
 
-    ResultFuture(Source call, End end, CompletableFuture<T> delegate) {
+    ResultFuture(Source call, Milestone milestone, CompletableFuture<T> delegate) {
         this.call = call;
-        this.end = end;
+        this.milestone = milestone;
         this.delegate = delegate;
     }
 
@@ -101,14 +101,14 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
     @Override
     public T get() throws InterruptedException, ExecutionException {
         if (!isDone()) {
-            call.await(end, Long.MAX_VALUE);
+            call.await(milestone, Long.MAX_VALUE);
         }
         return delegate.get();
     }
 
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-        if (!isDone() && !call.await(end, unit.toNanos(timeout))) {
+        if (!isDone() && !call.await(milestone, unit.toNanos(timeout))) {
             throw new TimeoutException("The operation " + call.id() + " did not finish in time.");
         }
         return delegate.get(timeout, unit);
@@ -119,7 +119,7 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         boolean isInterrupted = false;
         for (boolean waiting = !isDone(); waiting; ) {
             try {
-                waiting = !call.await(end, Long.MAX_VALUE);
+                waiting = !call.await(milestone, Long.MAX_VALUE);
             } catch (InterruptedException e) {
                 isInterrupted = true;
             }
@@ -132,7 +132,7 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     @Override
     public boolean cancel(boolean mayInterruptIfRunning) {
-        return end == End.TOLD && call.cancel("its future was cancelled");
+        return milestone == Milestone.CALLER_NOTIFIED && call.cancel("its future was cancelled");
     }
 
     @Override

@@ -83,7 +83,7 @@ final class RollbackStack {
         }
     }
 
-    void giveUp(Throwable failure, long now) {
+    void forceEnd(Throwable failure, long now) {
         reports = Turn.with(reports, report(runCount, true, failure, null, now));
     }
 

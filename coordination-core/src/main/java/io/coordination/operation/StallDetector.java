@@ -18,7 +18,7 @@ final class StallDetector {
     }
 
     /** Records the number of queued operations that have no slot. */
-    void queued(int count, long now) {
+    void recordQueueSize(int count, long now) {
         if (count == 0) {
             isWatching = false;
             due = Alarm.NEVER;

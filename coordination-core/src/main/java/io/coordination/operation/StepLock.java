@@ -21,7 +21,7 @@ final class StepLock {
 
     @FunctionalInterface
     interface Action<R extends @Nullable Object> {
-        R run(Moment now, AfterStep after);
+        R run(Moment now, StepEffects after);
     }
 
     final Lifecycle lifecycle;
@@ -29,7 +29,7 @@ final class StepLock {
     final TimeSource time;
     final Alarm alarm;
     final ObserverQueue observers;
-    final AfterStep.Targets targets;
+    final StepEffects.Targets targets;
 
     final ReentrantLock lock = new ReentrantLock();
     /**
@@ -53,18 +53,18 @@ final class StepLock {
         this.time = time;
         this.observers = observers;
         this.alarm = alarm;
-        this.targets = new AfterStep.Targets(lifecycle, observers, alarm, callbacks, workers, this::progress);
+        this.targets = new StepEffects.Targets(lifecycle, observers, alarm, callbacks, workers, this::progress);
     }
 
     <R extends @Nullable Object> R step(Action<R> action) {
-        AfterStep after = new AfterStep(targets, false);
+        StepEffects after = new StepEffects(targets, false);
         R result = step(action, after);
         after.run();
         return result;
     }
 
     /** Runs a step. The caller must run {@code after} afterwards. */
-    <R extends @Nullable Object> R step(Action<R> action, AfterStep after) {
+    <R extends @Nullable Object> R step(Action<R> action, StepEffects after) {
         // Spin first: a step is shorter than parking a thread, which is especially costly if that thread holds the only
         // turn.
         if (!BriefSpin.until(lock::tryLock)) {
@@ -117,7 +117,7 @@ final class StepLock {
     void awaitTurn(OperationCall<?> call) throws InterruptedException {
         lock.lock();
         try {
-            while (call.hasNotBegun()) {
+            while (call.isPending()) {
                 if (call.granted == null) {
                     call.granted = lock.newCondition();
                 }

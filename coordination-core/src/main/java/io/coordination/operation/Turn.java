@@ -21,8 +21,8 @@ class Turn {
         /** Waiting for a slot or for its key. */
         QUEUED,
         /** Has a slot, or runs in the turn of another operation. */
-        TAKEN,
-        OVER
+        STARTED,
+        FINISHED
     }
 
     record Edge(Turn waiting, boolean needsSuccess) {}
@@ -99,14 +99,14 @@ class Turn {
     boolean awaitsTransaction;
 
     /** Whether the root acquired the key on behalf of this operation. */
-    boolean tookKey;
+    boolean acquiredKey;
 
     boolean hasSlot;
     boolean hasCriticalSlot;
     /** For a root: the keys that it holds. */
     List<String> keys = List.of();
     /** For a root: the other operations that run in its turn and have a key. */
-    private List<Turn> keyed = List.of();
+    private List<Turn> keyedTurns = List.of();
     /** Successful nested operations with an id that other operations may depend on. */
     @Nullable
     Set<Turn> adopted;
@@ -131,16 +131,16 @@ class Turn {
         this.isIdKnown = operation.id() != null;
     }
 
-    boolean hasNotBegun() {
+    boolean isPending() {
         return state == State.WAITING || state == State.QUEUED;
     }
 
     /** Whether this operation replaces an operation with the same id that has not started. */
-    boolean replaces() {
+    boolean replacesDuplicate() {
         return options.whenDuplicate() == WhenDuplicate.REPLACE;
     }
 
-    OperationRun begun() {
+    OperationRun requireRun() {
         return Objects.requireNonNull(run);
     }
 
@@ -187,18 +187,18 @@ class Turn {
         for (Turn other : prerequisites) {
             List<Edge> edges = other.dependents;
             if (!edges.isEmpty() && ++other.deadDependents > edges.size() / 2) {
-                edges.removeIf(edge -> edge.waiting().state == State.OVER);
+                edges.removeIf(edge -> edge.waiting().state == State.FINISHED);
                 other.deadDependents = 0;
             }
         }
         prerequisites = List.of();
     }
 
-    void blockedBy(Wait wait) {
+    void addWait(Wait wait) {
         waits = with(waits, wait);
     }
 
-    void unblocked(Wait wait) {
+    void removeWait(Wait wait) {
         waits = without(waits, wait);
     }
 
@@ -206,12 +206,12 @@ class Turn {
     void enter(Turn other) {
         root = other;
         if (key != null && other != this) {
-            other.keyed = with(other.keyed, this);
+            other.keyedTurns = with(other.keyedTurns, this);
         }
     }
 
     void leave() {
-        root.keyed = without(root.keyed, this);
+        root.keyedTurns = without(root.keyedTurns, this);
     }
 
     /**
@@ -220,9 +220,9 @@ class Turn {
      * never run concurrently.
      */
     @Nullable
-    Turn findConcurrentWithKey(String wanted) {
-        for (Turn other : root.keyed) {
-            if (wanted.equals(other.key) && !isWithin(other)) {
+    Turn findConcurrentWithKey(String requestedKey) {
+        for (Turn other : root.keyedTurns) {
+            if (requestedKey.equals(other.key) && !isWithin(other)) {
                 return other;
             }
         }

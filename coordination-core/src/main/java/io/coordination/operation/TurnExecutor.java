@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-import io.coordination.operation.ResultFuture.End;
+import io.coordination.operation.ResultFuture.Milestone;
 import io.coordination.runtime.Callbacks;
 import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.Workers;
@@ -27,7 +27,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     private final String name;
     private final OperationOptions defaultOptions;
-    private final boolean runsQueuedAtShutDown;
+    private final boolean runsQueuedAtShutdown;
     private final Scheduler scheduler;
     private final boolean ownsScheduler;
     private final Lifecycle lifecycle;
@@ -35,20 +35,20 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     private final StepLock steps;
     private final CallingThreads threads;
     private final CallRunner runner;
-    private final TurnLending lending;
+    private final TurnLender lending;
     private final OperationSubmitter submitter;
-    private final Nesting nesting;
+    private final NestedOperationRunner nesting;
 
     TurnExecutor(OperationExecutorBuilder builder) {
         name = builder.name;
         defaultOptions = builder.defaultOptions;
-        runsQueuedAtShutDown = builder.runQueuedAtShutDown;
+        runsQueuedAtShutdown = builder.runQueuedAtShutDown;
         ownsScheduler = builder.scheduler == null;
         scheduler = Objects.requireNonNullElseGet(builder.scheduler, () -> new SystemScheduler(builder.timeSource));
         Executor onDemand = Workers.onDemand("coordination-" + name);
         Executor callbacks = Callbacks.on(Objects.requireNonNullElse(builder.callbacks, onDemand));
         steps = new StepLock(
-                new Lifecycle(new Turns(builder.turnRules()), builder.stallThreshold),
+                new Lifecycle(new TurnScheduler(builder.turnRules()), builder.stallThreshold),
                 new ShutdownState(builder.shutDownTimeout),
                 builder.timeSource,
                 new ObserverQueue(builder.observers),
@@ -59,7 +59,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         shutDown = steps.shutdown;
         threads = new CallingThreads(steps);
         runner = new CallRunner(steps, threads, scheduler, Objects.requireNonNullElse(builder.workers, onDemand));
-        lending = new TurnLending(steps, threads, runner);
+        lending = new TurnLender(steps, threads, runner);
         submitter = new OperationSubmitter(
                 this,
                 steps,
@@ -70,7 +70,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
                 builder.whenFull == WhenFull.WAIT ? builder.offerTimeout : Duration.ZERO,
                 builder.stallThreshold,
                 new AtomicLong());
-        nesting = new Nesting(steps, submitter, lending, runner);
+        nesting = new NestedOperationRunner(steps, submitter, lending, runner);
     }
 
     private void runOnWorker(OperationCall<?> call) {
@@ -99,18 +99,18 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         OperationCall<T> call = submitter.create(operation, true);
         OperationHandle<T> handle = enter(call);
         if (handle == call) {
-            if (threads.awaits(call)) {
+            if (threads.recordWait(call)) {
                 failIfDeadlocked(call);
             }
             awaitTurn(call);
-            runner.runHere(call);
+            runner.runOnCallingThread(call);
         }
         return handle;
     }
 
     @SuppressWarnings("unchecked") // a joined operation has the same id, and therefore the same result type
     private <T extends @Nullable Object> OperationHandle<T> enter(OperationCall<T> call) {
-        return (OperationHandle<T>) submitter.enter(List.of(call)).get(0);
+        return (OperationHandle<T>) submitter.submit(List.of(call)).get(0);
     }
 
     /**
@@ -119,7 +119,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
      */
     private void failIfDeadlocked(OperationCall<?> call) {
         Optional<OperationDeadlockException> deadlock = steps.step((now, after) -> {
-            List<String> path = call.hasNotBegun() ? lifecycle.turns.findDeadlock(call) : null;
+            List<String> path = call.isPending() ? lifecycle.turns.findDeadlock(call) : null;
             if (path == null) {
                 return Optional.empty();
             }
@@ -138,7 +138,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         } catch (InterruptedException interrupted) {
             call.cancel("the calling thread was interrupted");
             // The turn may have been granted in the meantime. If so, this releases it without running the body.
-            runner.runHere(call);
+            runner.runOnCallingThread(call);
             throw interrupted;
         }
     }
@@ -152,7 +152,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     public List<OperationHandle<?>> submitAll(List<? extends Operation<?>> operations) {
         List<OperationCall<?>> calls = new ArrayList<>(operations.size());
         operations.forEach(operation -> calls.add(submitter.create(operation, false)));
-        return calls.isEmpty() ? List.of() : submitter.enter(calls);
+        return calls.isEmpty() ? List.of() : submitter.submit(calls);
     }
 
     @Override
@@ -169,9 +169,9 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     public List<OperationStatus> operations() {
         return locked(() -> {
             Moment now = now();
-            List<Turn> all = new ArrayList<>(running());
-            all.addAll(lifecycle.turns.registry.unstarted());
-            return all.stream()
+            List<Turn> turns = new ArrayList<>(running());
+            turns.addAll(lifecycle.turns.registry.unstarted());
+            return turns.stream()
                     .map(turn -> ((OperationCall<?>) turn).status(now))
                     .toList();
         });
@@ -187,7 +187,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
      */
     private List<Turn> running() {
         return lifecycle.begun().stream()
-                .filter(turn -> !turn.begun().awaitsTransaction())
+                .filter(turn -> !turn.requireRun().awaitsTransaction())
                 .toList();
     }
 
@@ -214,22 +214,22 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         });
     }
 
-    private CompletableFuture<@Nullable Void> finish(Moment now, AfterStep after) {
+    private CompletableFuture<@Nullable Void> finish(Moment now, StepEffects after) {
         if (!shutDown.isInProgress) {
             log.debug("{} is shutting down", name);
         }
         shutDown.begin(now.nanos());
-        if (!runsQueuedAtShutDown) {
+        if (!runsQueuedAtShutdown) {
             lifecycle.cancelQueued("the executor " + name + " is shutting down", true, now, after);
         }
-        giveUpExiting(now, after);
+        abandonExiting(now, after);
         after.wakeAt(shutDown.nextCheck(now.nanos()));
         steps.progress();
         return shutDown.ended;
     }
 
     /** Ends operations that will never return, without a rollback. */
-    private void giveUpExiting(Moment now, AfterStep after) {
+    private void abandonExiting(Moment now, StepEffects after) {
         for (Turn turn : lifecycle.begun()) {
             if (((OperationCall<?>) turn).isExiting()) {
                 log.info("The thread of operation {} called System.exit. The operation will not be rolled back.", turn);
@@ -243,7 +243,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         steps.step((now, after) -> {
             shutDown.rejectsSubmissions = true;
             shutDown.begin(now.nanos());
-            giveUpExiting(now, after);
+            abandonExiting(now, after);
             lifecycle.cancelAll("the executor " + name + " is closed", now, after);
             steps.progress();
             return name;
@@ -257,7 +257,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
                         .allMatch(
                                 turn -> closing != null && turn.outermostOperation() == closing.outermostOperation()));
         steps.step((now, after) -> {
-            running().forEach(turn -> giveUp((OperationCall<?>) turn, now, after));
+            running().forEach(turn -> abandon((OperationCall<?>) turn, now, after));
             return name;
         });
         steps.alarm.close();
@@ -266,7 +266,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         }
     }
 
-    private void giveUp(OperationCall<?> call, Moment now, AfterStep after) {
+    private void abandon(OperationCall<?> call, Moment now, StepEffects after) {
         log.warn(
                 "The operation {} ({}) is still running on {} while {} is being closed."
                         + " Any further work that it does will not be rolled back.",
@@ -279,16 +279,16 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     /** Called on the timer thread. Returns the time at which the next action is due. */
     private long onAlarm() {
-        AfterStep after = new AfterStep(steps.targets, true);
+        StepEffects after = new StepEffects(steps.targets, true);
         long next = steps.step(this::tick, after);
         after.run();
         return next;
     }
 
-    private long tick(Moment now, AfterStep after) {
+    private long tick(Moment now, StepEffects after) {
         lifecycle.expire(now);
         if (shutDown.isInProgress) {
-            giveUpExiting(now, after);
+            abandonExiting(now, after);
         }
         if (shutDown.isDue(now.nanos())) {
             lifecycle.cancelAll("the shutdown timeout of " + name + " has expired", now, after);
@@ -317,12 +317,12 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     }
 
     @Override
-    public boolean await(OperationCall<?> call, End end, long nanos) throws InterruptedException {
+    public boolean await(OperationCall<?> call, Milestone end, long nanos) throws InterruptedException {
         return lending.await(call, end, nanos);
     }
 
     @Override
-    public <R extends @Nullable Object> OperationHandle<R> nest(Operation<R> operation, OperationCall<?> outer)
+    public <R extends @Nullable Object> OperationHandle<R> startNested(Operation<R> operation, OperationCall<?> outer)
             throws InterruptedException {
         return nesting.start(operation, outer);
     }
@@ -336,7 +336,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     @Override
     public boolean beginCommit(OperationCall<?> call) {
         runner.awaitNested(call);
-        return locked(() -> call.begun().beginCommit());
+        return locked(() -> call.requireRun().beginCommit());
     }
 
     @Override

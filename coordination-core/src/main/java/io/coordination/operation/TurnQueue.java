@@ -116,7 +116,7 @@ final class TurnQueue {
     /** Skips finished turns, because two threads of the same turn may have requested the key. */
     private static @Nullable Turn nextWaiter(KeyQueue keyQueue) {
         Turn next = keyQueue.waiters.poll();
-        while (next != null && next.state == Turn.State.OVER) {
+        while (next != null && next.state == Turn.State.FINISHED) {
             next = keyQueue.waiters.poll();
         }
         return next;

@@ -1,7 +1,7 @@
 package io.coordination.operation;
 
 /**
- * The configuration of {@link Turns}.
+ * The configuration of {@link TurnScheduler}.
  *
  * @param executor the name of the executor, used in messages
  * @param concurrency the maximum number of concurrently running operations

@@ -38,18 +38,18 @@ final class UntrackedWaitDetector {
     /** Adds operations to watch. Returns the time of the next check. */
     long add(List<OperationCall<?>> operations, long now) {
         if (submitted.size() >= MAX_WATCHED) {
-            submitted.removeIf(other -> !other.hasNotBegun());
+            submitted.removeIf(other -> !other.isPending());
         }
         operations.stream()
                 .limit(Math.max(0, MAX_WATCHED - submitted.size()))
                 .forEach(other -> submitted = Turn.with(submitted, other));
-        due = Math.min(due, next(now));
+        due = Math.min(due, nextCheckAt(now));
         return due;
     }
 
     /** Schedules the check after half of the body's remaining time, so that the warning comes before the timeout. */
-    private long next(long now) {
-        long deadline = call.begun().bodyDeadline;
+    private long nextCheckAt(long now) {
+        long deadline = call.requireRun().bodyDeadline;
         long interval = deadline == Alarm.NEVER ? maxInterval : Math.min(maxInterval, (deadline - now) / 2);
         return interval < MIN_INTERVAL ? Alarm.NEVER : now + interval;
     }
@@ -57,12 +57,12 @@ final class UntrackedWaitDetector {
     /** Runs the check if it is due. Returns the time of the next check. */
     long check(long now) {
         if (now >= due) {
-            submitted.removeIf(other -> !other.hasNotBegun());
+            submitted.removeIf(other -> !other.isPending());
             OperationCall<?> awaited = awaited();
             if (awaited != null) {
                 warn(awaited);
             }
-            due = submitted.isEmpty() || awaited != null ? Alarm.NEVER : next(now);
+            due = submitted.isEmpty() || awaited != null ? Alarm.NEVER : nextCheckAt(now);
         }
         return due;
     }
@@ -73,7 +73,7 @@ final class UntrackedWaitDetector {
      */
     private @Nullable OperationCall<?> awaited() {
         RunningBody body = call.runningBody;
-        boolean waits = call.begun().isBodyRunning() && call.waits.isEmpty() && body != null && body.isIdle();
+        boolean waits = call.requireRun().isBodyRunning() && call.waits.isEmpty() && body != null && body.isIdle();
         return waits
                 ? submitted.stream()
                         .filter(OperationCall::hasStages)

@@ -26,13 +26,13 @@ final class WaitGraph {
         this.blocked = blocked;
     }
 
-    Unblocking search(Wait wait) {
+    WaitResolution search(Wait wait) {
         reach(resolve(wait), blocked);
         Turn lendTo = null;
         while (!pending.isEmpty()) {
             Turn turn = pending.pop();
             if (turn == blocked) {
-                return new Unblocking.Deadlock(path());
+                return new WaitResolution.Deadlock(path());
             }
             switch (turn.state) {
                 case WAITING -> turn.prerequisites.forEach(prerequisite -> reach(prerequisite, turn));
@@ -44,14 +44,14 @@ final class WaitGraph {
                         lendTo = turn;
                     }
                 }
-                case TAKEN -> {
+                case STARTED -> {
                     turn.waits.forEach(next -> reach(resolve(next), turn));
                     reach(turn.caller == null ? null : turn.caller.awaits, turn);
                 }
-                case OVER -> {}
+                case FINISHED -> {}
             }
         }
-        return lendTo == null ? new Unblocking.Await() : new Unblocking.Lend(lendTo);
+        return lendTo == null ? new WaitResolution.Await() : new WaitResolution.Lend(lendTo);
     }
 
     /** Returns the operation that must first release the key of a queued operation, or null if there is none. */
@@ -69,7 +69,7 @@ final class WaitGraph {
     }
 
     private void reach(@Nullable Turn turn, Turn predecessor) {
-        if (turn != null && turn.state != Turn.State.OVER && predecessors.putIfAbsent(turn, predecessor) == null) {
+        if (turn != null && turn.state != Turn.State.FINISHED && predecessors.putIfAbsent(turn, predecessor) == null) {
             pending.push(turn);
         }
     }

@@ -23,7 +23,7 @@ final class Ceiling {
      *
      * @param initial the value that the previous process stored
      * @param headroom how far above the required value the ceiling is raised, in microseconds
-     * @param raise stores a bound; the outcome is reported through {@link #raised} or {@link #failed}
+     * @param raise stores a bound; the outcome is reported through {@link #onRaised} or {@link #onRaiseFailed}
      */
     Ceiling(long initial, long headroom, LongConsumer raise) {
         this.stored = initial;
@@ -56,13 +56,13 @@ final class Ceiling {
         }
     }
 
-    void raised(long bound) {
+    void onRaised(long bound) {
         stored = Math.max(stored, bound);
         failure = null;
     }
 
     /** Records a failure. Returns whether the previous attempt had succeeded. */
-    boolean failed(String reason) {
+    boolean onRaiseFailed(String reason) {
         boolean isFirstFailure = failure == null;
         requested = stored;
         failure = reason;

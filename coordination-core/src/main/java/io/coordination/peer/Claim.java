@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Claim {
 
-    final Requests requests;
+    final RequestSender requests;
     private final Consumer<Claim> onEnd;
     final Resource resource;
     final Ticket ticket;
@@ -39,7 +39,7 @@ final class Claim {
 
     /** The stamp from which the validity is measured; null while the lease is only requested. */
     @Nullable
-    Moment countsFrom;
+    Moment validFrom;
 
     boolean ended;
     boolean disowned;
@@ -50,15 +50,15 @@ final class Claim {
      */
     boolean collected;
 
-    private long collectBy;
-    private long nextAsk = Timers.NEVER;
-    private long backOff;
-    private final Replies replies = new Replies(this);
+    private long collectDeadline;
+    private long nextRequestAt = Timers.NEVER;
+    private long backoff;
+    private final PendingReplies replies = new PendingReplies(this);
 
     /** Only a response to a request with this stamp or a later one renews the lease. */
     long renewStamp = Long.MIN_VALUE;
 
-    Claim(Requests requests, Consumer<Claim> onEnd, LeaseRequest request, Moment now) {
+    Claim(RequestSender requests, Consumer<Claim> onEnd, LeaseRequest request, Moment now) {
         this.requests = requests;
         this.onEnd = onEnd;
         this.resource = request.resource();
@@ -66,22 +66,22 @@ final class Claim {
         this.lease = request.lease().toNanos();
         this.freeMark = requests.lastStamp;
         this.base = freshBase(now);
-        this.votes = new Votes(requests.member.group());
+        this.votes = new Votes(requests.membership.group());
     }
 
     // ---- calls from the lock manager
 
     /** The requester has checked that the claim has not ended. */
     void acquire(Consumer<? super AcquireAnswer> answer, Moment now) {
-        replies.toAcquire(answer, now);
+        replies.expectAcquireResponse(answer, now);
         if (isHeld()) {
-            replies.granted();
+            replies.respondGranted();
             if (isDueForRenewal(now)) {
                 renewStamp = requests.lastStamp + 1;
-                askAll(now);
+                requestFromAll(now);
             }
-        } else if (nextAsk == Timers.NEVER) {
-            askAll(now);
+        } else if (nextRequestAt == Timers.NEVER) {
+            requestFromAll(now);
         } else {
             replies.decide(now);
         }
@@ -96,9 +96,9 @@ final class Claim {
             }
             return;
         }
-        replies.toRenew(answer, now);
+        replies.expectRenewResponse(answer, now);
         renewStamp = requests.lastStamp + 1;
-        askAll(now);
+        requestFromAll(now);
     }
 
     /**
@@ -106,7 +106,7 @@ final class Claim {
      * expires. Returns whether the process may still act on it until then.
      */
     boolean disown() {
-        disowned = isHeld() && collected && !replies.isRenewalAwaited();
+        disowned = isHeld() && collected && !replies.isRenewalPending();
         return disowned;
     }
 
@@ -114,7 +114,7 @@ final class Claim {
     Moment release(@Nullable String next, Moment now) {
         onEnd.accept(this);
         ended = true;
-        replies.released();
+        replies.onReleased();
         Moment stamp = requests.stamp(now);
         for (Vote vote : votes) {
             requests.send(vote.voter, new Free(resource, stamp, next));
@@ -124,33 +124,33 @@ final class Claim {
 
     // ---- from the voters: the requester has checked that the claim has not ended
 
-    void granted(Vote vote, long incarnation, Grant grant, Moment now) {
+    void onGranted(Vote vote, long incarnation, Grant grant, Moment now) {
         if (disowned || !isNewGrant(vote, incarnation, grant)) {
             return;
         }
-        boolean firstGrant = votes.count(this::counts) == 0;
+        boolean firstGrant = votes.count(this::isValidGrant) == 0;
         vote.granted(grant, incarnation);
         if (firstGrant && !isHeld()) {
-            backOff = times().retry();
-            nextAsk = Math.min(nextAsk, now.nanos() + backOff);
+            backoff = times().retry();
+            nextRequestAt = Math.min(nextRequestAt, now.nanos() + backoff);
         }
         evaluate(now);
         replies.decide(now);
     }
 
-    void queued(Vote vote, Queued answer, Moment now) {
+    void onQueued(Vote vote, Queued answer, Moment now) {
         if (answer.echo().nanos() > freeMark && !isHeld()) {
             vote.queued(answer, now);
             replies.decide(now);
         }
     }
 
-    void stale(Vote vote, Stale answer, Moment now) {
+    void onStale(Vote vote, Stale answer, Moment now) {
         if (!isHeld() && answer.echo().nanos() > freeMark) {
             vote.answered = true;
             if (answer.standing().floor() >= base) {
                 base = freshBase(now);
-                askAll(now);
+                requestFromAll(now);
             }
         }
     }
@@ -166,9 +166,9 @@ final class Claim {
 
     void tick(Moment now) {
         replies.decide(now);
-        if (isHeld() && !collected && collectBy <= now.nanos()) {
+        if (isHeld() && !collected && collectDeadline <= now.nanos()) {
             release(null, now);
-        } else if (nextAsk <= now.nanos()) {
+        } else if (nextRequestAt <= now.nanos()) {
             retry(now);
         }
     }
@@ -176,27 +176,27 @@ final class Claim {
     // ---- queries
 
     long due() {
-        long due = nextAsk;
-        Moment from = countsFrom;
+        long due = nextRequestAt;
+        Moment from = validFrom;
         if (from != null) {
             due = Math.min(due, from.nanos() + validity());
-            due = collected ? due : Math.min(due, collectBy);
+            due = collected ? due : Math.min(due, collectDeadline);
         }
-        return Math.min(due, replies.due());
+        return Math.min(due, replies.nextDeadline());
     }
 
     boolean isHeld() {
-        return countsFrom != null;
+        return validFrom != null;
     }
 
     // ---- rules
 
     /** Returns the number of distinct voters that must grant the same base. */
     int quorum() {
-        return requests.member.group().quorum();
+        return requests.membership.group().quorum();
     }
 
-    long authority() {
+    long heldDuration() {
         return lease - times().margin();
     }
 
@@ -204,16 +204,16 @@ final class Claim {
      * A grant counts if it responds to a request sent since the last release and yield, and its voter has not been
      * replaced since.
      */
-    boolean counts(Vote vote) {
+    boolean isValidGrant(Vote vote) {
         Moment echo = vote.echo;
         return echo != null
                 && echo.nanos() > freeMark
                 && echo.nanos() >= vote.yieldMark
-                && vote.incarnation >= requests.member.known().of(vote.voter);
+                && vote.incarnation >= requests.membership.known().of(vote.voter);
     }
 
     boolean isNewGrant(Vote vote, long incarnation, Grant grant) {
-        return incarnation >= requests.member.known().of(vote.voter)
+        return incarnation >= requests.membership.known().of(vote.voter)
                 && grant.echo().nanos() > freeMark
                 && grant.echo().nanos() >= vote.yieldMark
                 && grant.echo().nanos() <= requests.lastStamp
@@ -228,7 +228,7 @@ final class Claim {
 
     /** Must run first in every step, so that a late message cannot revive an expired lease. */
     void expireIfDue(Moment now) {
-        if (!ended && countsFrom != null && now.nanosSince(countsFrom) >= validity()) {
+        if (!ended && validFrom != null && now.nanosSince(validFrom) >= validity()) {
             release(null, now);
         }
     }
@@ -238,7 +238,7 @@ final class Claim {
      * corrected one.
      */
     private long validity() {
-        return disowned ? times().exclusion(lease) + times().clockDifference() : authority();
+        return disowned ? times().exclusion(lease) + times().clockDifference() : heldDuration();
     }
 
     // ---- steps
@@ -258,13 +258,13 @@ final class Claim {
             return;
         }
         for (Vote candidate : votes) {
-            Moment quorumStamp = counts(candidate) ? quorumStamp(candidate) : null;
-            if (quorumStamp != null && now.nanosSince(quorumStamp) < authority()) {
+            Moment quorumStamp = isValidGrant(candidate) ? quorumStamp(candidate) : null;
+            if (quorumStamp != null && now.nanosSince(quorumStamp) < heldDuration()) {
                 base = candidate.base;
-                countsFrom = quorumStamp;
-                nextAsk = Timers.NEVER;
-                collectBy = now.nanos() + times().reservation();
-                if (!replies.isAwaited()) {
+                validFrom = quorumStamp;
+                nextRequestAt = Timers.NEVER;
+                collectDeadline = now.nanos() + times().reservation();
+                if (!replies.isAcquisitionPending()) {
                     requests.hints.accept(resource);
                 }
                 return;
@@ -277,21 +277,21 @@ final class Claim {
      * grants with its base count.
      */
     private @Nullable Moment quorumStamp(@Nullable Vote candidate) {
-        List<Moment> echoes = votes.echoes(vote -> counts(vote) && (candidate == null || candidate.base == vote.base));
+        List<Moment> echoes = votes.echoes(vote -> isValidGrant(vote) && (candidate == null || candidate.base == vote.base));
         return echoes.size() >= quorum() ? echoes.get(quorum() - 1) : null;
     }
 
     private void extend(Moment from) {
-        if (countsFrom == null || from.nanos() > countsFrom.nanos()) {
-            countsFrom = from;
+        if (validFrom == null || from.nanos() > validFrom.nanos()) {
+            validFrom = from;
         }
         if (from.nanos() >= renewStamp) {
-            nextAsk = Timers.NEVER;
+            nextRequestAt = Timers.NEVER;
         }
     }
 
-    private void askAll(Moment now) {
-        backOff = times().retry();
+    private void requestFromAll(Moment now) {
+        backoff = times().retry();
         ask(vote -> true, now);
     }
 
@@ -304,8 +304,8 @@ final class Claim {
             ask(vote -> vote.echo == null || vote.echo.nanos() < renewStamp, now);
         } else {
             // Request grants again if they are too old or have different bases.
-            boolean enough = votes.count(this::counts) >= quorum();
-            ask(enough || !needsRetry() ? vote -> true : vote -> !counts(vote), now);
+            boolean hasQuorum = votes.count(this::isValidGrant) >= quorum();
+            ask(hasQuorum || !needsRetry() ? vote -> true : vote -> !isValidGrant(vote), now);
         }
     }
 
@@ -319,12 +319,12 @@ final class Claim {
             }
         }
         long keepAlive = times().keepAlive(lease);
-        nextAsk = now.nanos() + (needsRetry() ? Math.min(backOff, keepAlive) : keepAlive);
-        backOff = Math.min(2 * backOff, PeerTimes.MAX_BACKOFF_FACTOR * times().retry());
+        nextRequestAt = now.nanos() + (needsRetry() ? Math.min(backoff, keepAlive) : keepAlive);
+        backoff = Math.min(2 * backoff, PeerTimes.MAX_BACKOFF_FACTOR * times().retry());
     }
 
     private boolean needsRetry() {
-        return isHeld() || votes.count(vote -> vote.answered) < votes.size() || votes.count(this::counts) > 0;
+        return isHeld() || votes.count(vote -> vote.answered) < votes.size() || votes.count(this::isValidGrant) > 0;
     }
 
     private Ask ask(Moment stamp, boolean yield) {
@@ -332,10 +332,10 @@ final class Claim {
     }
 
     private boolean isDueForRenewal(Moment now) {
-        return countsFrom != null && now.nanosSince(countsFrom) >= times().keepAlive(lease);
+        return validFrom != null && now.nanosSince(validFrom) >= times().keepAlive(lease);
     }
 
     PeerTimes times() {
-        return requests.member.times();
+        return requests.membership.times();
     }
 }

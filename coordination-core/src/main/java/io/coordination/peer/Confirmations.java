@@ -69,7 +69,7 @@ final class Confirmations {
      * Any response shows that a voter is reachable again. A voter that has never confirmed still counts as unresponsive
      * until it confirms or restarts.
      */
-    void answered(ProcessId from, OfVoter answer) {
+    void onResponse(ProcessId from, OfVoter response) {
         KnownVoter voter = voters.get(from.nodeId());
         if (voter == null || from.incarnation() < voter.incarnation) {
             return;
@@ -79,15 +79,15 @@ final class Confirmations {
             voter.hasConfirmed = false;
             voter.isUnresponsive = false;
         }
-        if (answer.confirmsFree()) {
+        if (response.confirmsFree()) {
             voter.hasConfirmed = true;
-            confirm(from.nodeId(), answer.echo());
+            confirm(from.nodeId(), response.echo());
         }
         voter.isUnresponsive &= !voter.hasConfirmed;
     }
 
     /** Called when the {@code Free} with this stamp could not be sent to the voter. */
-    void notSent(String voter, Moment stamp) {
+    void onSendFailed(String voter, Moment stamp) {
         Pending release = byStamp.get(stamp.nanos());
         if (release != null) {
             release.awaited.remove(voter);

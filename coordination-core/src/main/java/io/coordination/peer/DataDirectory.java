@@ -31,7 +31,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
     private final String node;
     private final Executor writer;
     private final FileChannel lockFile;
-    private final ReentrantLock writing = new ReentrantLock();
+    private final ReentrantLock writeLock = new ReentrantLock();
     private volatile long stored;
 
     /**
@@ -59,13 +59,13 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
      * {@code wallMillis}. Blocks until the value is stored.
      */
     public long nextIncarnation(long wallMillis) {
-        writing.lock();
+        writeLock.lock();
         try {
             long next = Math.max(wallMillis, read(INCARNATION) + 1);
             write(INCARNATION, next);
             return next;
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
@@ -90,14 +90,14 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
     }
 
     private void store(long ceiling) {
-        writing.lock();
+        writeLock.lock();
         try {
             if (ceiling > stored) {
                 write(CEILING, ceiling);
                 stored = ceiling;
             }
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 

@@ -209,7 +209,7 @@ final class MessageWriter extends WireWriter {
         truncated
                 .codePoints()
                 .forEach(
-                        point -> result.appendCodePoint(Character.getType(point) == Character.SURROGATE ? '?' : point));
+                        codePoint -> result.appendCodePoint(Character.getType(codePoint) == Character.SURROGATE ? '?' : codePoint));
         return result.toString();
     }
 }

@@ -21,7 +21,7 @@ public final class NoMajorityException extends CoordinationException {
      *
      * @param refusals the reasons given by the voters that reject this process, by voter
      */
-    static NoMajorityException tooFew(
+    static NoMajorityException tooFewResponses(
             Resource resource,
             List<String> answered,
             List<String> unresponsive,
@@ -43,7 +43,7 @@ public final class NoMajorityException extends CoordinationException {
                 .collect(Collectors.joining("", message, "")));
     }
 
-    static NoMajorityException mayNotAsk(Resource resource, String reason) {
+    static NoMajorityException requestNotAllowed(Resource resource, String reason) {
         return new NoMajorityException("This instance cannot request " + resource + ": " + reason);
     }
 }

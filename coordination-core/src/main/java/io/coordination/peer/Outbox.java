@@ -9,12 +9,12 @@ interface Outbox {
     void send(String node, long incarnation, PeerMessage message);
 
     /** Sends a message to whichever process of the instance is running. */
-    default void ask(String node, PeerMessage message) {
+    default void sendRequest(String node, PeerMessage message) {
         send(node, Envelope.ANY, message);
     }
 
     /** Sends a message to the process that made the request, and not to its successor, whose stamps start over. */
-    default void answer(ProcessId to, PeerMessage message) {
+    default void sendResponse(ProcessId to, PeerMessage message) {
         send(to.nodeId(), to.incarnation(), message);
     }
 }

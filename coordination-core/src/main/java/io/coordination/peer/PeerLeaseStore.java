@@ -64,9 +64,9 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         this.alarm = new Alarm(builder.scheduler, this::onAlarm);
         this.network = builder.network;
 
-        Membership member = Membership.of(self, group, builder.times, this::send);
+        PeerContext membership = PeerContext.of(self, group, builder.times, this::send);
         this.node = new PeerNode(
-                member,
+                membership,
                 builder.clock,
                 builder.recoveryMode(),
                 ceiling(builder.tokenCeiling),
@@ -84,14 +84,14 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-        if (!step(now -> node.acquire(request, answer -> effects.add(() -> reply.accept(answer)), now))) {
+        if (!step(now -> node.acquire(request, response -> effects.add(() -> reply.accept(response)), now))) {
             reply.accept(new AcquireAnswer.Unknown(closed(request.resource())));
         }
     }
 
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-        if (!step(now -> node.renew(request, answer -> effects.add(() -> reply.accept(answer)), now))) {
+        if (!step(now -> node.renew(request, response -> effects.add(() -> reply.accept(response)), now))) {
             reply.accept(new RenewAnswer.Unknown(closed(request.resource())));
         }
     }
@@ -170,7 +170,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
 
     /** Returns whether the step ran. A closed store runs no steps. */
     private boolean step(Consumer<Moment> step) {
-        long due;
+        long deadline;
         lock.lock();
         try {
             if (closed) {
@@ -180,12 +180,12 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
             for (Envelope local = toSelf.poll(); local != null; local = toSelf.poll()) {
                 node.receive(local, time.now());
             }
-            due = node.due();
+            deadline = node.nextDeadline();
         } finally {
             lock.unlock();
         }
         effects.run();
-        alarm.ringNoLaterThan(due);
+        alarm.ringNoLaterThan(deadline);
         return true;
     }
 
@@ -204,7 +204,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     }
 
     private static NoMajorityException closed(Resource resource) {
-        return NoMajorityException.mayNotAsk(resource, "it is shutting down.");
+        return NoMajorityException.requestNotAllowed(resource, "it is shutting down.");
     }
 
     private void send(String to, long incarnation, PeerMessage message) {
@@ -218,7 +218,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
 
     private void transmit(Envelope envelope) {
         if (!network.test(envelope) && envelope.message() instanceof Free free) {
-            step(now -> node.requester().confirmations.notSent(envelope.to(), free.stamp()));
+            step(now -> node.requester().confirmations.onSendFailed(envelope.to(), free.stamp()));
         }
     }
 

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One process of the group: its claims, and its vote if it is a voter. A pure state machine: each event carries the
- * time, the output is messages, and {@link #due} returns the time of the next {@link #tick}. Not thread-safe.
+ * time, the output is messages, and {@link #nextDeadline} returns the time of the next {@link #tick}. Not thread-safe.
  */
 final class PeerNode {
 
     private static final long NANOS_PER_MICRO = 1_000;
 
-    private final Membership member;
+    private final PeerContext membership;
     private final long fingerprint;
     private final Ceiling ceiling;
 
@@ -45,19 +45,19 @@ final class PeerNode {
     private long suspendedNanos;
 
     PeerNode(
-            Membership member,
+            PeerContext membership,
             HybridClock clock,
-            Recovery.Mode way,
+            Recovery.Mode recoveryMode,
             Ceiling ceiling,
             Consumer<Resource> hints,
             Moment now) {
-        this.member = member;
-        this.fingerprint = member.group().fingerprint();
+        this.membership = membership;
+        this.fingerprint = membership.group().fingerprint();
         this.ceiling = ceiling;
         this.lastReading = now;
-        this.requester = new Requester(new Requests(member, clock, this::requestBlockReason, hints));
-        if (member.group().isVoter(member.node())) {
-            this.voter = voter(way, now);
+        this.requester = new Requester(new RequestSender(membership, clock, this::requestBlockReason, hints));
+        if (membership.group().isVoter(membership.node())) {
+            this.voter = voter(recoveryMode, now);
         }
     }
 
@@ -67,14 +67,14 @@ final class PeerNode {
         Moment now = correctForSuspension(clocks);
         if (successor != null) {
             String reason = String.valueOf(requestBlockReason());
-            reply.accept(new AcquireAnswer.Unknown(NoMajorityException.mayNotAsk(request.resource(), reason)));
+            reply.accept(new AcquireAnswer.Unknown(NoMajorityException.requestNotAllowed(request.resource(), reason)));
         } else {
-            requester.acquire(request, answer -> reply.accept(toCallerClock(answer)), now);
+            requester.acquire(request, result -> reply.accept(toCallerClock(result)), now);
         }
     }
 
     void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply, Moment clocks) {
-        requester.renew(request, answer -> reply.accept(toCallerClock(answer)), correctForSuspension(clocks));
+        requester.renew(request, result -> reply.accept(toCallerClock(result)), correctForSuspension(clocks));
     }
 
     /**
@@ -99,24 +99,24 @@ final class PeerNode {
         ProcessId from = envelope.from();
         PeerMessage message = envelope.message();
         boolean isForAnotherProcess = envelope.incarnation() != Envelope.ANY
-                && envelope.incarnation() != member.self().incarnation();
+                && envelope.incarnation() != membership.self().incarnation();
         if (successor != null || isForAnotherProcess) {
             return;
         }
         if (message instanceof Refused refused) {
-            if (member.group().isVoter(from.nodeId())) {
+            if (membership.group().isVoter(from.nodeId())) {
                 requester.requests.refusals.put(from.nodeId(), refused.reason());
             }
             return;
         }
         // The majorities of two different groups need not overlap
         if (envelope.fingerprint() != fingerprint) {
-            String reason = member.node() + " is configured with a different group: "
-                    + member.group().inWords() + ". Give all instances the same coordination.peers settings.";
-            member.out().answer(from, new Refused(reason));
+            String reason = membership.node() + " is configured with a different group: "
+                    + membership.group().inWords() + ". Give all instances the same coordination.peers settings.";
+            membership.outbox().sendResponse(from, new Refused(reason));
             return;
         }
-        learn(from, now);
+        detectSuccessor(from, now);
         if (successor != null) {
             return;
         }
@@ -124,9 +124,9 @@ final class PeerNode {
         if ((message instanceof OfVoter response && !response.confirmsFree()) || message instanceof State) {
             requester.requests.refusals.remove(from.nodeId());
         }
-        if (message instanceof OfVoter answer) {
-            if (member.group().isVoter(from.nodeId())) {
-                requester.onResponse(from, answer, now);
+        if (message instanceof OfVoter result) {
+            if (membership.group().isVoter(from.nodeId())) {
+                requester.onResponse(from, result, now);
                 checkForSuccessor(now);
             }
         } else if (voter != null) {
@@ -134,7 +134,7 @@ final class PeerNode {
                 voter.onAcquire(from, ask, now);
             } else if (message instanceof Free free) {
                 voter.onFree(from, free, now);
-            } else if (message instanceof Read read && member.group().isVoter(from.nodeId())) {
+            } else if (message instanceof Read read && membership.group().isVoter(from.nodeId())) {
                 voter.read(from, read, now);
             } else if (message instanceof State state) {
                 voter.onState(from, state, now);
@@ -154,13 +154,13 @@ final class PeerNode {
     // ---- from the data directory
 
     void ceilingRaised(long bound, Moment clocks) {
-        ceiling.raised(bound);
+        ceiling.onRaised(bound);
         onCeilingAttempt(clocks);
     }
 
     /** Records a failure. Returns whether the previous attempt had succeeded. */
     boolean ceilingFailed(String reason, Moment clocks) {
-        boolean isFirstFailure = ceiling.failed(reason);
+        boolean isFirstFailure = ceiling.onRaiseFailed(reason);
         onCeilingAttempt(clocks);
         return isFirstFailure;
     }
@@ -174,10 +174,10 @@ final class PeerNode {
 
     // ---- queries
 
-    long due() {
-        long requested = requester.due();
-        long due = voter == null || successor != null ? requested : Math.min(requested, voter.due());
-        return due == Timers.NEVER ? due : due - suspendedNanos;
+    long nextDeadline() {
+        long requesterDeadline = requester.nextDeadline();
+        long nextDeadline = voter == null || successor != null ? requesterDeadline : Math.min(requesterDeadline, voter.nextDeadline());
+        return nextDeadline == Timers.NEVER ? nextDeadline : nextDeadline - suspendedNanos;
     }
 
     /** Returns a reading of the clocks, corrected for the time during which the machine was suspended. */
@@ -212,15 +212,15 @@ final class PeerNode {
 
     // ---- steps
 
-    private Voter voter(Recovery.Mode way, Moment now) {
+    private Voter voter(Recovery.Mode recoveryMode, Moment now) {
         long floor = voter == null ? ceiling.floor() : Math.max(ceiling.floor(), voter.highestFloor());
-        return new Voter(member, new Recovery(member, way, now), ceiling, floor, now);
+        return new Voter(membership, new Recovery(membership, recoveryMode, now), ceiling, floor, now);
     }
 
     private @Nullable String requestBlockReason() {
         if (successor != null) {
-            return "a newer process of " + member.node() + " was detected, with incarnation " + successor.incarnation()
-                    + "; this process has " + member.self().incarnation()
+            return "a newer process of " + membership.node() + " was detected, with incarnation " + successor.incarnation()
+                    + "; this process has " + membership.self().incarnation()
                     + ". Stop one of them, or give them different values for coordination.node-id.";
         }
         // A cold start relies on processes making no requests while their own voter is still recovering
@@ -230,32 +230,32 @@ final class PeerNode {
                         + " voters, or has waited until all its earlier votes have expired.";
     }
 
-    private void learn(ProcessId process, Moment now) {
+    private void detectSuccessor(ProcessId process, Moment now) {
         if (successor == null
-                && process.nodeId().equals(member.node())
-                && process.incarnation() > member.self().incarnation()) {
+                && process.nodeId().equals(membership.node())
+                && process.incarnation() > membership.self().incarnation()) {
             successor = process;
             requester.disownAll(now);
         }
     }
 
     private void checkForSuccessor(Moment now) {
-        if (member.known().of(member.node()) > member.self().incarnation()) {
-            learn(new ProcessId(member.node(), member.known().of(member.node())), now);
+        if (membership.known().of(membership.node()) > membership.self().incarnation()) {
+            detectSuccessor(new ProcessId(membership.node(), membership.known().of(membership.node())), now);
         }
     }
 
-    private AcquireAnswer toCallerClock(AcquireAnswer answer) {
-        return answer instanceof AcquireAnswer.Granted granted
+    private AcquireAnswer toCallerClock(AcquireAnswer result) {
+        return result instanceof AcquireAnswer.Granted granted
                 ? new AcquireAnswer.Granted(
                         granted.tokenBase(), toCallerClock(granted.countsFrom()), granted.othersMayWait())
-                : answer;
+                : result;
     }
 
-    private RenewAnswer toCallerClock(RenewAnswer answer) {
-        return answer instanceof RenewAnswer.Renewed renewed
+    private RenewAnswer toCallerClock(RenewAnswer result) {
+        return result instanceof RenewAnswer.Renewed renewed
                 ? new RenewAnswer.Renewed(toCallerClock(renewed.countsFrom()), renewed.othersMayWait())
-                : answer;
+                : result;
     }
 
     private Moment toCallerClock(Moment corrected) {
@@ -273,7 +273,7 @@ final class PeerNode {
         long drift = (now.micros() - lastReading.micros()) * NANOS_PER_MICRO - elapsed;
         lastReading = now;
         // The two clocks may run at different rates.
-        if (drift - elapsed / 50 <= member.times().clockDifference()) {
+        if (drift - elapsed / 50 <= membership.times().clockDifference()) {
             return now;
         }
         suspendedNanos += drift + drift / 50;

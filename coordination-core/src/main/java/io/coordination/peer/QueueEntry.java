@@ -20,12 +20,12 @@ final class QueueEntry {
     /** Whether the lease has already been reserved once for this waiter while its base was behind. */
     boolean reservedOnce;
 
-    QueueEntry(ProcessId owner, PeerMessage.Ask ask, long expiresAt) {
+    QueueEntry(ProcessId owner, PeerMessage.Ask request, long expiresAt) {
         this.owner = owner;
-        this.ticket = ask.ticket();
-        this.stamp = ask.stamp();
-        this.base = ask.base();
-        this.lease = ask.lease().toNanos();
+        this.ticket = request.ticket();
+        this.stamp = request.stamp();
+        this.base = request.base();
+        this.lease = request.lease().toNanos();
         this.expiresAt = expiresAt;
     }
 }

@@ -33,7 +33,7 @@ final class Recovery {
         FRESH
     }
 
-    final Membership member;
+    final PeerContext membership;
     private final Mode mode;
     private final Moment startedAt;
 
@@ -43,17 +43,17 @@ final class Recovery {
     private long attempt;
     private long nextRead;
 
-    Recovery(Membership member, Mode mode, Moment now) {
-        this.member = member;
+    Recovery(PeerContext membership, Mode mode, Moment now) {
+        this.membership = membership;
         this.mode = mode;
         this.startedAt = now;
         this.nextRead = now.nanos();
-        member.known().learn(member.node(), member.self().incarnation());
+        membership.known().learn(membership.node(), membership.self().incarnation());
     }
 
     void onState(ProcessId from, State state, Moment now) {
-        if (!member.group().isVoter(from.nodeId())
-                || from.nodeId().equals(member.node())
+        if (!membership.group().isVoter(from.nodeId())
+                || from.nodeId().equals(membership.node())
                 || state.attempt() != attempt) {
             return;
         }
@@ -69,11 +69,11 @@ final class Recovery {
     void tick(Moment now) {
         endIfPossible(now);
         if (!recovered && nextRead <= now.nanos() && mode != Mode.WAIT) {
-            nextRead = now.nanos() + member.times().retry();
+            nextRead = now.nanos() + membership.times().retry();
             attempt++;
-            for (String voter : member.group().voters()) {
-                if (!voter.equals(member.node())) {
-                    member.out().ask(voter, new Read(attempt));
+            for (String voter : membership.group().voters()) {
+                if (!voter.equals(membership.node())) {
+                    membership.outbox().sendRequest(voter, new Read(attempt));
                 }
             }
         }
@@ -83,8 +83,8 @@ final class Recovery {
         return recovered;
     }
 
-    long due() {
-        long quarantineEnd = startedAt.nanos() + member.times().quarantine();
+    long nextDeadline() {
+        long quarantineEnd = startedAt.nanos() + membership.times().quarantine();
         return mode == Mode.WAIT ? quarantineEnd : Math.min(quarantineEnd, nextRead);
     }
 
@@ -105,7 +105,7 @@ final class Recovery {
 
     void adopt(ObjLongConsumer<KnownLease> lease) {
         for (VoterResponse response : adoptable()) {
-            member.known().learn(response.standing.incarnations());
+            membership.known().learn(response.standing.incarnations());
             response.leases.forEach((known, until) -> lease.accept(known, until));
         }
     }
@@ -133,9 +133,9 @@ final class Recovery {
     boolean isColdStart(Moment now) {
         // Workers may hold leases that no voter remembers. A base from a clock that runs ahead may be above this clock.
         if (mode != Mode.FRESH
-                || member.group().workersMayAsk()
-                || now.nanos() - startedAt.nanos() < member.times().clockDifference()
-                || responses.size() < member.group().voters().size() - 1) {
+                || membership.group().workersMayAsk()
+                || now.nanos() - startedAt.nanos() < membership.times().clockDifference()
+                || responses.size() < membership.group().voters().size() - 1) {
             return false;
         }
         Map<String, Long> vector = vector();
@@ -152,12 +152,12 @@ final class Recovery {
         }
         responses.entrySet().removeIf(entry -> isSuperseded(entry.getKey(), entry.getValue()));
         // This many responses include a voter from every quorum that this voter was part of
-        if (mode != Mode.WAIT && adoptable().size() >= member.group().blockingSize()) {
+        if (mode != Mode.WAIT && adoptable().size() >= membership.group().blockingSize()) {
             recovered = true;
         } else if (isColdStart(now)) {
             recovered = true;
             coldVector = vector();
-        } else if (now.nanos() - startedAt.nanos() >= member.times().quarantine()) {
+        } else if (now.nanos() - startedAt.nanos() >= membership.times().quarantine()) {
             recovered = true;
         }
     }
@@ -170,7 +170,7 @@ final class Recovery {
 
     private Map<String, Long> vector() {
         Map<String, Long> vector = new TreeMap<>();
-        vector.put(member.node(), member.self().incarnation());
+        vector.put(membership.node(), membership.self().incarnation());
         responses.forEach((node, response) -> vector.put(node, response.incarnation));
         return vector;
     }

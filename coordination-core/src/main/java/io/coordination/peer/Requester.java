@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 /** Tracks the claims of one process. A resource that is neither requested nor held is forgotten. */
 final class Requester {
 
-    final Requests requests;
+    final RequestSender requests;
     final Confirmations confirmations;
     private final Map<Resource, Claim> claims = new HashMap<>();
     private final Timers<Resource> timers = new Timers<>();
 
-    Requester(Requests requests) {
+    Requester(RequestSender requests) {
         this.requests = requests;
-        this.confirmations = new Confirmations(requests.member.group(), requests.member.times());
+        this.confirmations = new Confirmations(requests.membership.group(), requests.membership.times());
     }
 
     // ---- calls from the lock manager
@@ -49,7 +49,7 @@ final class Requester {
             claims.put(request.resource(), claim);
         } else if (!claim.ticket.equals(request.ticket())) {
             reply.accept(new AcquireAnswer.Busy(
-                    Duration.ofNanos(requests.member.times().retry()), "another acquisition of this process"));
+                    Duration.ofNanos(requests.membership.times().retry()), "another acquisition of this process"));
             return;
         }
         claim.acquire(reply, now);
@@ -77,8 +77,8 @@ final class Requester {
     // ---- responses from the voters
 
     void onResponse(ProcessId from, OfVoter response, Moment now) {
-        confirmations.answered(from, response);
-        requests.member.known().learn(response.standing().incarnations());
+        confirmations.onResponse(from, response);
+        requests.membership.known().learn(response.standing().incarnations());
         requests.clock.observe(response.standing().floor());
         Claim claim = claims.get(response.resource());
         if (claim == null) {
@@ -93,11 +93,11 @@ final class Requester {
             return;
         }
         if (response instanceof Grant grant) {
-            claim.granted(vote, from.incarnation(), grant, now);
+            claim.onGranted(vote, from.incarnation(), grant, now);
         } else if (response instanceof Queued queued) {
-            claim.queued(vote, queued, now);
+            claim.onQueued(vote, queued, now);
         } else if (response instanceof Stale stale) {
-            claim.stale(vote, stale, now);
+            claim.onStale(vote, stale, now);
         } else if (response instanceof Wanted wanted) {
             claim.wanted(vote, wanted, now);
         }
@@ -130,8 +130,8 @@ final class Requester {
 
     // ---- queries
 
-    long due() {
-        return Math.min(timers.due(), confirmations.due());
+    long nextDeadline() {
+        return Math.min(timers.nextDeadline(), confirmations.due());
     }
 
     @Nullable

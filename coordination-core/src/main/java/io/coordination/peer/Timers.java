@@ -11,7 +11,7 @@ final class Timers<K> {
     static final long NEVER = Long.MAX_VALUE;
 
     private final Map<K, Timer<K>> set = new HashMap<>();
-    private final TreeSet<Timer<K>> inOrder = new TreeSet<>();
+    private final TreeSet<Timer<K>> byDeadline = new TreeSet<>();
     private long nextNumber;
 
     void set(K key, long at) {
@@ -20,28 +20,28 @@ final class Timers<K> {
             return;
         }
         if (existing != null) {
-            inOrder.remove(existing);
+            byDeadline.remove(existing);
             set.remove(key);
         }
         if (at != NEVER) {
             Timer<K> timer = new Timer<>(key, at, nextNumber++);
             set.put(key, timer);
-            inOrder.add(timer);
+            byDeadline.add(timer);
         }
     }
 
-    long due() {
-        return inOrder.isEmpty() ? NEVER : inOrder.first().at;
+    long nextDeadline() {
+        return byDeadline.isEmpty() ? NEVER : byDeadline.first().at;
     }
 
     /** Removes and returns the key that has been due the longest, or null if none is due. */
     @Nullable
     K takeDue(long now) {
-        if (due() > now) {
+        if (nextDeadline() > now) {
             return null;
         }
-        Timer<K> first = inOrder.first();
-        inOrder.remove(first);
+        Timer<K> first = byDeadline.first();
+        byDeadline.remove(first);
         set.remove(first.key);
         return first.key;
     }

@@ -34,7 +34,7 @@ final class Voter {
      */
     private static final int MAX_PENDING_REQUESTS = 1_000;
 
-    private final Membership member;
+    private final PeerContext membership;
     private final Recovery recovery;
     private final Ceiling ceiling;
 
@@ -46,15 +46,15 @@ final class Voter {
 
     private final List<PendingRequest> pendingRequests = new ArrayList<>();
     private long nextSwap;
-    private final VoterResponder answers;
+    private final VoterResponder responder;
 
     /** @param floor no token base at or below this value is granted */
-    Voter(Membership member, Recovery recovery, Ceiling ceiling, long floor, Moment now) {
-        this.member = member;
+    Voter(PeerContext membership, Recovery recovery, Ceiling ceiling, long floor, Moment now) {
+        this.membership = membership;
         this.recovery = recovery;
         this.ceiling = ceiling;
-        this.answers = new VoterResponder(member, Math.max(0, floor));
-        this.nextSwap = now.nanos() + member.times().recordRetention();
+        this.responder = new VoterResponder(membership, Math.max(0, floor));
+        this.nextSwap = now.nanos() + membership.times().recordRetention();
     }
 
     // ---- events
@@ -65,7 +65,7 @@ final class Voter {
         }
         String reason = refusalReason(from, request);
         if (reason != null) {
-            answers.refuse(from, reason);
+            responder.refuse(from, reason);
             return;
         }
         ceiling.ensureAbove(request.base());
@@ -80,23 +80,23 @@ final class Voter {
         }
         VoterRecord record = find(request);
         if (record == null && size() >= MAX_RESOURCES) {
-            answers.refuse(from, "more than " + MAX_RESOURCES + " resources are held or waited for");
+            responder.refuse(from, "more than " + MAX_RESOURCES + " resources are held or waited for");
             return;
         }
         VoterRecord target = record == null ? createRecord(request.resource()) : record;
         target.request(from, request, now);
-        timers.set(request.resource(), target.due());
+        timers.set(request.resource(), target.nextDeadline());
     }
 
     private @Nullable String refusalReason(ProcessId from, Ask request) {
         if (!request.ticket().owner().equals(from)) {
             return "the request carries a ticket of " + request.ticket().owner() + ". Please report this as a bug.";
         }
-        if (request.lease().toNanos() > member.times().longestGrant()) {
+        if (request.lease().toNanos() > membership.times().longestGrant()) {
             return "the requested lease of " + request.lease() + " exceeds the maximum of "
-                    + member.group().longestGrant() + ". Set the same coordination.peers.grant on all instances.";
+                    + membership.group().longestGrant() + ". Set the same coordination.peers.grant on all instances.";
         }
-        return member.group().workersMayAsk() || member.group().isVoter(from.nodeId())
+        return membership.group().workersMayAsk() || membership.group().isVoter(from.nodeId())
                 ? null
                 : from.nodeId() + " is not a voter, and workers may not request locks."
                         + " Set coordination.peers.workers=true on all instances, or make it a voter.";
@@ -111,7 +111,7 @@ final class Voter {
             if (failure == null) {
                 onAcquire(pending.from, pending.request, now);
             } else {
-                answers.refuse(
+                responder.refuse(
                         pending.from,
                         "it cannot store its token ceiling: " + failure + ". Check its data directory and the disk.");
             }
@@ -130,14 +130,14 @@ final class Voter {
         }
         if (record != null) {
             record.free(from, free, now);
-            timers.set(free.resource(), record.due());
+            timers.set(free.resource(), record.nextDeadline());
         }
-        answers.send(from, Stale.confirming(free));
+        responder.send(from, Stale.confirming(free));
     }
 
     /** Records the new incarnation before sending the leases, so that every later grant carries that incarnation. */
     void read(ProcessId from, Read read, Moment now) {
-        member.known().learn(from.nodeId(), from.incarnation());
+        membership.known().learn(from.nodeId(), from.incarnation());
         boolean isRecovering = !recovery.isRecovered();
         List<KnownLease> leases = isRecovering
                 ? List.of()
@@ -145,11 +145,11 @@ final class Voter {
                         .map(record -> record.lease(now))
                         .filter(Objects::nonNull)
                         .toList();
-        List<List<KnownLease>> parts = StateParts.of(leases, member.self());
-        Standing standing = new Standing(member.known().all(), highestFloor());
+        List<List<KnownLease>> parts = StateParts.of(leases, membership.self());
+        Standing standing = new Standing(membership.known().all(), highestFloor());
         for (int part = 0; part < parts.size(); part++) {
             List<KnownLease> partLeases = parts.get(part);
-            answers.send(
+            responder.send(
                     from,
                     new State(
                             read.attempt(),
@@ -184,11 +184,11 @@ final class Voter {
             VoterRecord record = record(resource);
             if (record != null) {
                 record.tick(now);
-                timers.set(resource, Math.max(record.due(), now.nanos() + 1));
+                timers.set(resource, Math.max(record.nextDeadline(), now.nanos() + 1));
             }
         }
         if (nextSwap <= now.nanos()) {
-            nextSwap = now.nanos() + member.times().recordRetention();
+            nextSwap = now.nanos() + membership.times().recordRetention();
             swap(now);
         }
     }
@@ -199,11 +199,11 @@ final class Voter {
         return recovery.isRecovered();
     }
 
-    long due() {
+    long nextDeadline() {
         if (!recovery.isRecovered()) {
-            return recovery.due();
+            return recovery.nextDeadline();
         }
-        return Math.min(timers.due(), size() == 0 ? Timers.NEVER : nextSwap);
+        return Math.min(timers.nextDeadline(), size() == 0 ? Timers.NEVER : nextSwap);
     }
 
     int size() {
@@ -223,7 +223,7 @@ final class Voter {
      * current time.
      */
     private void finishRecovery(Moment now) {
-        answers.globalFloor = Math.max(answers.globalFloor, recovery.floor(now));
+        responder.globalFloor = Math.max(responder.globalFloor, recovery.floor(now));
         recovery.adopt((lease, until) -> {
             if (until > now.nanos()) {
                 VoterRecord record = record(lease.resource());
@@ -244,7 +244,7 @@ final class Voter {
     }
 
     private VoterRecord createRecord(Resource resource) {
-        VoterRecord record = new VoterRecord(answers, resource);
+        VoterRecord record = new VoterRecord(responder, resource);
         young.put(resource, record);
         return record;
     }
@@ -252,7 +252,7 @@ final class Voter {
     private void swap(Moment now) {
         old.forEach((resource, record) -> {
             if (record.isIdle(now)) {
-                answers.globalFloor = Math.max(answers.globalFloor, record.floor());
+                responder.globalFloor = Math.max(responder.globalFloor, record.floor());
             } else {
                 young.put(resource, record);
             }
@@ -262,7 +262,7 @@ final class Voter {
     }
 
     long highestFloor() {
-        return records().mapToLong(VoterRecord::floor).reduce(answers.globalFloor, Math::max);
+        return records().mapToLong(VoterRecord::floor).reduce(responder.globalFloor, Math::max);
     }
 
     private Stream<VoterRecord> records() {

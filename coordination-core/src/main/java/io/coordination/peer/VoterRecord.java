@@ -25,7 +25,7 @@ final class VoterRecord {
     /** The maximum number of processes that wait for one resource at one voter. Further requests are refused. */
     static final int MAX_QUEUE_LENGTH = 1_000;
 
-    private final VoterResponder answers;
+    private final VoterResponder responder;
     private final Resource resource;
 
     /** Sorted by ticket, with one entry per process. */
@@ -43,8 +43,8 @@ final class VoterRecord {
      */
     private boolean reservedByName;
 
-    VoterRecord(VoterResponder answers, Resource resource) {
-        this.answers = answers;
+    VoterRecord(VoterResponder responder, Resource resource) {
+        this.responder = responder;
         this.resource = resource;
     }
 
@@ -52,7 +52,7 @@ final class VoterRecord {
 
     void request(ProcessId from, Ask request, Moment now) {
         expire(now);
-        if (lease != null && lease.isOwnedBy(from) && endsOwnTenure(lease, request)) {
+        if (lease != null && lease.isOwnedBy(from) && endsPreviousTenure(lease, request)) {
             lease = null;
         }
         if (lease != null && lease.isOwnedBy(from)) {
@@ -78,7 +78,7 @@ final class VoterRecord {
             return;
         }
         if (known == null && queue.size() >= MAX_QUEUE_LENGTH) {
-            answers.refuse(from, "the queue for " + resource + " is full");
+            responder.refuse(from, "the queue for " + resource + " is full");
             return;
         }
         enqueue(known, from, request, now);
@@ -135,12 +135,12 @@ final class VoterRecord {
     // ---- queries
 
     /** A tick is needed only if there are waiters. Otherwise, expiry is detected on the next access. */
-    long due() {
+    long nextDeadline() {
         if (queue.isEmpty()) {
             return Timers.NEVER;
         }
-        long due = reservedFor == null ? Timers.NEVER : reservedUntil;
-        return lease == null ? due : Math.min(due, lease.until());
+        long nextDeadline = reservedFor == null ? Timers.NEVER : reservedUntil;
+        return lease == null ? nextDeadline : Math.min(nextDeadline, lease.until());
     }
 
     boolean isIdle(Moment now) {
@@ -177,7 +177,7 @@ final class VoterRecord {
      * A request from the owner with a later ticket means that its previous tenure has ended, even if its {@code Free}
      * message was lost.
      */
-    boolean endsOwnTenure(VoterLease current, Ask request) {
+    boolean endsPreviousTenure(VoterLease current, Ask request) {
         return !request.held()
                 && request.stamp().nanos() > current.echo().nanos()
                 && current.isBaseKnown()
@@ -190,8 +190,8 @@ final class VoterRecord {
     }
 
     /** Tokens increase, so a base at or below the floor belongs to an earlier tenure. */
-    boolean isBehind(long base) {
-        return base <= Math.max(floor, answers.globalFloor);
+    boolean isStaleBase(long base) {
+        return base <= Math.max(floor, responder.globalFloor);
     }
 
     /**
@@ -236,9 +236,9 @@ final class VoterRecord {
             if (reservedFor != null && !reservedFor.equals(entry.owner.nodeId())) {
                 continue;
             }
-            if (isBehind(entry.base)) {
+            if (isStaleBase(entry.base)) {
                 sendStale(entry);
-                if (waitsFor(entry, now)) {
+                if (reserveForStaleEntry(entry, now)) {
                     return;
                 }
                 continue;
@@ -256,7 +256,7 @@ final class VoterRecord {
      * Whether the free lease is reserved for an entry whose base is stale. Each entry gets one reservation, long enough
      * to retry.
      */
-    boolean waitsFor(QueueEntry entry, Moment now) {
+    boolean reserveForStaleEntry(QueueEntry entry, Moment now) {
         if (reservedFor != null) {
             return true;
         }
@@ -274,7 +274,7 @@ final class VoterRecord {
             if (entry.owner.nodeId().equals(reservedFor)) {
                 return false;
             }
-            if (!isBehind(entry.base) || !entry.reservedOnce) {
+            if (!isStaleBase(entry.base) || !entry.reservedOnce) {
                 return true;
             }
         }
@@ -286,7 +286,7 @@ final class VoterRecord {
      * free.
      */
     void notifyHeadIfStale() {
-        if (!queue.isEmpty() && isBehind(queue.get(0).base)) {
+        if (!queue.isEmpty() && isStaleBase(queue.get(0).base)) {
             sendStale(queue.get(0));
         }
     }
@@ -295,8 +295,8 @@ final class VoterRecord {
         VoterLease current = lease;
         boolean isHead = !queue.isEmpty() && queue.get(0).owner.equals(requester);
         if (isHead && current != null && current.owner() != null) {
-            answers.send(
-                    current.owner(), new Wanted(resource, current.echo(), answers.standing(floor), request.ticket()));
+            responder.send(
+                    current.owner(), new Wanted(resource, current.echo(), responder.standing(floor), request.ticket()));
         }
     }
 
@@ -313,8 +313,8 @@ final class VoterRecord {
                 }
             }
         } else if (!isOutdated(current, request.stamp())) {
-            if (!confirms(current, request) && isBehind(request.base())) {
-                answers.send(from, new Stale(resource, request.stamp(), answers.standing(floor)));
+            if (!confirms(current, request) && isStaleBase(request.base())) {
+                responder.send(from, new Stale(resource, request.stamp(), responder.standing(floor)));
             } else {
                 long base = keepsBase(current, request) ? current.base() : request.base();
                 grant(
@@ -330,10 +330,10 @@ final class VoterRecord {
     }
 
     private void grant(ProcessId to, Ticket ticket, Moment stamp, long base, long leaseNanos, Moment now) {
-        long until = now.nanos() + answers.member.times().exclusion(leaseNanos);
+        long until = now.nanos() + responder.membership.times().exclusion(leaseNanos);
         lease = new VoterLease(to, stamp, ticket, base, lease == null ? until : Math.max(lease.until(), until));
         floor = Math.max(floor, base);
-        answers.send(to, new Grant(resource, stamp, answers.standing(floor), base, !queue.isEmpty()));
+        responder.send(to, new Grant(resource, stamp, responder.standing(floor), base, !queue.isEmpty()));
     }
 
     private void enqueue(@Nullable QueueEntry known, ProcessId from, Ask request, Moment now) {
@@ -341,7 +341,7 @@ final class VoterRecord {
                 from,
                 request,
                 now.nanos()
-                        + 3 * answers.member.times().keepAlive(request.lease().toNanos()));
+                        + 3 * responder.membership.times().keepAlive(request.lease().toNanos()));
         if (known != null) {
             queue.remove(known);
             entry.reservedOnce = known.reservedOnce && known.base == request.base();
@@ -361,22 +361,22 @@ final class VoterRecord {
         long free = current != null ? current.until() : unreserved;
         Duration remaining = Duration.ofNanos(Math.max(0, free - now.nanos()));
         ProcessId owner = current == null ? null : current.owner();
-        answers.send(
-                from, new Queued(resource, request.stamp(), answers.standing(floor), remaining, owner, behindEarlier));
+        responder.send(
+                from, new Queued(resource, request.stamp(), responder.standing(floor), remaining, owner, behindEarlier));
         notifyOwner(from, request);
     }
 
     void sendStale(QueueEntry entry) {
         if (!entry.notified) {
             entry.notified = true;
-            answers.send(entry.owner, new Stale(resource, entry.stamp, answers.standing(floor)));
+            responder.send(entry.owner, new Stale(resource, entry.stamp, responder.standing(floor)));
         }
     }
 
     private void reserve(String node, boolean byName, Moment now) {
         reservedFor = node;
         reservedByName = byName;
-        reservedUntil = now.nanos() + answers.member.times().reservation();
+        reservedUntil = now.nanos() + responder.membership.times().reservation();
     }
 
     private boolean isOwnedBy(ProcessId process) {

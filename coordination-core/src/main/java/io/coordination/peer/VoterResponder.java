@@ -7,24 +7,24 @@ import io.coordination.peer.PeerMessage.Standing;
 /** Sends the responses of one voter, for all its records. */
 final class VoterResponder {
 
-    final Membership member;
+    final PeerContext membership;
     /** No base at or below this value is granted for any resource. */
     long globalFloor;
 
-    VoterResponder(Membership member, long floor) {
-        this.member = member;
+    VoterResponder(PeerContext membership, long floor) {
+        this.membership = membership;
         this.globalFloor = floor;
     }
 
     Standing standing(long floor) {
-        return new Standing(member.known().all(), Math.max(floor, globalFloor));
+        return new Standing(membership.known().all(), Math.max(floor, globalFloor));
     }
 
     void send(ProcessId to, PeerMessage message) {
-        member.out().answer(to, message);
+        membership.outbox().sendResponse(to, message);
     }
 
     void refuse(ProcessId from, String reason) {
-        send(from, new Refused(member.node() + " refuses: " + reason));
+        send(from, new Refused(membership.node() + " refuses: " + reason));
     }
 }

@@ -36,7 +36,7 @@ final class JobNode {
         long deadline;
         long retryAt = Long.MIN_VALUE;
         long sentAt;
-        int needed;
+        int requiredResponses;
 
         Call(Proposal proposal, long deadline) {
             this.proposal = proposal;
@@ -56,7 +56,7 @@ final class JobNode {
     private final Map<Long, Call> byRound = new LinkedHashMap<>();
     private Voters voters;
     private long rounds;
-    private long concludedAt = Long.MIN_VALUE;
+    private long lastCompletedAt = Long.MIN_VALUE;
     private boolean isInUse;
 
     JobNode(
@@ -123,11 +123,11 @@ final class JobNode {
         if (call == null || call.proposal.result.isDone()) {
             return;
         }
-        if (call.proposal.onResponse(from, response, call.needed, this::isReplaced, now)) {
+        if (call.proposal.onResponse(from, response, call.requiredResponses, this::isReplaced, now)) {
             byRound.remove(response.round());
             send(call, now.nanos());
         } else if (call.proposal.result.isDone()) {
-            concludedAt = now.nanos();
+            lastCompletedAt = now.nanos();
         } else if (call.proposal.isContested()) {
             call.retryAt = Math.min(call.retryAt, now.nanos() + backoff(call, now.nanos()));
         }
@@ -154,7 +154,7 @@ final class JobNode {
         while (byRound.size() < WINDOW && !waiting.isEmpty()) {
             Call call = waiting.remove();
             // Time spent waiting for the window does not count as long as the voters are responding
-            call.deadline = Math.max(call.deadline, concludedAt + TIMEOUT.toNanos());
+            call.deadline = Math.max(call.deadline, lastCompletedAt + TIMEOUT.toNanos());
             if (!hasEnded(call, now)) {
                 byRound.put(++rounds, call);
             }
@@ -174,7 +174,7 @@ final class JobNode {
             return;
         }
         // An instance that cannot acquire a job's lock would claim ticks that it cannot run
-        if (voters.targets().size() < voters.needed() || !canLock.getAsBoolean()) {
+        if (voters.targets().size() < voters.requiredResponses() || !canLock.getAsBoolean()) {
             call.retryAt = now + POLL_INTERVAL;
             return;
         }
@@ -186,7 +186,7 @@ final class JobNode {
     private void send(Call call, long now) {
         JobMessage request = call.proposal.request(self.incarnation(), ++rounds);
         byRound.put(request.round(), call);
-        call.needed = voters.needed();
+        call.requiredResponses = voters.requiredResponses();
         call.sentAt = now;
         call.retryAt = now + RETRY_INTERVAL * call.proposal.attempts();
         voters.targets().forEach(voter -> outbox.accept(voter, request));

@@ -83,7 +83,7 @@ public final class PeerJobStore implements JobStore {
                 (to, message) -> outgoingTo(to).add(message));
         this.stepper = new Stepper(time, scheduler, this::settle);
         channel.receive(DESTINATION, this::received);
-        var unused = channel.watch(this::changed);
+        var unused = channel.watch(this::onMemberChanged);
     }
 
     @Override
@@ -180,7 +180,7 @@ public final class PeerJobStore implements JobStore {
         return Instant.EPOCH.plus(time.micros(), ChronoUnit.MICROS).plus(offsets.get((offsets.size() - 1) / 2));
     }
 
-    private void changed(MemberChange change) {
+    private void onMemberChanged(MemberChange change) {
         String voter = change.now().node();
         if (!group.voters().contains(voter)) {
             return;
@@ -201,13 +201,13 @@ public final class PeerJobStore implements JobStore {
     private Voters currentVoters() {
         // Check both before and after listing the members, so that a link that opens or closes in between does not
         // appear outdated
-        Set<String> receivers = group.voters().stream().filter(this::keepsJobs).collect(Collectors.toSet());
+        Set<String> receivers = group.voters().stream().filter(this::storesJobs).collect(Collectors.toSet());
         Set<String> reachable = new TreeSet<>(Set.of(self.nodeId()));
         Set<String> outdated = new TreeSet<>();
         for (Member member : channel.members()) {
             if (member.linked() != null) {
-                boolean keepsJobs = receivers.contains(member.node()) || keepsJobs(member.node());
-                (keepsJobs ? reachable : outdated).add(member.node());
+                boolean storesJobs = receivers.contains(member.node()) || storesJobs(member.node());
+                (storesJobs ? reachable : outdated).add(member.node());
             }
         }
         reachable.retainAll(group.voters());
@@ -215,7 +215,7 @@ public final class PeerJobStore implements JobStore {
         return new Voters(self.nodeId(), group.voters(), reachable, outdated);
     }
 
-    private boolean keepsJobs(String voter) {
+    private boolean storesJobs(String voter) {
         return channel.hasReceiver(voter, DESTINATION);
     }
 

@@ -70,7 +70,7 @@ final class Proposal {
      *
      * @param isReplaced tests whether a voter has restarted and may have forgotten its response
      */
-    boolean onResponse(ProcessId from, JobMessage response, int needed, Predicate<ProcessId> isReplaced, Moment now) {
+    boolean onResponse(ProcessId from, JobMessage response, int requiredResponses, Predicate<ProcessId> isReplaced, Moment now) {
         if (response.kind() == Kind.FULL) {
             fail("A voter keeps " + Replica.MAXIMUM_JOBS + " jobs, and has refused the job \"" + name
                     + "\". Job names must not change often. To discard removed jobs, stop all voters at the same"
@@ -81,25 +81,25 @@ final class Proposal {
             responses.put(from, response.job());
         }
         responses.keySet().removeIf(isReplaced);
-        if (responses.size() < needed) {
+        if (responses.size() < requiredResponses) {
             return false;
         }
         StoredJob latest = responses.values().stream().reduce(StoredJob::merge).orElseThrow();
         if (phase == Kind.ACCEPT) {
-            conclude(sent);
+            complete(sent);
             return false;
         }
-        return phase == Kind.PREPARE ? propose(latest) : prepareIfNeeded(latest, needed, now);
+        return phase == Kind.PREPARE ? propose(latest) : prepareIfNeeded(latest, requiredResponses, now);
     }
 
-    private boolean prepareIfNeeded(StoredJob latest, int needed, Moment now) {
+    private boolean prepareIfNeeded(StoredJob latest, int requiredResponses, Moment now) {
         // A voter with a higher promise may only have copied this content, and another writer may be replacing it
         long agreeing = responses.values().stream()
                 .filter(job -> job.accepted() == latest.accepted() && job.promised() == job.accepted())
                 .count();
-        boolean isChosen = agreeing >= needed && triedBallots.stream().allMatch(ballot -> ballot <= latest.accepted());
+        boolean isChosen = agreeing >= requiredResponses && triedBallots.stream().allMatch(ballot -> ballot <= latest.accepted());
         if (isChosen && !matchesVersion(latest)) {
-            conclude(latest);
+            complete(latest);
             return false;
         }
         if (!isChosen && attempts == 1) {
@@ -134,7 +134,7 @@ final class Proposal {
         isContested = false;
     }
 
-    private void conclude(StoredJob chosen) {
+    private void complete(StoredJob chosen) {
         List<Long> writes = chosen.writes();
         boolean isWritten = writes.stream().anyMatch(triedBallots::contains);
         boolean mayBeForgotten = !triedBallots.isEmpty()

@@ -31,7 +31,7 @@ record Voters(String self, List<String> all, Set<String> reachable, Set<String> 
     }
 
     /** The number of targets that must agree. */
-    int needed() {
+    int requiredResponses() {
         return dependsOnOutdated() ? targets().size() : quorum();
     }
 }

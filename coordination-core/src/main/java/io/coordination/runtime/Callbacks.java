@@ -22,7 +22,7 @@ public final class Callbacks {
      * @param threads runs the tasks; if it rejects them, they run on the calling thread
      */
     public static Executor on(Executor threads) {
-        return new Relay(threads);
+        return new CallbackExecutor(threads);
     }
 
     /** {@return the same future, which fails after the timeout} */

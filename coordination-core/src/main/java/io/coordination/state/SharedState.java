@@ -323,7 +323,7 @@ final class SharedState<S, E> {
                     known = next;
                     return WriteOutcome.WRITTEN;
                 }
-                return writeFailure == null ? refusal(next) : resolved(next);
+                return writeFailure == null ? rejectedOutcome(next) : resolveOutcome(next);
             } catch (Exception e) {
                 if (captureIfInTransaction(e)) {
                     return new WriteOutcome(TransitionStatus.REJECTED, e);
@@ -342,7 +342,7 @@ final class SharedState<S, E> {
         StoredState current = with(known.pending());
         try {
             if (!store.replace(machine, key, known.stamp(), current)) {
-                return resolved(unconfirmedState);
+                return resolveOutcome(unconfirmedState);
             }
             known = current;
             return new WriteOutcome(TransitionStatus.REJECTED, writeFailure);
@@ -368,7 +368,7 @@ final class SharedState<S, E> {
         return true;
     }
 
-    private WriteOutcome refusal(StoredState next) throws Exception {
+    private WriteOutcome rejectedOutcome(StoredState next) throws Exception {
         StoredState stored = next.token() == 0 ? null : store.load(machine, key);
         return stored != null && stored.token() > next.token()
                 ? new WriteOutcome(TransitionStatus.FENCED, null)
@@ -376,7 +376,7 @@ final class SharedState<S, E> {
     }
 
     /** Determines whether an unconfirmed write is the write that changed the state. */
-    private WriteOutcome resolved(StoredState next) throws Exception {
+    private WriteOutcome resolveOutcome(StoredState next) throws Exception {
         StoredState stored = store.load(machine, key);
         if (stored != null
                 && (stored.stamp().equals(next.stamp())

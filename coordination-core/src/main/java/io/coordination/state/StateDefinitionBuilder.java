@@ -20,9 +20,9 @@ public final class StateDefinitionBuilder<S, E> {
     private @Nullable S initial;
     private final Set<S> ends = new LinkedHashSet<>();
     private final Map<S, List<Transition<S, E>>> declared = new LinkedHashMap<>();
-    private final List<FromAny<S, E>> fromAny = new ArrayList<>();
+    private final List<AnySourceTransition<S, E>> fromAny = new ArrayList<>();
 
-    private record FromAny<S, E>(Transition<S, E> transition, Set<S> except) {}
+    private record AnySourceTransition<S, E>(Transition<S, E> transition, Set<S> except) {}
 
     StateDefinitionBuilder(String name) {
         if (Objects.requireNonNull(name, "name").isBlank()) {
@@ -79,7 +79,7 @@ public final class StateDefinitionBuilder<S, E> {
             S to, UnaryOperator<TransitionBuilder<S, E>> transition, S... except) {
         Set<S> excluded = new LinkedHashSet<>(Arrays.asList(except));
         excluded.add(to);
-        fromAny.add(new FromAny<>(transition.apply(new TransitionBuilder<>()).build(to, false), excluded));
+        fromAny.add(new AnySourceTransition<>(transition.apply(new TransitionBuilder<>()).build(to, false), excluded));
         return this;
     }
 
@@ -90,17 +90,17 @@ public final class StateDefinitionBuilder<S, E> {
     /** Returns the definition, or throws an {@link InvalidDefinitionException} that lists all problems. */
     public StateDefinition<S, E> build() {
         S initialState = initial;
-        Map<S, List<Transition<S, E>>> all = all(initialState);
-        List<String> problems = DefinitionRules.problems(initialState, ends, declared, all);
+        Map<S, List<Transition<S, E>>> allTransitions = allTransitions(initialState);
+        List<String> problems = DefinitionValidator.problems(initialState, ends, declared, allTransitions);
         if (initialState == null || !problems.isEmpty()) {
             throw new InvalidDefinitionException(name, problems);
         }
         Map<S, List<Transition<S, E>>> immutable = new LinkedHashMap<>();
-        all.forEach((state, transitions) -> immutable.put(state, List.copyOf(transitions)));
+        allTransitions.forEach((state, transitions) -> immutable.put(state, List.copyOf(transitions)));
         // Keep the declaration order, because it is part of the digest that instances compare
         Set<S> orderedEnds = new LinkedHashSet<>(ends);
-        all.forEach((state, transitions) -> {
-            if (ends.isEmpty() && DefinitionRules.isNeverLeft(transitions)) {
+        allTransitions.forEach((state, transitions) -> {
+            if (ends.isEmpty() && DefinitionValidator.hasNoExit(transitions)) {
                 orderedEnds.add(state);
             }
         });
@@ -109,21 +109,21 @@ public final class StateDefinitionBuilder<S, E> {
     }
 
     /** Adds the transitions from any state, and the states that have no transitions of their own. */
-    private Map<S, List<Transition<S, E>>> all(@Nullable S initialState) {
-        Map<S, List<Transition<S, E>>> all = new LinkedHashMap<>();
+    private Map<S, List<Transition<S, E>>> allTransitions(@Nullable S initialState) {
+        Map<S, List<Transition<S, E>>> allTransitions = new LinkedHashMap<>();
         if (initialState != null) {
-            all.put(initialState, new ArrayList<>());
+            allTransitions.put(initialState, new ArrayList<>());
         }
         declared.forEach((state, transitions) ->
-                all.computeIfAbsent(state, key -> new ArrayList<>()).addAll(transitions));
+                allTransitions.computeIfAbsent(state, key -> new ArrayList<>()).addAll(transitions));
         Stream<S> targets = Stream.concat(
                         declared.values().stream().flatMap(List::stream),
-                        fromAny.stream().map(FromAny::transition))
+                        fromAny.stream().map(AnySourceTransition::transition))
                 .map(Transition::to);
-        Stream.concat(targets, ends.stream()).forEach(state -> all.computeIfAbsent(state, key -> new ArrayList<>()));
-        all.forEach((state, transitions) -> fromAny.stream()
+        Stream.concat(targets, ends.stream()).forEach(state -> allTransitions.computeIfAbsent(state, key -> new ArrayList<>()));
+        allTransitions.forEach((state, transitions) -> fromAny.stream()
                 .filter(candidate -> !ends.contains(state) && !candidate.except.contains(state))
                 .forEach(candidate -> transitions.add(candidate.transition)));
-        return all;
+        return allTransitions;
     }
 }

@@ -9,5 +9,5 @@ package io.coordination.state;
 @FunctionalInterface
 public interface StateListener<S> {
 
-    void onStateChange(S before, S now);
+    void onStateChange(S previous, S current);
 }

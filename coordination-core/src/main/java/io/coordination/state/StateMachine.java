@@ -127,8 +127,8 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     @Override
     public String toString() {
-        VersionedState<S> now = current;
-        return name + " is " + now.state() + ", version " + now.version();
+        VersionedState<S> latest = current;
+        return name + " is " + latest.state() + ", version " + latest.version();
     }
 
     // ---- requests
@@ -313,7 +313,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     private TransitionResult<S> refusal(TransitionRequest<S, E> request, S from) {
         return definition.from(from).stream()
-                .filter(request::isFor)
+                .filter(request::matches)
                 .findFirst()
                 .map(first -> result(TransitionStatus.GUARD_REJECTED, first.to(), null))
                 .orElseGet(() -> result(TransitionStatus.NOT_PERMITTED, request.target, null));
@@ -323,14 +323,14 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
      * Notifies listeners of a change as soon as it is known to be committed. Reverts the change if the caller's
      * transaction is rolled back.
      */
-    private void settle(TransitionRecord<S> entry, VersionedState<S> before, VersionedState<S> now) {
+    private void settle(TransitionRecord<S> entry, VersionedState<S> before, VersionedState<S> latest) {
         if (shared == null) {
-            announce(entry, before, now);
+            notifyListeners(entry, before, latest);
             return;
         }
         shared.afterTransaction(committed -> {
             if (committed) {
-                announce(entry, before, now);
+                notifyListeners(entry, before, latest);
             } else {
                 isStale = true;
                 // If one transaction made several changes, the first change is reverted first
@@ -340,14 +340,14 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         shared.throwFailure();
     }
 
-    private void announce(TransitionRecord<S> entry, VersionedState<S> before, VersionedState<S> now) {
+    private void notifyListeners(TransitionRecord<S> entry, VersionedState<S> before, VersionedState<S> latest) {
         if (entry.status() != TransitionStatus.COMMITTED) {
             return;
         }
         settings.observers().tell(observer -> observer.changed(this, entry));
         for (StateListener<S> listener : listeners) {
             try {
-                listener.onStateChange(before.state(), now.state());
+                listener.onStateChange(before.state(), latest.state());
             } catch (RuntimeException | Error failure) {
                 settings.observers().tell(observer -> observer.listenerFailed(this, failure));
             }
@@ -403,7 +403,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private TransitionResult<S> result(TransitionStatus status, @Nullable S to, @Nullable Throwable cause) {
-        VersionedState<S> now = current;
-        return new TransitionResult<>(status, now.state(), to, now.version(), cause, List.of());
+        VersionedState<S> latest = current;
+        return new TransitionResult<>(status, latest.state(), to, latest.version(), cause, List.of());
     }
 }

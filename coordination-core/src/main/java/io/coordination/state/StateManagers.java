@@ -19,20 +19,20 @@ import org.jspecify.annotations.Nullable;
 public final class StateManagers implements AutoCloseable {
 
     final MachineSettings settings;
-    private final @Nullable Scheduler ownScheduler;
+    private final @Nullable Scheduler ownedScheduler;
 
-    private StateManagers(Builder from) {
-        Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(from.time);
-        ownScheduler = from.scheduler != null ? null : scheduler;
+    private StateManagers(Builder builder) {
+        Scheduler scheduler = builder.scheduler != null ? builder.scheduler : new SystemScheduler(builder.time);
+        ownedScheduler = builder.scheduler != null ? null : scheduler;
         settings = new MachineSettings(
-                from.time,
+                builder.time,
                 scheduler,
-                from.workers,
-                new Observers<>(from.observers),
-                from.maximumWaiting,
-                from.waitAtMost,
-                from.history,
-                from.transactions,
+                builder.workers,
+                new Observers<>(builder.observers),
+                builder.maximumWaiting,
+                builder.waitAtMost,
+                builder.history,
+                builder.transactions,
                 new AtomicBoolean());
     }
 
@@ -72,8 +72,8 @@ public final class StateManagers implements AutoCloseable {
     @Override
     public void close() {
         settings.closed().set(true);
-        if (ownScheduler != null) {
-            ownScheduler.close();
+        if (ownedScheduler != null) {
+            ownedScheduler.close();
         }
     }
 

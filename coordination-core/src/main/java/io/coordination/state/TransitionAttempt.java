@@ -86,9 +86,9 @@ final class TransitionAttempt<S, E> {
     }
 
     private TransitionResult<S> result(
-            TransitionStatus status, Transition<S, E> to, @Nullable Throwable cause, List<Throwable> rollbackFailures) {
+            TransitionStatus status, Transition<S, E> transition, @Nullable Throwable cause, List<Throwable> rollbackFailures) {
         long version = from.version() + (status == TransitionStatus.COMMITTED ? 1 : 0);
-        return new TransitionResult<>(status, from.state(), to.to(), version, cause, rollbackFailures);
+        return new TransitionResult<>(status, from.state(), transition.to(), version, cause, rollbackFailures);
     }
 
     /** Returns the exception thrown by an action, or null if all actions completed. */
@@ -106,7 +106,7 @@ final class TransitionAttempt<S, E> {
                 : settings.scheduler()
                         .at(
                                 settings.time().nanos() + transition.timeout().toNanos(),
-                                () -> timeOut(transition, body, end));
+                                () -> onTimeout(transition, body, end));
         try {
             for (Action<S, E> action : transition.actions()) {
                 action.work().run(context);
@@ -125,7 +125,7 @@ final class TransitionAttempt<S, E> {
         }
     }
 
-    private void timeOut(
+    private void onTimeout(
             Transition<S, E> transition, RunningBody body, AtomicReference<@Nullable TransitionStatus> end) {
         if (end.compareAndSet(null, TransitionStatus.TIMED_OUT)) {
             body.interrupt();

@@ -54,7 +54,7 @@ final class TransitionRequest<S, E> {
             throws Exception {
         for (int i = 0; i < transitions.size(); i++) {
             Transition<S, E> candidate = transitions.get(i);
-            if (isFor(candidate) && (candidate.conditions().isEmpty() || isAllowed(candidate, name, key, from, time))) {
+            if (matches(candidate) && (candidate.conditions().isEmpty() || isAllowed(candidate, name, key, from, time))) {
                 return candidate;
             }
         }
@@ -74,7 +74,7 @@ final class TransitionRequest<S, E> {
         return true;
     }
 
-    boolean isFor(Transition<S, E> transition) {
+    boolean matches(Transition<S, E> transition) {
         return event != null
                 ? event.equals(transition.event())
                 : !transition.isInternal() && transition.to().equals(target);

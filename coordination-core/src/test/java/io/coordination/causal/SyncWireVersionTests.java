@@ -51,9 +51,9 @@ class SyncWireVersionTests {
                 .contains(
                         SyncWriter.PUBLISHED,
                         SyncWriter.DIGEST,
-                        SyncWriter.WANTED,
+                        SyncWriter.RESEND_REQUEST,
                         SyncWriter.FORGOTTEN,
-                        SyncWriter.CUT_WANTED,
+                        SyncWriter.CUT_REQUEST,
                         SyncWriter.CUT_PART);
     }
 }

@@ -15,25 +15,25 @@ class VectorClockManagerTests {
 
     private static final int CAPACITY = 3;
 
-    private final VectorClockManager<String> self =
+    private final VectorClockManager<String> manager =
             new VectorClockManager<>("self", List.of("self", "b", "c", "d"), CAPACITY);
 
     @Test
     void stampIncludesAllDeliverableMessages() {
-        assertThat(self.stamp()).hasToString("self:1");
+        assertThat(manager.stamp()).hasToString("self:1");
         receive("b", "b:1");
         receive("c", "c:2");
-        assertThat(self.stamp()).hasToString("b:1,self:2");
-        assertThat(self.clock()).hasToString("b:1,self:2");
+        assertThat(manager.stamp()).hasToString("b:1,self:2");
+        assertThat(manager.clock()).hasToString("b:1,self:2");
     }
 
     @Test
     void messageIsDeliverableAfterItsDependencies() {
         assertThat(receive("b", "b:1,c:1")).isEqualTo(new Buffered<>("c", 1));
-        assertThat(self.buffered()).isEqualTo(1);
+        assertThat(manager.buffered()).isEqualTo(1);
         assertThat(receive("d", "d:1")).as("a message without dependencies").isEqualTo(handled("d:1"));
         assertThat(receive("c", "c:1")).isEqualTo(handled("c:1", "b:1,c:1"));
-        assertThat(self.buffered()).isZero();
+        assertThat(manager.buffered()).isZero();
     }
 
     @Test
@@ -56,26 +56,26 @@ class VectorClockManagerTests {
     void duplicateMessageIsDetected() {
         receive("b", "b:1");
         receive("c", "c:2");
-        self.stamp();
+        manager.stamp();
         assertThat(receive("b", "b:1")).as("handled").isEqualTo(new Duplicate<>());
         assertThat(receive("c", "c:2")).as("held back").isEqualTo(new Duplicate<>());
         assertThat(receive("self", "self:1")).as("own message").isEqualTo(new Duplicate<>());
-        assertThat(self.buffered()).isEqualTo(1);
+        assertThat(manager.buffered()).isEqualTo(1);
     }
 
     @Test
     void messageNamingUnknownMemberIsRefusedUntilItIsAdded() {
         assertThat(receive("e", "e:1")).isEqualTo(new Refused<>(Why.UNKNOWN_MEMBER));
         assertThat(receive("b", "b:1,e:1")).isEqualTo(new Refused<>(Why.UNKNOWN_MEMBER));
-        self.add("e");
-        self.add("e");
+        manager.add("e");
+        manager.add("e");
         assertThat(receive("b", "b:1,e:1")).isEqualTo(new Buffered<>("e", 1));
         assertThat(receive("e", "e:1")).isEqualTo(handled("e:1", "b:1,e:1"));
     }
 
     @Test
     void impossibleStampIsRefused() {
-        self.stamp();
+        manager.stamp();
         assertThat(receive("b", "c:1"))
                 .as("the stamp does not count its own message")
                 .isEqualTo(new Refused<>(Why.IMPOSSIBLE));
@@ -96,7 +96,7 @@ class VectorClockManagerTests {
         assertThat(receive("b", "b:4")).isEqualTo(new Refused<>(Why.NO_ROOM));
         assertThat(receive("d", "c:1,d:1")).isEqualTo(new Refused<>(Why.NO_ROOM));
         assertThat(receive("b", "b:3")).as("held back").isEqualTo(new Duplicate<>());
-        assertThat(self.buffered()).isEqualTo(CAPACITY);
+        assertThat(manager.buffered()).isEqualTo(CAPACITY);
         assertThat(receive("b", "b:1")).isEqualTo(handled("b:1", "b:2", "b:3", "b:1,c:1"));
         assertThat(receive("b", "b:4")).as("redelivered").isEqualTo(handled("b:4"));
     }
@@ -108,8 +108,8 @@ class VectorClockManagerTests {
         assertThat(receive("b", "b:1,c:" + max + ",d:" + max)).isEqualTo(new Buffered<>("c", max));
         assertThat(receive("c", "c:1,d:1")).isEqualTo(new Buffered<>("d", 1));
         assertThat(receive("d", "d:1")).isEqualTo(handled("d:1", "c:1,d:1"));
-        assertThat(self.remove("b")).isEmpty();
-        assertThat(self.buffered()).isZero();
+        assertThat(manager.remove("b")).isEmpty();
+        assertThat(manager.buffered()).isZero();
     }
 
     @Test
@@ -125,9 +125,9 @@ class VectorClockManagerTests {
         receive("c", "c:3");
         receive("b", "b:1,c:2");
         receive("d", "b:1,d:1");
-        assertThat(self.remove("c")).containsExactly("b:1,c:2", "b:1,d:1");
-        assertThat(self.buffered()).isZero();
-        assertThat(self.remove("c")).isEmpty();
+        assertThat(manager.remove("c")).containsExactly("b:1,c:2", "b:1,d:1");
+        assertThat(manager.buffered()).isZero();
+        assertThat(manager.remove("c")).isEmpty();
         assertThat(receive("c", "c:2")).isEqualTo(new Refused<>(Why.UNKNOWN_MEMBER));
         assertThat(receive("b", "b:2,c:9"))
                 .as("sent before the departure was known")
@@ -139,20 +139,20 @@ class VectorClockManagerTests {
     void messagesOfDepartedMemberStayInCausalHistory() {
         VectorClockManager<String> other = new VectorClockManager<>("d", List.of("self", "c"));
         receive("c", "c:1");
-        self.remove("c");
-        assertThat(other.receive("self", self.stamp(), "answer")).isEqualTo(new Buffered<>("c", 1));
+        manager.remove("c");
+        assertThat(other.receive("self", manager.stamp(), "answer")).isEqualTo(new Buffered<>("c", 1));
         assertThat(other.receive("c", VectorClock.parse("c:1"), "question"))
                 .isEqualTo(new Deliverable<>(List.of("question", "answer")));
     }
 
     @Test
     void departedMemberCannotRejoinUnderSameName() {
-        self.remove("c");
+        manager.remove("c");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> self.add("c"))
+                .isThrownBy(() -> manager.add("c"))
                 .withMessageContaining("\"c\" has left permanently");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> self.remove("self"))
+                .isThrownBy(() -> manager.remove("self"))
                 .withMessageContaining("\"self\"");
     }
 
@@ -169,11 +169,11 @@ class VectorClockManagerTests {
         int refused = 0;
         int repeated = 0;
         for (long seed = 0; seed < 500; seed++) {
-            Conversation conversation = new Conversation(seed);
-            conversation.run();
-            waited += conversation.bufferedCount();
-            refused += conversation.refused();
-            repeated += conversation.duplicates();
+            DeliverySimulation simulation = new DeliverySimulation(seed);
+            simulation.run();
+            waited += simulation.bufferedCount();
+            refused += simulation.refused();
+            repeated += simulation.duplicates();
         }
         assertThat(waited).as("messages that arrived too early").isGreaterThan(10_000);
         assertThat(refused).as("messages refused because the buffer was full").isGreaterThan(1_000);
@@ -182,7 +182,7 @@ class VectorClockManagerTests {
 
     /** Uses the stamp itself as the message payload. */
     private Reception<String> receive(String sender, String stamp) {
-        return self.receive(sender, VectorClock.parse(stamp), stamp);
+        return manager.receive(sender, VectorClock.parse(stamp), stamp);
     }
 
     private static Reception<String> handled(String... messages) {

@@ -41,14 +41,14 @@ class VectorClockTests {
 
     @Test
     void mergedClockIncludesEventsOfBoth() {
-        VectorClock clock1 = ZERO.with("a", 3).with("b", 1);
-        assertThat(clock1.merge(ZERO.with("b", 2).with("c", 1))).hasToString("a:3,b:2,c:1");
-        assertThat(clock1.merge(VectorClock.of(Map.of("b", 2L, "d", 4L)))).hasToString("a:3,b:2,d:4");
-        assertThat(clock1.merge(VectorClock.of(Map.of("a", 1L, "b", 2L, "c", 0L))))
+        VectorClock base = ZERO.with("a", 3).with("b", 1);
+        assertThat(base.merge(ZERO.with("b", 2).with("c", 1))).hasToString("a:3,b:2,c:1");
+        assertThat(base.merge(VectorClock.of(Map.of("b", 2L, "d", 4L)))).hasToString("a:3,b:2,d:4");
+        assertThat(base.merge(VectorClock.of(Map.of("a", 1L, "b", 2L, "c", 0L))))
                 .hasToString("a:3,b:2");
-        assertThat(clock1.merge(VectorClock.empty())).isEqualTo(clock1);
-        assertThat(VectorClock.empty().merge(clock1)).isEqualTo(clock1);
-        assertThat(clock1).as("the original is unchanged").hasToString("a:3,b:1");
+        assertThat(base.merge(VectorClock.empty())).isEqualTo(base);
+        assertThat(VectorClock.empty().merge(base)).isEqualTo(base);
+        assertThat(base).as("the original is unchanged").hasToString("a:3,b:1");
     }
 
     @Test
@@ -205,22 +205,22 @@ class VectorClockTests {
     void orderMatchesComparisonOfAllCounts() {
         RandomClocks random = new RandomClocks(1);
         for (int i = 0; i < 20_000; i++) {
-            Sample clock1 = random.next();
+            Sample base = random.next();
             Sample other = random.next();
-            boolean isWithin = MEMBERS.stream().allMatch(member -> count(clock1, member) <= count(other, member));
-            boolean contains = MEMBERS.stream().allMatch(member -> count(clock1, member) >= count(other, member));
+            boolean isWithin = MEMBERS.stream().allMatch(member -> count(base, member) <= count(other, member));
+            boolean contains = MEMBERS.stream().allMatch(member -> count(base, member) >= count(other, member));
             ClockOrder order = isWithin
                     ? contains ? ClockOrder.EQUAL : ClockOrder.BEFORE
                     : contains ? ClockOrder.AFTER : ClockOrder.CONCURRENT;
-            assertThat(clock1.clock().compare(other.clock()))
-                    .as("%s and %s", clock1, other)
+            assertThat(base.clock().compare(other.clock()))
+                    .as("%s and %s", base, other)
                     .isEqualTo(order)
-                    .isEqualTo(other.clock().compare(clock1.clock()).reversed());
-            assertThat(clock1.clock().equals(other.clock()))
-                    .as("%s and %s", clock1, other)
-                    .isEqualTo(clock1.counts().equals(other.counts()));
+                    .isEqualTo(other.clock().compare(base.clock()).reversed());
+            assertThat(base.clock().equals(other.clock()))
+                    .as("%s and %s", base, other)
+                    .isEqualTo(base.counts().equals(other.counts()));
             if (order == ClockOrder.EQUAL) {
-                assertThat(clock1.clock()).hasSameHashCodeAs(other.clock());
+                assertThat(base.clock()).hasSameHashCodeAs(other.clock());
             }
         }
     }
@@ -246,21 +246,21 @@ class VectorClockTests {
     void mergedClockIsTheLeastUpperBound() {
         RandomClocks random = new RandomClocks(3);
         for (int i = 0; i < 20_000; i++) {
-            Sample clock1 = random.next();
+            Sample base = random.next();
             Sample other = random.next();
             VectorClock third = random.next().clock();
-            VectorClock merged = clock1.clock().merge(other.clock());
+            VectorClock merged = base.clock().merge(other.clock());
             for (String member : MEMBERS) {
                 assertThat(merged.get(member))
-                        .as("%s of %s and %s", member, clock1, other)
-                        .isEqualTo(Math.max(count(clock1, member), count(other, member)));
+                        .as("%s of %s and %s", member, base, other)
+                        .isEqualTo(Math.max(count(base, member), count(other, member)));
             }
             assertThat(merged)
-                    .isEqualTo(other.clock().merge(clock1.clock()))
-                    .isEqualTo(merged.merge(clock1.clock()))
+                    .isEqualTo(other.clock().merge(base.clock()))
+                    .isEqualTo(merged.merge(base.clock()))
                     .isEqualTo(merged.merge(merged));
             assertThat(merged.merge(third))
-                    .isEqualTo(clock1.clock().merge(other.clock().merge(third)));
+                    .isEqualTo(base.clock().merge(other.clock().merge(third)));
         }
     }
 

@@ -72,8 +72,8 @@ class EncryptedFramesTests {
         }
     }
 
-    private LinkCipher cipherOf(Role end) {
-        return (end == Role.DIALER ? dialer : acceptor).cipherAfterAcceptance(end, LinkCipher.NONE);
+    private LinkCipher cipherOf(Role role) {
+        return (role == Role.DIALER ? dialer : acceptor).cipherAfterAcceptance(role, LinkCipher.NONE);
     }
 
     private static String name(Frame.Message message, Role sender) {

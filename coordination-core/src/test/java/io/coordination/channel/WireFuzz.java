@@ -43,14 +43,14 @@ public final class WireFuzz {
 
     /** Mutates the given messages in many ways, and verifies that some results are still valid and most are not. */
     public void fuzzWithMutations(List<Body> messages) {
-        MessageMutator damage = new MessageMutator(SEED, messages);
-        int read = 0;
+        MessageMutator mutator = new MessageMutator(SEED, messages);
+        int accepted = 0;
         for (int i = 0; i < INPUTS; i++) {
-            read += isAccepted(damage.next(), i) ? 1 : 0;
+            accepted += isAccepted(mutator.next(), i) ? 1 : 0;
         }
-        System.out.printf("wire: %,d mutated messages, of which %,d are valid%n", INPUTS, read);
-        assertThat(read).as("mutated messages that are still valid").isGreaterThan(INPUTS / 100);
-        assertThat(INPUTS - read).as("mutated messages that are rejected").isGreaterThan(INPUTS / 2);
+        System.out.printf("wire: %,d mutated messages, of which %,d are valid%n", INPUTS, accepted);
+        assertThat(accepted).as("mutated messages that are still valid").isGreaterThan(INPUTS / 100);
+        assertThat(INPUTS - accepted).as("mutated messages that are rejected").isGreaterThan(INPUTS / 2);
     }
 
     private boolean isAccepted(Body body, int input) {

@@ -58,15 +58,15 @@ class DeadlockWireTests {
 
     @Test
     void largeRequestIsSplitAndTruncated() throws Exception {
-        List<Resource> all = longResources(KnownHolds.MAXIMUM_RESOURCES);
-        List<Body> bodies = DeadlockWire.write(new HoldsRequest(1, all));
+        List<Resource> resources = longResources(KnownHolds.MAXIMUM_RESOURCES);
+        List<Body> bodies = DeadlockWire.write(new HoldsRequest(1, resources));
 
         List<Resource> read = new ArrayList<>();
         for (Body body : bodies) {
             read.addAll(((HoldsRequest) DeadlockWire.read(SENDER, body)).resources());
         }
         assertThat(bodies).hasSize(DeadlockWire.MAXIMUM_BODIES);
-        assertThat(read).isEqualTo(all.subList(0, read.size()));
+        assertThat(read).isEqualTo(resources.subList(0, read.size()));
     }
 
     /** Reporting only some of its resources could make a wait appear stuck when it is not. */

@@ -18,34 +18,34 @@ class KnownHoldsTests {
 
     private static final Resource A = Resource.named("a");
     private static final Resource B = Resource.named("b");
-    private static final Wait OWN = waitOf("here", 0, B);
-    private static final Wait OTHER = waitOf("there", 1, A);
+    private static final Wait LOCAL_WAIT = waitOf("here", 0, B);
+    private static final Wait REMOTE_WAIT = waitOf("there", 1, A);
 
     private final KnownHolds known = new KnownHolds();
 
     @Test
     void responsesInOneRoundDoNotConfirmEachOther() {
-        roundWith(OTHER);
+        roundWith(REMOTE_WAIT);
         assertThat(known.deadlocks()).isEmpty();
 
-        roundWith(OTHER);
-        assertThat(known.deadlocks()).extracting(Deadlock::victim).containsExactly(OWN);
+        roundWith(REMOTE_WAIT);
+        assertThat(known.deadlocks()).extracting(Deadlock::victim).containsExactly(LOCAL_WAIT);
     }
 
     @Test
     void lateDuplicateResponseConfirmsNothing() {
-        roundWith(OTHER);
-        known.beginRound(List.of(OWN));
+        roundWith(REMOTE_WAIT);
+        known.beginRound(List.of(LOCAL_WAIT));
 
-        respond(2, A, OWN);
-        respond(1, B, OTHER);
+        respond(2, A, LOCAL_WAIT);
+        respond(1, B, REMOTE_WAIT);
 
         assertThat(known.deadlocks()).isEmpty();
     }
 
     @Test
     void newWaitOfSameThreadConfirmsNothing() {
-        roundWith(OTHER);
+        roundWith(REMOTE_WAIT);
         roundWith(waitOf("there", 2, A));
 
         assertThat(known.deadlocks()).isEmpty();
@@ -53,27 +53,27 @@ class KnownHoldsTests {
 
     @Test
     void holdThatIsNoLongerReportedIsForgotten() {
-        roundWith(OTHER);
-        assertThat(known.beginRound(List.of(OWN))).containsExactly(B, A);
+        roundWith(REMOTE_WAIT);
+        assertThat(known.beginRound(List.of(LOCAL_WAIT))).containsExactly(B, A);
 
-        IntStream.range(2, KnownHolds.RETAINED_ROUNDS).forEach(round -> known.beginRound(List.of(OWN)));
+        IntStream.range(2, KnownHolds.RETAINED_ROUNDS).forEach(round -> known.beginRound(List.of(LOCAL_WAIT)));
 
-        assertThat(known.beginRound(List.of(OWN))).containsExactly(B);
+        assertThat(known.beginRound(List.of(LOCAL_WAIT))).containsExactly(B);
     }
 
     @Test
     void roundQueriesBoundedNumberOfResources() {
-        List<Wait> many = IntStream.range(0, 10_000)
+        List<Wait> waits = IntStream.range(0, 10_000)
                 .mapToObj(i -> waitOf("here", i, Resource.of("r", "" + i)))
                 .toList();
 
-        assertThat(known.beginRound(many)).hasSize(KnownHolds.MAXIMUM_RESOURCES);
+        assertThat(known.beginRound(waits)).hasSize(KnownHolds.MAXIMUM_RESOURCES);
     }
 
     private void roundWith(Wait holderOfB) {
-        known.beginRound(List.of(OWN));
+        known.beginRound(List.of(LOCAL_WAIT));
         respond(known.round(), B, holderOfB);
-        respond(known.round(), A, OWN);
+        respond(known.round(), A, LOCAL_WAIT);
     }
 
     private void respond(long round, Resource resource, Wait holder) {

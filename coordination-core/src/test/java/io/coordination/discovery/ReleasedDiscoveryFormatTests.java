@@ -77,7 +77,7 @@ class ReleasedDiscoveryFormatTests {
                 keys.generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(ownKey))), true);
         Secret secret = Secret.of(Base64.getEncoder().encodeToString(remoteAgreement.generateSecret()));
 
-        List<Contact> found = contacts.of(
+        List<Contact> found = contacts.resolve(
                 List.of(new Registry.Entry(other, "1 " + PUBLIC_KEY + " " + REMOTE_ADDRESS + " " + ADDRESS, 0, 1)));
 
         assertThat(contacts.ownDetails)

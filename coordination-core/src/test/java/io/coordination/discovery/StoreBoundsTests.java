@@ -74,13 +74,13 @@ class StoreBoundsTests {
             }
         }
         send(3, packetsPerPipe, "more", FULL_PACKET);
-        assertThat(listeners).allMatch(end -> end.cause == null);
+        assertThat(listeners).allMatch(listener -> listener.cause == null);
 
         for (int number = 0; number < packetsPerPipe; number++) {
             send(pipes, number, "more", FULL_PACKET);
         }
 
-        assertThat(listeners).filteredOn(end -> end.cause != null).containsExactly(listeners.get(3));
+        assertThat(listeners).filteredOn(listener -> listener.cause != null).containsExactly(listeners.get(3));
         assertThat(listeners.get(3).cause).isEqualTo(Cause.TOO_LARGE);
     }
 
@@ -92,7 +92,7 @@ class StoreBoundsTests {
 
         assertThat(listeners)
                 .hasSize(StoreTransport.MAXIMUM_WAITING_PACKETS + 1)
-                .allMatch(end -> end.cause == Cause.MALFORMED);
+                .allMatch(listener -> listener.cause == Cause.MALFORMED);
     }
 
     @Test
@@ -116,7 +116,7 @@ class StoreBoundsTests {
         runTasks();
 
         assertThat(listeners).hasSize(StoreTransport.MAXIMUM_UNACCEPTED);
-        assertThat(listeners.stream().mapToInt(end -> end.groups).sum())
+        assertThat(listeners.stream().mapToInt(listener -> listener.groups).sum())
                 .isBetween(100, StoreTransport.MAX_BUFFERED_BYTES / 5_700);
         send(100, 0, "last", FULL_PACKET);
         assertThat(listeners.get(StoreTransport.MAXIMUM_UNACCEPTED).groups)

@@ -22,15 +22,15 @@ class UnreachableInstancesTests {
     @Test
     void instanceIsUnreachableAfterFiveIntervalsUntilLinked() {
         renew(5, FIRST, UNLINKED, 2);
-        assertThat(instances.among(UNLINKED)).isEmpty();
+        assertThat(instances.filterUnreachable(UNLINKED)).isEmpty();
 
         renew(1, FIRST, UNLINKED, 2);
-        assertThat(instances.among(UNLINKED)).isEqualTo(UNLINKED);
-        assertThat(instances.among(LINKED)).isEmpty();
+        assertThat(instances.filterUnreachable(UNLINKED)).isEqualTo(UNLINKED);
+        assertThat(instances.filterUnreachable(LINKED)).isEmpty();
 
         renew(1, FIRST, LINKED, 2);
         renew(5, FIRST, UNLINKED, 2);
-        assertThat(instances.among(UNLINKED)).isEmpty();
+        assertThat(instances.filterUnreachable(UNLINKED)).isEmpty();
     }
 
     @Test
@@ -39,7 +39,7 @@ class UnreachableInstancesTests {
 
         instances.update(List.of(), UNLINKED, Duration.ofSeconds(2));
 
-        assertThat(instances.among(UNLINKED)).isEmpty();
+        assertThat(instances.filterUnreachable(UNLINKED)).isEmpty();
     }
 
     @Test
@@ -47,7 +47,7 @@ class UnreachableInstancesTests {
         renew(4, FIRST, UNLINKED, 2);
         renew(5, RESTARTED, UNLINKED, 2);
 
-        assertThat(instances.among(UNLINKED)).isEmpty();
+        assertThat(instances.filterUnreachable(UNLINKED)).isEmpty();
     }
 
     @Test
@@ -55,7 +55,7 @@ class UnreachableInstancesTests {
         renew(6, FIRST, UNLINKED, 2);
         renew(1, RESTARTED, UNLINKED, 2);
 
-        assertThat(instances.among(UNLINKED)).isEqualTo(UNLINKED);
+        assertThat(instances.filterUnreachable(UNLINKED)).isEqualTo(UNLINKED);
     }
 
     @Test
@@ -63,7 +63,7 @@ class UnreachableInstancesTests {
         renew(1, FIRST, LINKED, 10);
         renew(16, FIRST, UNLINKED, 2);
 
-        assertThat(instances.among(UNLINKED)).isEmpty();
+        assertThat(instances.filterUnreachable(UNLINKED)).isEmpty();
     }
 
     private void renew(int times, ProcessId registered, List<Member> members, int intervalSeconds) {

@@ -8,12 +8,12 @@ import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireFuzz;
 import io.coordination.channel.WireLines;
-import io.coordination.election.ElectionMessage.Answer;
+import io.coordination.election.ElectionMessage.CallResponse;
 import io.coordination.election.ElectionMessage.Call;
 import io.coordination.election.ElectionMessage.Decided;
 import io.coordination.election.ElectionMessage.Declined;
 import io.coordination.election.ElectionMessage.Resigned;
-import io.coordination.election.ElectionMessage.Standing;
+import io.coordination.election.ElectionMessage.LeaderReport;
 import io.coordination.election.ElectionWire.Envelope;
 import java.time.Instant;
 import java.util.List;
@@ -38,8 +38,8 @@ class ElectionWireTests {
     private static SortedMap<String, Envelope> samples() {
         SortedMap<String, ElectionMessage> messages = new TreeMap<>(Map.of(
                 "call", new Call(TERM),
-                "answer", new Answer(TERM, 7, VectorClock.of(Map.of("box-a/1", 300L, "box-b/2", 1L)), MILLIS, 40),
-                "answer, does not want to lead", new Answer(TERM, null, VectorClock.empty(), MILLIS, -1),
+                "answer", new CallResponse(TERM, 7, VectorClock.of(Map.of("box-a/1", 300L, "box-b/2", 1L)), MILLIS, 40),
+                "answer, does not want to lead", new CallResponse(TERM, null, VectorClock.empty(), MILLIS, -1),
                 "decided",
                         new Decided(
                                 TERM,
@@ -48,8 +48,8 @@ class ElectionWireTests {
                                         new Candidate(BOX_A, -1_000, 0, Instant.EPOCH, -1)),
                                 TERM),
                 "declined", new Declined(TERM),
-                "standing, leads", new Standing(7, true, BOX_A, TERM, 0),
-                "standing, knows nobody", new Standing(null, false, null, 0, 0),
+                "standing, leads", new LeaderReport(7, true, BOX_A, TERM, 0),
+                "standing, knows nobody", new LeaderReport(null, false, null, 0, 0),
                 "resigned", new Resigned(TERM, null),
                 "resigned, hands over", new Resigned(Long.MAX_VALUE, BOX_B)));
         SortedMap<String, Envelope> envelopes = new TreeMap<>();

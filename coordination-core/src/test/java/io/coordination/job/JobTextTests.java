@@ -33,7 +33,7 @@ class JobTextTests {
     void stateRoundTripsThroughText() {
         for (int i = 0; i < 500; i++) {
             JobState state = state();
-            assertThat(read(JobText.of(state))).isEqualTo(state);
+            assertThat(read(JobText.format(state))).isEqualTo(state);
         }
     }
 
@@ -110,7 +110,7 @@ class JobTextTests {
 
         for (Outcome outcome : Outcome.values()) {
             JobRun run = new JobRun(tick, "n".repeat(999), farFuture, Duration.ofDays(3_650), outcome, "E".repeat(999));
-            assertThat(JobText.of(run).repeat(20)).hasSizeLessThanOrEqualTo(JobStore.HISTORY_LENGTH);
+            assertThat(JobText.format(run).repeat(20)).hasSizeLessThanOrEqualTo(JobStore.HISTORY_LENGTH);
         }
     }
 
@@ -118,7 +118,7 @@ class JobTextTests {
     void nameIsReducedToOneAsciiWordKeepingItsEnd() {
         JobRun run = new JobRun(tick(), "n".repeat(99) + "a b\nü-7", at(0), Duration.ZERO, Outcome.FAILED, "Größe");
 
-        assertThat(JobText.history(JobText.of(run))).singleElement().satisfies(read -> {
+        assertThat(JobText.history(JobText.format(run))).singleElement().satisfies(read -> {
             assertThat(read.instance()).endsWith("na?b??-7");
             assertThat(read.failure()).isEqualTo("Gr??e");
         });
@@ -129,7 +129,7 @@ class JobTextTests {
     }
 
     private static String text(List<JobRun> runs) {
-        return runs.stream().map(JobText::of).collect(Collectors.joining());
+        return runs.stream().map(JobText::format).collect(Collectors.joining());
     }
 
     private JobState state() {

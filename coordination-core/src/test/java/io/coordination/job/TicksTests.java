@@ -34,11 +34,11 @@ class TicksTests {
             long period = random.nextLong(1, 1L << random.nextInt(1, 35));
             Instant until = at(random.nextInt(-1, 30) * period + random.nextInt(-1, 2));
             int count = random.nextInt(1, 20);
-            List<Instant> all = Stream.iterate(START, tick -> !tick.isAfter(until), tick -> tick.plusMillis(period))
+            List<Instant> allTicks = Stream.iterate(START, tick -> !tick.isAfter(until), tick -> tick.plusMillis(period))
                     .toList();
 
             assertThat(Ticks.every(Duration.ofMillis(period), START).latest(count, until))
-                    .isEqualTo(last(count, all));
+                    .isEqualTo(last(count, allTicks));
         }
     }
 
@@ -50,13 +50,13 @@ class TicksTests {
             Instant after = unevenTime();
             Instant until = unevenTime();
             int count = random.nextInt(1, 20);
-            List<Instant> all = times.stream()
+            List<Instant> allTicks = times.stream()
                     .filter(time -> time.isAfter(after) && !time.isAfter(until))
                     .toList();
 
             assertThat(Ticks.of(new Schedule.Cron("listed", times::higher), after)
                             .latest(count, until))
-                    .isEqualTo(last(count, all));
+                    .isEqualTo(last(count, allTicks));
         }
     }
 
@@ -86,8 +86,8 @@ class TicksTests {
         return at(random.nextLong(1L << random.nextInt(1, 36)));
     }
 
-    private static List<Instant> last(int count, List<Instant> all) {
-        return all.subList(Math.max(0, all.size() - count), all.size());
+    private static List<Instant> last(int count, List<Instant> allTicks) {
+        return allTicks.subList(Math.max(0, allTicks.size() - count), allTicks.size());
     }
 
     private static Instant at(long millis) {

@@ -32,8 +32,8 @@ class OwnerLeaseTests {
         long mark = lease.period();
         lease.renewed(at(2), at(11));
         renewEachSecond(12, 13);
-        assertThat(lease.isUnbroken(mark, at(13))).isFalse();
-        assertThat(lease.isUnbroken(lease.period(), at(13))).isTrue();
+        assertThat(lease.isHeldSince(mark, at(13))).isFalse();
+        assertThat(lease.isHeldSince(lease.period(), at(13))).isTrue();
     }
 
     @Test

@@ -21,17 +21,17 @@ class DeadlockSearchTests {
 
     @Test
     void waitForAnyPermitIsNotStuckWhileOneHolderRuns() {
-        blocked("lock", "permit0", "permit1");
-        blocked("permit0", "lock");
+        addWait("lock", "permit0", "permit1");
+        addWait("permit0", "lock");
 
         assertThat(search()).isEmpty();
     }
 
     @Test
     void deadlockAmongPermitsHasOneVictim() {
-        Wait first = blocked("lock", "permit0", "permit1");
-        blocked("permit0", "lock");
-        blocked("permit1", "lock");
+        Wait first = addWait("lock", "permit0", "permit1");
+        addWait("permit0", "lock");
+        addWait("permit1", "lock");
 
         assertThat(search()).singleElement().satisfies(deadlock -> {
             assertThat(deadlock.victim()).isEqualTo(first);
@@ -42,30 +42,30 @@ class DeadlockSearchTests {
 
     @Test
     void cycleResolvedByAnotherVictimHasNoVictim() {
-        blocked("lock", "permit0", "permit1");
-        blocked("permit0", "lock");
-        Wait victim = blocked("permit1", "other");
-        blocked("other", "permit1");
+        addWait("lock", "permit0", "permit1");
+        addWait("permit0", "lock");
+        Wait victim = addWait("permit1", "other");
+        addWait("other", "permit1");
 
         assertThat(search()).extracting(Deadlock::victim).containsExactly(victim);
     }
 
     @Test
     void oneStuckHolderBlocksSharedResource() {
-        blocked("shared", "free");
-        Wait victim = blocked("shared", "lock");
-        blocked("lock", "shared");
+        addWait("shared", "free");
+        Wait victim = addWait("shared", "lock");
+        addWait("lock", "shared");
 
         assertThat(search()).extracting(Deadlock::victim).containsExactly(victim);
     }
 
     @Test
     void separateCyclesHaveOneVictimEach() {
-        blocked("behind", "a");
-        Wait first = blocked("a", "b");
-        Wait second = blocked("c", "d");
-        blocked("b", "a");
-        blocked("d", "c");
+        addWait("behind", "a");
+        Wait first = addWait("a", "b");
+        Wait second = addWait("c", "d");
+        addWait("b", "a");
+        addWait("d", "c");
 
         assertThat(search()).extracting(Deadlock::victim).containsExactlyInAnyOrder(first, second);
     }
@@ -73,19 +73,19 @@ class DeadlockSearchTests {
     @Test
     void longCycleIsFoundAndAbbreviated() {
         for (int i = 0; i < 10_000; i++) {
-            blocked("r" + i, "r" + (i + 1) % 10_000);
+            addWait("r" + i, "r" + (i + 1) % 10_000);
         }
 
         assertThat(search()).singleElement().asString().endsWith("; and 9990 more");
     }
 
     /** Earlier waits have earlier deadlines. */
-    private Wait blocked(String held, String... wanted) {
+    private Wait addWait(String held, String... requested) {
         Wait wait = new Wait(
                 CALLER,
                 waits.size(),
                 waits.size(),
-                Arrays.stream(wanted).map(Resource::named).toList());
+                Arrays.stream(requested).map(Resource::named).toList());
         waits.add(wait);
         holds.computeIfAbsent(Resource.named(held), resource -> new ArrayList<>())
                 .add(new Hold(Resource.named(held), wait));

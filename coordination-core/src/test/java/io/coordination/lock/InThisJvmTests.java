@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Timeout;
 class InThisJvmTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
-    private static final LockOptions ONCE = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
+    private static final LockOptions NO_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
 
     /** Reduced for mutation testing, which runs this test many times. */
-    private static final int NAMES = Integer.getInteger("names.count", 100_000);
+    private static final int NAME_COUNT = Integer.getInteger("names.count", 100_000);
 
     private final DistributedLockManager locks = DistributedLockManager.inThisJvm();
 
@@ -82,12 +82,12 @@ class InThisJvmTests {
 
         assertThat(lease.state()).isEqualTo(LeaseState.HELD);
         assertThat(lease.remaining()).isPositive();
-        assertThat(locks.tryAcquire(SEAT, ONCE)).isEmpty();
+        assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isEmpty();
 
         lease.close();
 
         assertThat(lease.state()).isEqualTo(LeaseState.RELEASED);
-        assertThat(locks.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isPresent();
     }
 
     @Test
@@ -142,7 +142,7 @@ class InThisJvmTests {
     @Test
     void frameAllowsReentryWithSameToken() throws Exception {
         locks.run(SEAT, outer -> {
-            try (Lease inner = locks.tryAcquire(SEAT, ONCE).orElseThrow()) {
+            try (Lease inner = locks.tryAcquire(SEAT, NO_WAIT).orElseThrow()) {
                 assertThat(inner.token()).isEqualTo(outer.token());
                 assertThat(locks.current()).isPresent();
             } catch (InterruptedException e) {
@@ -151,7 +151,7 @@ class InThisJvmTests {
             assertThat(outer.state()).isEqualTo(LeaseState.HELD);
         });
         assertThat(locks.current()).isEmpty();
-        assertThat(locks.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isPresent();
     }
 
     @Test
@@ -163,11 +163,11 @@ class InThisJvmTests {
 
         assertThat(first.state()).isEqualTo(LeaseState.RELEASED);
         assertThat(second.state()).isEqualTo(LeaseState.HELD);
-        assertThat(locks.tryAcquire(SEAT, ONCE)).isEmpty();
+        assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isEmpty();
         assertThatIllegalStateException().isThrownBy(first::reenter);
 
         second.close();
-        assertThat(locks.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isPresent();
     }
 
     @Test
@@ -205,7 +205,7 @@ class InThisJvmTests {
     void leaseCanBeReleasedByAnotherThread() throws Exception {
         Lease lease = locks.acquire(SEAT);
         onThread(lease::close).get();
-        assertThat(locks.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isPresent();
     }
 
     @Test
@@ -269,7 +269,7 @@ class InThisJvmTests {
     void asyncCallHoldsLeaseUntilStageCompletes() throws Exception {
         CompletableFuture<String> work = new CompletableFuture<>();
         CompletableFuture<String> result = locks.callAsync(SEAT, LockOptions.defaults(), lease -> work);
-        assertThat(locks.tryAcquire(SEAT, ONCE)).isEmpty();
+        assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isEmpty();
 
         work.complete("sold");
 
@@ -321,7 +321,7 @@ class InThisJvmTests {
         Lease successor = locks.acquire(SEAT);
         lease.close();
         assertThat(successor.state()).isEqualTo(LeaseState.HELD);
-        assertThat(locks.tryAcquire(SEAT, ONCE)).isEmpty();
+        assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isEmpty();
         assertThat(successor.token()).isGreaterThan(lease.token());
     }
 
@@ -470,7 +470,7 @@ class InThisJvmTests {
         LocalLeaseStore store = new LocalLeaseStore(time);
         try (DistributedLockManager manager =
                 new LockManagerBuilder().timeSource(time).store(store).build()) {
-            for (int i = 0; i < NAMES; i++) {
+            for (int i = 0; i < NAME_COUNT; i++) {
                 manager.acquire(Resource.of("order", Integer.toString(i))).close();
             }
             assertThat(store.size()).isLessThanOrEqualTo(LocalLeaseStore.INITIAL_SWEEP_THRESHOLD);

@@ -14,7 +14,7 @@ class LockCountersTests {
         assertThat(counters.admit()).isNull();
         assertThat(counters.admit()).isSameAs(Refusal.FULL);
         assertThat(counters.admit()).as("a refusal does not use a slot").isSameAs(Refusal.FULL);
-        counters.settled();
+        counters.waiterSettled();
         assertThat(counters.admit()).isNull();
     }
 

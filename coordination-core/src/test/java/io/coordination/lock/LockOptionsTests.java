@@ -12,7 +12,7 @@ class LockOptionsTests {
 
     @Test
     void eachOptionIsSetIndependently() {
-        LockOptions all = DEFAULTS.withLease(Duration.ofSeconds(1))
+        LockOptions options = DEFAULTS.withLease(Duration.ofSeconds(1))
                 .withWaitAtMost(Duration.ofSeconds(2))
                 .withRetryInterval(Duration.ofSeconds(3))
                 .withMaxRetries(4)
@@ -20,7 +20,7 @@ class LockOptionsTests {
                 .withOnLost(OnLost.INTERRUPT)
                 .withRenew(false)
                 .withMinimumHold(Duration.ofSeconds(4));
-        assertThat(all)
+        assertThat(options)
                 .isEqualTo(new LockOptions(
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(2),

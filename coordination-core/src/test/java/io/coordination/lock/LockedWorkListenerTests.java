@@ -46,7 +46,7 @@ class LockedWorkListenerTests {
 
     @Test
     void listenerRunsOnceAfterLastOfSeveralLocks() throws InterruptedException {
-        locks.runAll(List.of(FIRST, SECOND), both -> {});
+        locks.runAll(List.of(FIRST, SECOND), lease -> {});
 
         assertThat(calls).containsExactly(2);
     }

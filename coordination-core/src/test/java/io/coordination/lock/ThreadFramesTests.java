@@ -9,23 +9,23 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class ThreadFramesTests {
-    private record Entered(Lease lease, LeaseFrame frame) {}
+    private record OpenFrame(Lease lease, LeaseFrame frame) {}
 
     @Test
     void framesMayBeClosedInAnyOrder() throws InterruptedException {
         SplittableRandom random = new SplittableRandom(1);
-        List<Entered> open = new ArrayList<>();
+        List<OpenFrame> open = new ArrayList<>();
         LockOptions noWait = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
         try (var locks = DistributedLockManager.inThisJvm()) {
             for (int step = 0; step < 5_000; step++) {
                 if (open.size() < random.nextInt(20)) {
                     // Succeeds only if the lock is free or an open frame holds it
                     Lease lease = locks.acquire(Resource.of("seat", "" + random.nextInt(5)), noWait);
-                    open.add(new Entered(lease, lease.enter()));
+                    open.add(new OpenFrame(lease, lease.enter()));
                 } else if (!open.isEmpty()) {
-                    Entered closing = open.remove(random.nextInt(open.size()));
+                    OpenFrame closing = open.remove(random.nextInt(open.size()));
                     closing.frame.close();
-                    if (open.stream().noneMatch(each -> each.lease.resource().equals(closing.lease.resource()))) {
+                    if (open.stream().noneMatch(other -> other.lease.resource().equals(closing.lease.resource()))) {
                         assertThat(locks.tryAcquire(closing.lease.resource(), noWait))
                                 .isEmpty();
                     }

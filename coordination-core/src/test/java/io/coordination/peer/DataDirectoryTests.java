@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DataDirectoryTests {
 
     @TempDir
-    Path temporary;
+    Path tempDir;
 
     @Test
     void storedBoundSurvivesRestart() {
@@ -65,7 +65,7 @@ class DataDirectoryTests {
 
     @Test
     void corruptFileIsNotTreatedAsEmpty() throws IOException {
-        Files.writeString(temporary.resolve("token-ceiling"), "box-a\n12x\n");
+        Files.writeString(tempDir.resolve("token-ceiling"), "box-a\n12x\n");
         assertThatThrownBy(() -> open("box-a"))
                 .isInstanceOf(DataDirectoryException.class)
                 .hasMessageContaining("does not contain the expected data");
@@ -73,7 +73,7 @@ class DataDirectoryTests {
 
     @Test
     void unwritableDirectoryIsRejectedImmediately() throws IOException {
-        Path file = Files.createFile(temporary.resolve("a-file"));
+        Path file = Files.createFile(tempDir.resolve("a-file"));
         assertThatThrownBy(() -> new DataDirectory(file.resolve("below"), "box-a", Runnable::run))
                 .isInstanceOf(DataDirectoryException.class)
                 .hasMessageContaining("cannot be written")
@@ -84,13 +84,13 @@ class DataDirectoryTests {
     void raiseFailsIfBoundCannotBeStored() throws IOException {
         try (DataDirectory directory = open("box-a")) {
             // Block the path of the temporary file that is written first
-            Files.createDirectories(temporary.resolve("token-ceiling.new").resolve("full"));
+            Files.createDirectories(tempDir.resolve("token-ceiling.new").resolve("full"));
             assertThat(directory.raise(9).toCompletableFuture()).isCompletedExceptionally();
             assertThat(directory.stored()).isZero();
         }
     }
 
     private DataDirectory open(String node) {
-        return new DataDirectory(temporary, node, Runnable::run);
+        return new DataDirectory(tempDir, node, Runnable::run);
     }
 }

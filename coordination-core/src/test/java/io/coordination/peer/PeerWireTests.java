@@ -110,11 +110,11 @@ class PeerWireTests {
         assertNotEncodable(ask(STAMP, ownTicket, 6, Duration.ofSeconds(Long.MAX_VALUE)), "A duration to be sent");
         assertNotEncodable(new Free(SEAT, STAMP, "half \uD83D"), "unpaired surrogate");
         assertNotEncodable(new Free(SEAT, STAMP, "x".repeat(129)), "but has 129");
-        Map<String, Long> sixteen = new TreeMap<>();
+        Map<String, Long> tooManyVoters = new TreeMap<>();
         for (int i = 0; i <= PeerGroup.MAX_VOTERS; i++) {
-            sixteen.put("voter-" + i, 1L);
+            tooManyVoters.put("voter-" + i, 1L);
         }
-        assertNotEncodable(new Stale(SEAT, STAMP, new Standing(sixteen, 0)), "but is 16");
+        assertNotEncodable(new Stale(SEAT, STAMP, new Standing(tooManyVoters, 0)), "but is 16");
     }
 
     @Test
@@ -133,7 +133,7 @@ class PeerWireTests {
     void truncatedMessageIsRejected(int length) {
         Envelope envelope = WireSamples.named("ask, first");
         byte[] bytes = PeerWire.encode(envelope).bytes();
-        assertThat(malformed(Arrays.copyOf(bytes, length)))
+        assertThat(decodingError(Arrays.copyOf(bytes, length)))
                 .contains(envelope.from().toString())
                 .contains("byte " + length)
                 .contains("ends too early");
@@ -142,7 +142,7 @@ class PeerWireTests {
     @Test
     void trailingBytesAreRejected() {
         byte[] bytes = PeerWire.encode(WireSamples.named("ask, first")).bytes();
-        assertThat(malformed(Arrays.copyOf(bytes, bytes.length + 1))).contains("1 bytes are left over");
+        assertThat(decodingError(Arrays.copyOf(bytes, bytes.length + 1))).contains("1 bytes are left over");
     }
 
     @Test
@@ -173,7 +173,7 @@ class PeerWireTests {
         return ((Refused) decode(sent, PeerWire.encode(sent)).message()).reason();
     }
 
-    private static String malformed(byte[] bytes) {
+    private static String decodingError(byte[] bytes) {
         try {
             throw new AssertionError(
                     "Expected a malformed message, but decoded: " + PeerWire.decode(BOX_A, "box-b", Body.of(bytes)));

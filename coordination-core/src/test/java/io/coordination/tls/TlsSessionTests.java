@@ -87,7 +87,7 @@ class TlsSessionTests {
         ByteBuffer inFlight = copy(server.drain());
 
         client.updateKeys();
-        pass(client, server, receivedByServer);
+        transfer(client, server, receivedByServer);
         ByteBuffer response = copy(server.drain());
         assertThat(response.remaining()).as("the server's own update").isPositive();
         receivedByClient.writeBytes(copy(client.read(inFlight)).array());
@@ -102,7 +102,7 @@ class TlsSessionTests {
 
     @Test
     void keyExchangeUsesFipsApprovedCurve() throws SSLException {
-        pass(client, server, receivedByServer);
+        transfer(client, server, receivedByServer);
 
         // The key share in the ServerHello: type 51, its length, and group 23, which is P-256
         assertThat(copy(server.drain()).array()).containsSequence(0, 51, 0, 69, 0, 23);
@@ -121,17 +121,17 @@ class TlsSessionTests {
 
     private void exchange() throws SSLException {
         for (int round = 0; round < 4; round++) {
-            pass(client, server, receivedByServer);
-            pass(server, client, receivedByClient);
+            transfer(client, server, receivedByServer);
+            transfer(server, client, receivedByClient);
         }
     }
 
-    private void pass(TlsSession from, TlsSession to, ByteArrayOutputStream arrived) throws SSLException {
+    private void transfer(TlsSession from, TlsSession to, ByteArrayOutputStream received) throws SSLException {
         ByteBuffer records = from.drain();
         while (records.hasRemaining()) {
             byte[] piece = new byte[Math.min(chunkSize, records.remaining())];
             records.get(piece);
-            arrived.writeBytes(copy(to.read(ByteBuffer.wrap(piece))).array());
+            received.writeBytes(copy(to.read(ByteBuffer.wrap(piece))).array());
         }
     }
 

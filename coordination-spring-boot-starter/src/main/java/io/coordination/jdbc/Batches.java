@@ -60,12 +60,12 @@ final class Batches<T, R extends @Nullable Object> {
     }
 
     private void sendAll() {
-        for (List<Request<T, R>> batch = next(); !batch.isEmpty(); batch = next()) {
+        for (List<Request<T, R>> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
             sendBatch(batch);
         }
     }
 
-    private List<Request<T, R>> next() {
+    private List<Request<T, R>> nextBatch() {
         synchronized (waiting) {
             List<Request<T, R>> batch = new ArrayList<>();
             while (batch.size() < maximumSize && !waiting.isEmpty()) {
@@ -88,12 +88,12 @@ final class Batches<T, R extends @Nullable Object> {
             }
             // The database is unavailable. Fail the queued requests too, rather than making them wait for another
             // timeout.
-            List<Request<T, R>> all = new ArrayList<>(batch);
+            List<Request<T, R>> failedRequests = new ArrayList<>(batch);
             synchronized (waiting) {
-                all.addAll(waiting);
+                failedRequests.addAll(waiting);
                 waiting.clear();
             }
-            all.forEach(request -> request.result().completeExceptionally(failure));
+            failedRequests.forEach(request -> request.result().completeExceptionally(failure));
         }
     }
 

@@ -23,14 +23,14 @@ final class CallersTransaction {
 
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
-    private final OwnConnections ownConnections;
+    private final AutoCommitRunner ownConnections;
     private final FeatureTables tables;
 
     CallersTransaction(DataSource dataSource, FeatureTables tables) {
         this.tables = tables;
         this.dataSource = KnownDataSources.unwrapTransactionAwareProxy(dataSource);
         this.jdbc = new JdbcTemplate(this.dataSource, true);
-        this.ownConnections = new OwnConnections(this.dataSource, NetworkTimeout.DEFAULT_TIMEOUT, tables);
+        this.ownConnections = new AutoCommitRunner(this.dataSource, NetworkTimeout.DEFAULT_TIMEOUT, tables);
     }
 
     DataSource dataSource() {
@@ -76,7 +76,7 @@ final class CallersTransaction {
      */
     void afterCompletion(Consumer<Boolean> callback) {
         if (isActive()) {
-            Runnable unused = Outcome.addListener(callback);
+            Runnable unused = TransactionOutcome.addListener(callback);
         } else {
             callback.accept(true);
         }

@@ -85,7 +85,7 @@ final class CommitPipeline implements TransactionExecutionListener {
     }
 
     private boolean isLastListener() {
-        return manager.getTransactionExecutionListeners() instanceof List<?> all && equals(all.get(all.size() - 1));
+        return manager.getTransactionExecutionListeners() instanceof List<?> listeners && equals(listeners.get(listeners.size() - 1));
     }
 
     private @Nullable Object connection() {
@@ -114,6 +114,6 @@ final class CommitPipeline implements TransactionExecutionListener {
 
     @Override
     public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
-        openTransactions.get().removeIf(each -> each.transaction.equals(transaction));
+        openTransactions.get().removeIf(open -> open.transaction.equals(transaction));
     }
 }

@@ -42,7 +42,7 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     interface Work<T> {
-        T on(Connection connection) throws SQLException;
+        T execute(Connection connection) throws SQLException;
     }
 
     private record Entry(Connection connection, long openedAt, long usedAt) {}
@@ -86,7 +86,7 @@ final class ConnectionPool implements AutoCloseable {
             Entry entry = borrow();
             T result;
             try {
-                result = work.on(entry.connection());
+                result = work.execute(entry.connection());
             } catch (SQLException | RuntimeException | Error failure) {
                 if (failure instanceof Exception exception && SqlErrors.isStatementError(exception)) {
                     returnToPool(entry);
@@ -128,7 +128,7 @@ final class ConnectionPool implements AutoCloseable {
             } else {
                 // The other idle connections are most likely broken too
                 close(entry);
-                closeIdle(each -> true);
+                closeIdle(idleEntry -> true);
             }
         }
         return new Entry(opener.run(), System.nanoTime(), System.nanoTime());

@@ -145,12 +145,12 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
 
     private Connection open() throws SQLException {
         try {
-            ConnectionRecipe recipe = KnownDataSources.recipe(application);
-            if (recipe == null) {
+            ConnectionSettings settings = KnownDataSources.recipe(application);
+            if (settings == null) {
                 throw new SQLException(
                         "the settings of a " + application.getClass().getName() + " are unknown");
             }
-            return recipe.open(setUp);
+            return settings.open(setUp);
         } catch (SQLException failure) {
             throw failure;
         } catch (Exception | LinkageError failure) {

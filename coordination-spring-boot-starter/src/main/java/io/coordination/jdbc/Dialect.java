@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowMapper;
 
 /** Encapsulates the differences between databases. The default methods use standard SQL. */
-sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, OtherDialect {
+sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, GenericDialect {
 
     /** Whether a write must be flushed to disk before the database acknowledges it. */
     enum Commit {
@@ -32,23 +32,23 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
     }
 
     static Dialect of(Connection connection) throws SQLException {
-        return named(connection.getMetaData().getDatabaseProductName());
+        return forProductName(connection.getMetaData().getDatabaseProductName());
     }
 
     /** Determines the dialect from a JDBC URL, before a connection is available. */
     static Dialect ofUrl(String url) {
-        return named(Stream.of("PostgreSQL", "MariaDB", "MySQL", "H2")
+        return forProductName(Stream.of("PostgreSQL", "MariaDB", "MySQL", "H2")
                 .filter(product -> url.contains(":" + product.toLowerCase(Locale.ROOT) + ":"))
                 .findFirst()
                 .orElse("this database"));
     }
 
-    private static Dialect named(String product) {
+    private static Dialect forProductName(String product) {
         return switch (product) {
             case "PostgreSQL" -> new PostgresDialect();
             case "MariaDB", "MySQL" -> new MySqlDialect();
             case "H2" -> new H2Dialect();
-            default -> new OtherDialect(product);
+            default -> new GenericDialect(product);
         };
     }
 
@@ -247,7 +247,7 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
     }
 
     /** Stores a number unless the stored value forbids it. Returns whether the number was stored. */
-    default boolean raise(JdbcOperations jdbc, Mark mark) {
+    default boolean raiseMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
         if (mark.update(jdbc)) {
             return true;
         }

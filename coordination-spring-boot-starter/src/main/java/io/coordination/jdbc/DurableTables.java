@@ -46,8 +46,8 @@ final class DurableTables {
     final String scope;
 
     private final FeatureTables featureTables;
-    private final OwnConnections shortConnections;
-    private final OwnConnections bulkConnections;
+    private final AutoCommitRunner shortConnections;
+    private final AutoCommitRunner bulkConnections;
 
     /** @param connections the data source for short statements */
     DurableTables(OutboxTable outbox, String cluster, DataSource application, DataSource connections) {
@@ -58,8 +58,8 @@ final class DurableTables {
         deadLetter = outbox.name() + "_dead_letter";
         scope = TableFormat.digest(List.of(outbox.application(), cluster)).substring(0, 32);
         featureTables = FeatureTables.of(outbox);
-        shortConnections = new OwnConnections(connections, TIMEOUT, featureTables);
-        bulkConnections = new OwnConnections(application, BULK_TIMEOUT, featureTables);
+        shortConnections = new AutoCommitRunner(connections, TIMEOUT, featureTables);
+        bulkConnections = new AutoCommitRunner(application, BULK_TIMEOUT, featureTables);
     }
 
     String id(String... parts) {
@@ -82,8 +82,8 @@ final class DurableTables {
         return id(listener.topic(), listener.name(), node);
     }
 
-    String id(Cursor of) {
-        return of.kind() == Kind.HEAD ? topicId(of.topic()) : id(of.topic(), of.listener(), of.node());
+    String id(Cursor cursorKey) {
+        return cursorKey.kind() == Kind.HEAD ? topicId(cursorKey.topic()) : id(cursorKey.topic(), cursorKey.listener(), cursorKey.node());
     }
 
     /**
@@ -181,15 +181,15 @@ final class DurableTables {
     }
 
     /** Adds a message without a position to the log. */
-    Sql append(Dialect dialect, String id, String topic, MessageId message, Body payload, @Nullable Redelivery to) {
+    Sql append(Dialect dialect, String id, String topic, MessageId message, Body payload, @Nullable Redelivery redelivery) {
         return new Sql(
-                        "insert into " + log + " (" + LOG_COLUMNS + (to == null ? "" : ", listener, node")
+                        "insert into " + log + " (" + LOG_COLUMNS + (redelivery == null ? "" : ", listener, node")
                                 + ") values (?, ?, 0, ",
                         id,
                         topicId(topic))
                 .add(dialect.statementTime())
                 .add(", ?, ?, ?", message.sender().toString(), message.number(), JdbcOutbox.encode(payload))
-                .add(to == null ? new Sql(")") : new Sql(", ?, ?)", to.listener(), to.node()));
+                .add(redelivery == null ? new Sql(")") : new Sql(", ?, ?)", redelivery.listener(), redelivery.node()));
     }
 
     /** Deletes rows by id. */

@@ -41,24 +41,24 @@ final class FailureIsolation {
     /** Returns a completed future for each request. The statements must be safe to repeat. */
     <R, A> List<CompletableFuture<A>> run(
             List<R> requests, Function<R, Resource> resource, Function<List<R>, List<A>> statements) {
-        List<Request<R, A>> all = requests.stream()
-                .map(each -> new Request<>(each, resource.apply(each), new CompletableFuture<A>()))
+        List<Request<R, A>> allRequests = requests.stream()
+                .map(request -> new Request<>(request, resource.apply(request), new CompletableFuture<A>()))
                 .toList();
         try {
-            List<Request<R, A>> rest = withoutBlocked(
-                    all,
-                    all.stream()
+            List<Request<R, A>> remaining = withoutBlocked(
+                    allRequests,
+                    allRequests.stream()
                             .map(Request::resource)
                             .filter(blocked::contains)
                             .toList());
-            DataAccessException failure = attempt(rest, statements);
+            DataAccessException failure = attempt(remaining, statements);
             if (failure != null) {
-                isolate(rest, statements, failure, System.nanoTime() + timeout.toNanos());
+                isolate(remaining, statements, failure, System.nanoTime() + timeout.toNanos());
             }
         } catch (DataAccessException databaseFailure) {
-            fail(all, databaseFailure);
+            fail(allRequests, databaseFailure);
         }
-        return all.stream().map(Request::result).toList();
+        return allRequests.stream().map(Request::result).toList();
     }
 
     private <R, A> void isolate(
@@ -74,12 +74,12 @@ final class FailureIsolation {
             fail(failed, failure);
             return;
         }
-        List<Request<R, A>> rest =
+        List<Request<R, A>> remaining =
                 withoutBlocked(failed, failed.stream().map(Request::resource).toList());
-        int half = rest.size() / 2;
-        for (List<Request<R, A>> part : rest.size() < failed.size()
-                ? List.of(rest)
-                : List.of(rest.subList(0, half), rest.subList(half, rest.size()))) {
+        int half = remaining.size() / 2;
+        for (List<Request<R, A>> part : remaining.size() < failed.size()
+                ? List.of(remaining)
+                : List.of(remaining.subList(0, half), remaining.subList(half, remaining.size()))) {
             DataAccessException partFailure = attempt(part, statements);
             if (partFailure != null) {
                 isolate(part, statements, partFailure, deadline);
@@ -111,17 +111,17 @@ final class FailureIsolation {
         Set<Resource> found = findBlocked.apply(suspects);
         suspects.stream().filter(resource -> !found.contains(resource)).forEach(blocked::remove);
         remember(found);
-        List<Request<R, A>> rest = new ArrayList<>();
-        for (Request<R, A> each : requests) {
-            if (found.contains(each.resource())) {
-                each.result()
+        List<Request<R, A>> remaining = new ArrayList<>();
+        for (Request<R, A> request : requests) {
+            if (found.contains(request.resource())) {
+                request.result()
                         .completeExceptionally(
-                                new SQLTransientException("Another transaction has locked the row of the lock " + each.resource() + ". Commit it, or roll it back."));
+                                new SQLTransientException("Another transaction has locked the row of the lock " + request.resource() + ". Commit it, or roll it back."));
             } else {
-                rest.add(each);
+                remaining.add(request);
             }
         }
-        return rest;
+        return remaining;
     }
 
     private void remember(Set<Resource> found) {
@@ -133,6 +133,6 @@ final class FailureIsolation {
 
     private static <R, A> void fail(List<Request<R, A>> requests, DataAccessException failure) {
         Throwable cause = failure.getCause() instanceof SQLException sql ? sql : failure;
-        requests.forEach(each -> each.result().completeExceptionally(cause));
+        requests.forEach(request -> request.result().completeExceptionally(cause));
     }
 }

@@ -78,10 +78,10 @@ public final class FallbackMailbox implements Mailbox {
      */
     public static Mailbox withoutListening(
             DataSource dataSource, MailboxTable table, Duration timeout, Runnable createTable) {
-        NotificationStatus status = new NotificationStatus(arrive -> {});
+        NotificationStatus status = new NotificationStatus(ignored -> {});
         status.markUnavailable("org.postgresql.PGConnection is not on the class path");
         return new FallbackMailbox(
-                new PostgresMailbox(new OwnConnections(dataSource, timeout)), status, table, createTable);
+                new PostgresMailbox(new AutoCommitRunner(dataSource, timeout)), status, table, createTable);
     }
 
     @Override

@@ -121,20 +121,20 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
         return table
                 + problem
                 + script.howToCreate()
-                + (script.isForThisDatabase()
+                + (script.isDatabaseSupported()
                         ? " Or set coordination.jdbc.initialize-schema=always, with a user that may create tables."
                         : "");
     }
 
     /** Returns the tables named in a database error message, or all tables if it names none. */
     private String tablesIn(String errorMessage) {
-        List<String> all = suffixes.stream().map(suffix -> name + suffix).toList();
-        List<String> named = all.stream()
+        List<String> allTables = suffixes.stream().map(suffix -> name + suffix).toList();
+        List<String> named = allTables.stream()
                 .filter(table -> Pattern.compile("(?i)\\b" + StringUtils.unqualify(table) + "\\b(?!\\.)")
                         .matcher(errorMessage)
                         .find())
                 .toList();
-        return String.join(" or ", named.isEmpty() ? all : named);
+        return String.join(" or ", named.isEmpty() ? allTables : named);
     }
 
     /** Drops the remaining lines, which contain the statement or a position in it. */

@@ -116,7 +116,7 @@ final class ForeignMessages {
                 .add(" and coalesce(message_number, 0) > ?", mark));
         // The owner may still be running and may have committed more messages in the meantime
         statements.execute((!logOnlyTopics.contains(backlog.topic())
-                        ? new Sql("update " + table + " set id = ").add(outbox.keys.asLogged())
+                        ? new Sql("update " + table + " set id = ").add(outbox.keys.loggedKeyExpression())
                         : new Sql("delete from " + table))
                 .add(" where ")
                 .add(rows)
@@ -131,7 +131,7 @@ final class ForeignMessages {
 
     private Sql unlogged(ProcessId owner) {
         return new Sql("owner = ? and application = ? and ", owner.toString(), outbox.table.application())
-                .add(outbox.keys.isUnlogged());
+                .add(outbox.keys.unloggedCondition());
     }
 
     /** Returns the number stored for the topic and process, or -1 if there is no row. */

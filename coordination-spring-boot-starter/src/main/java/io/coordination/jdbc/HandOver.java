@@ -10,29 +10,29 @@ import org.jspecify.annotations.Nullable;
  * The new state of a lock with waiters after the holder's ticket or the next ticket is released. Follows the same rules
  * as {@code release.lua}.
  *
- * @param before the row as it was read; it is updated only if it is still unchanged
- * @param isByHolder whether the released ticket holds the lease
+ * @param previousRow the row as it was read; it is updated only if it is still unchanged
+ * @param releasedByHolder whether the released ticket holds the lease
  * @param isFree whether the lock is free afterwards, which starts the reservation for the next ticket
- * @param wakes the process to wake, {@link SharedWakeUps#EVERYBODY} for all, or null for none
+ * @param wakeTarget the process to wake, {@link SharedWakeUps#EVERYBODY} for all, or null for none
  */
 record HandOver(
-        LeaseRow before,
-        boolean isByHolder,
+        LeaseRow previousRow,
+        boolean releasedByHolder,
         boolean isFree,
         String next,
         int othersWait,
-        @Nullable String wakes) {
+        @Nullable String wakeTarget) {
 
     /** @param queue the waiting tickets, in any order */
     static HandOver of(LeaseRow row, String released, List<String> queue) {
-        boolean isByHolder = row.owner().equals(released);
+        boolean releasedByHolder = row.owner().equals(released);
         String next = row.next().equals(released) ? "" : row.next();
-        if (!isByHolder && row.isHeld()) {
+        if (!releasedByHolder && row.isHeld()) {
             return new HandOver(row, false, false, next, row.othersWait(), null);
         }
         if (row.othersWait() == 0) {
             // At most one instance is waiting, so a broadcast wakes no other instance
-            return new HandOver(row, isByHolder, true, next, 0, next.isEmpty() ? null : SharedWakeUps.EVERYBODY);
+            return new HandOver(row, releasedByHolder, true, next, 0, next.isEmpty() ? null : SharedWakeUps.EVERYBODY);
         }
         List<String> others =
                 queue.stream().filter(ticket -> !ticket.equals(released)).toList();
@@ -42,12 +42,12 @@ record HandOver(
                 .orElse("");
         if (others.isEmpty() || row.mustWakeAll()) {
             // A refused waiter may not have joined the queue yet
-            return new HandOver(row, isByHolder, true, first, 0, SharedWakeUps.EVERYBODY);
+            return new HandOver(row, releasedByHolder, true, first, 0, SharedWakeUps.EVERYBODY);
         }
         boolean losesQueuePosition = !next.isEmpty() && !next.equals(first) && !others.contains(next);
         return new HandOver(
                 row,
-                isByHolder,
+                releasedByHolder,
                 true,
                 first,
                 row.othersWait(),
@@ -59,7 +59,7 @@ record HandOver(
      * ticket or without being listed in the queue.
      */
     boolean wakesEarlierRelease() {
-        return before.othersWait() == LeaseRow.UNLISTED
-                || (!before.next().isEmpty() && !LeaseRow.decrypts(before.next()));
+        return previousRow.othersWait() == LeaseRow.UNLISTED
+                || (!previousRow.next().isEmpty() && !LeaseRow.decrypts(previousRow.next()));
     }
 }

@@ -73,7 +73,7 @@ final class HighWaterMarks {
     }
 
     /** Runs statements in auto-commit mode. */
-    <T> T runOutside(Function<JdbcTemplate, T> statements) {
+    <T> T runOutsideTransaction(Function<JdbcTemplate, T> statements) {
         return transaction.runOutside(statements);
     }
 
@@ -97,13 +97,13 @@ final class HighWaterMarks {
             throw new IllegalStateException(errorPrefix + ": " + reason + ". " + layout.advice());
         }
         try {
-            return run(jdbc -> format(jdbc).dialect().raise(jdbc, mark(jdbc, key, number)));
+            return run(jdbc -> format(jdbc).dialect().raiseMark(jdbc, mark(jdbc, key, number)));
         } catch (DataAccessException e) {
             throw layout.table().translateFailure(e, errorPrefix + ": ");
         }
     }
 
-    private Mark mark(JdbcTemplate jdbc, List<String> key, long number) {
+    private HighWaterMarkUpdate mark(JdbcTemplate jdbc, List<String> key, long number) {
         TableFormat tableFormat = format(jdbc);
         List<String> columns = new ArrayList<>(List.of("id"));
         columns.addAll(tableFormat.withApplicationPrefix("application", layout.keys()));
@@ -113,11 +113,11 @@ final class HighWaterMarks {
                 .withApplicationPrefix(tableFormat.application(), key)
                 .forEach(text -> values.add(tableFormat.replaceUnsupportedCharacters(text)));
         values.add(number);
-        return new Mark(table(), columns, values, layout.comparison());
+        return new HighWaterMarkUpdate(table(), columns, values, layout.comparison());
     }
 
     /** Like {@link #raise}, but in a new transaction that waits at most {@code timeout} for other transactions. */
-    void raiseOutside(List<String> key, long number, String errorPrefix, Duration timeout) {
+    void raiseInNewTransaction(List<String> key, long number, String errorPrefix, Duration timeout) {
         TransactionTemplate template =
                 new TransactionTemplate(new DataSourceTransactionManager(transaction.dataSource()));
         template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);

@@ -24,12 +24,12 @@ final class HikariRecipe {
     private HikariRecipe() {}
 
     /** Returns null for a pool that gets its connections through JNDI. */
-    static @Nullable ConnectionRecipe of(DataSource dataSource) {
+    static @Nullable ConnectionSettings of(DataSource dataSource) {
         HikariConfig pool = (HikariConfig) dataSource;
         SqlCall<Connection> driver = driver(pool, credentials(pool));
         return driver == null
                 ? null
-                : new ConnectionRecipe(
+                : new ConnectionSettings(
                         driver,
                         pool.getCatalog(),
                         pool.getSchema(),
@@ -44,11 +44,11 @@ final class HikariRecipe {
             PropertyElf.setTargetFromProperties(unpooled, pool.getDataSourceProperties());
         }
         if (unpooled != null) {
-            return ConnectionRecipe.opener(unpooled, login.getUsername(), login.getPassword());
+            return ConnectionSettings.opener(unpooled, login.getUsername(), login.getPassword());
         }
         return pool.getJdbcUrl() == null
                 ? null
-                : ConnectionRecipe.opener(
+                : ConnectionSettings.opener(
                         pool.getJdbcUrl(),
                         pool.getDriverClassName(),
                         pool.getDataSourceProperties(),

@@ -170,7 +170,7 @@ final class JdbcCursors implements Cursors {
 
     @Override
     public Waiting deliveries(Cursor listener, long position) {
-        return waiting(
+        return queryWaiting(
                 new Sql("select count(*) from " + tables.delivery + " where listener_id = ?", tables.id(listener)),
                 tables.topicId(listener.topic()),
                 position);
@@ -179,13 +179,13 @@ final class JdbcCursors implements Cursors {
     @Override
     public Waiting unsequenced(String topic) {
         String topicId = tables.topicId(topic);
-        return waiting(
+        return queryWaiting(
                 new Sql("select count(*) from " + tables.log + " where topic_id = ? and log_position = 0", topicId),
                 topicId,
                 0);
     }
 
-    private Waiting waiting(Sql count, String topicId, long oldestPosition) {
+    private Waiting queryWaiting(Sql count, String topicId, long oldestPosition) {
         Sql sql = new Sql("select (")
                 .add(count)
                 .add(

@@ -151,7 +151,7 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     @Override
     public @Nullable String moveToLog(StoredDeadLetter letter) {
-        return ifDeleted(deletion(letter.id()), statements -> addToLog(statements, letter, ""))
+        return ifDeleted(deleteStatement(letter.id()), statements -> addToLog(statements, letter, ""))
                 ? DurableTables.REDELIVERY + letter.id()
                 : null;
     }
@@ -168,12 +168,12 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     @Override
     public boolean delete(String id) {
-        return tables.transaction(Commit.DURABLE, statements -> statements.count(deletion(id)))
+        return tables.transaction(Commit.DURABLE, statements -> statements.count(deleteStatement(id)))
                         .get()
                 == 1;
     }
 
-    private Sql deletion(String id) {
+    private Sql deleteStatement(String id) {
         return new Sql("delete from " + tables.deadLetter + " where id = ?", id);
     }
 }

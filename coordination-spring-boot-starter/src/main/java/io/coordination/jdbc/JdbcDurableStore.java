@@ -30,9 +30,9 @@ public final class JdbcDurableStore implements AutoCloseable {
      *     outbox's data source
      */
     public JdbcDurableStore(JdbcOutbox outbox, String cluster, Supplier<PlatformTransactionManager> transactions) {
-        DataSource application = outbox.transaction.dataSource();
-        connections = DedicatedConnections.forMessages(application, outbox.table);
-        tables = new DurableTables(outbox.table, cluster, application, connections);
+        DataSource dataSource = outbox.transaction.dataSource();
+        connections = DedicatedConnections.forMessages(dataSource, outbox.table);
+        tables = new DurableTables(outbox.table, cluster, dataSource, connections);
         store = new DurableStore(
                 new JdbcTopicLog(tables, outbox),
                 new JdbcCursors(tables),

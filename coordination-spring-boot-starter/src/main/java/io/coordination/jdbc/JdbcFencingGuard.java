@@ -101,7 +101,7 @@ public final class JdbcFencingGuard implements Fence {
         List<IllegalStateException> missingTableErrors = new ArrayList<>();
         for (HighWaterMarks marks : tokens) {
             try {
-                marks.raiseOutside(key(resource), token.value() + 1, errorPrefix(resource), SHUT_OUT_TIMEOUT);
+                marks.raiseInNewTransaction(key(resource), token.value() + 1, errorPrefix(resource), SHUT_OUT_TIMEOUT);
             } catch (IllegalStateException missing) {
                 missingTableErrors.add(missing);
             }

@@ -47,7 +47,7 @@ public final class JdbcJobStore implements JobStore {
     private static final int MAX_BATCH_SIZE = 256;
     private static final int MAX_NAME_LENGTH = 512;
 
-    private final OwnConnections database;
+    private final AutoCommitRunner database;
     private final JobTable table;
     private final FeatureTables tables;
     private final Batches<List<Change>, Set<String>> batches =
@@ -58,7 +58,7 @@ public final class JdbcJobStore implements JobStore {
     /** Creates a store whose calls fail if the database does not respond within {@code timeout}. */
     public JdbcJobStore(DataSource dataSource, JobTable table, Duration timeout) {
         this.tables = new FeatureTables(table.name(), JobTable.DEFAULT_NAME);
-        this.database = new OwnConnections(dataSource, timeout, tables);
+        this.database = new AutoCommitRunner(dataSource, timeout, tables);
         this.table = table;
     }
 
@@ -93,9 +93,9 @@ public final class JdbcJobStore implements JobStore {
             Sql sql = new Sql("select id, history from " + table.name() + " where history <> '' and ")
                     .add(format(jdbc).dialect().in("id", List.copyOf(byId.keySet())));
             Map<String, String> histories = new HashMap<>();
-            RowCallbackHandler collect =
+            RowCallbackHandler collector =
                     row -> histories.put(Objects.requireNonNull(byId.get(row.getString(1))), row.getString(2));
-            jdbc.query(sql.text(), collect, sql.values());
+            jdbc.query(sql.text(), collector, sql.values());
             return histories;
         });
     }
@@ -116,13 +116,13 @@ public final class JdbcJobStore implements JobStore {
 
     /** Writes a batch. All instances write their rows in the same order, so that their transactions cannot deadlock. */
     private Function<List<Change>, Set<String>> write(List<List<Change>> requests) {
-        List<Change> all = requests.stream()
+        List<Change> sortedChanges = requests.stream()
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(Change::job))
                 .toList();
         Set<Change> written = new HashSet<>();
-        for (int from = 0; from < all.size(); from += MAX_BATCH_SIZE) {
-            List<Change> part = all.subList(from, Math.min(all.size(), from + MAX_BATCH_SIZE));
+        for (int from = 0; from < sortedChanges.size(); from += MAX_BATCH_SIZE) {
+            List<Change> part = sortedChanges.subList(from, Math.min(sortedChanges.size(), from + MAX_BATCH_SIZE));
             Map<Change, AtomicInteger> counts = run(jdbc -> write(jdbc, part));
             part.stream()
                     .filter(change -> Objects.requireNonNull(counts.get(change)).get() == 1)
@@ -155,8 +155,8 @@ public final class JdbcJobStore implements JobStore {
     private Sql insert(TableFormat tableFormat, Change change) {
         String name = change.job().substring(0, Math.min(change.job().length(), MAX_NAME_LENGTH));
         return new Sql(
-                "insert into " + table.name() + " (id, job_name, version, state, history" + tableFormat.lastColumn()
-                        + ") values (?, ?, ?, ?, ?" + tableFormat.lastValue() + ")"
+                "insert into " + table.name() + " (id, job_name, version, state, history" + tableFormat.columnSuffix()
+                        + ") values (?, ?, ?, ?, ?" + tableFormat.valueSuffix() + ")"
                         + tableFormat.dialect().ignoreDuplicateClause(),
                 tableFormat.id(List.of(change.job())),
                 tableFormat.replaceUnsupportedCharacters(name),

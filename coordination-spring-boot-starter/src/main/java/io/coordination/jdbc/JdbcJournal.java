@@ -92,7 +92,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
         reads = new Batches<>(workers, READ_BATCH_SIZE, queries::steps);
         lockReads = new Batches<>(workers, BATCH_SIZE, queries::attemptsHoldingLocks);
         idReads = new Batches<>(workers, BATCH_SIZE, batch -> {
-            Map<String, String> holders = tables.separately(
+            Map<String, String> holders = tables.runSeparately(
                     Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> inserts.holders(statements, batch));
             return callId -> Optional.ofNullable(holders.get(callId));
         });
@@ -181,8 +181,8 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     }
 
     @Override
-    public void write(List<Change> all) {
-        boolean unused = all.isEmpty() || writes.send(all);
+    public void write(List<Change> stepChanges) {
+        boolean unused = stepChanges.isEmpty() || writes.send(stepChanges);
     }
 
     @Override
@@ -192,7 +192,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
     @Override
     public Map<String, String> due(Progress.State state, String owner, String after, int maximum) {
-        return queries.due(state, owner, after, maximum);
+        return queries.findDue(state, owner, after, maximum);
     }
 
     @Override
@@ -202,7 +202,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
     @Override
     public List<String> stuck(int maximum) {
-        return queries.stuck(maximum);
+        return queries.findStuck(maximum);
     }
 
     @Override

@@ -26,7 +26,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
     private final String listenerId;
 
     /** The keys whose rows were found. */
-    private final Set<String> present = new HashSet<>();
+    private final Set<String> existingKeys = new HashSet<>();
 
     JdbcKeyTransaction(DurableTables tables, Statements statements, ListenerName listener) {
         this.tables = tables;
@@ -40,8 +40,8 @@ final class JdbcKeyTransaction implements KeyTransaction {
     public Snapshot begin(List<String> keys, int earliest, int messages) {
         List<Long> cursor = tables.lock(statements, listenerId);
         List<Long> now = statements.query(new Sql("select ").add(dialect.statementTime()), DurableTables::number);
-        List<KeyRow> named = keys.isEmpty() ? List.of() : keyRows(dialect.in("k.id", keys));
-        List<KeyRow> first =
+        List<KeyRow> requestedRows = keys.isEmpty() ? List.of() : keyRows(dialect.in("k.id", keys));
+        List<KeyRow> earliestRows =
                 keyRows(new Sql("k.listener_id = ? order by k.listener_id, k.due_at limit ?", listenerId, earliest));
         // If statements are sent one at a time instead of pipelined, the cursor has already been read
         Sql after = cursor.isEmpty()
@@ -54,8 +54,8 @@ final class JdbcKeyTransaction implements KeyTransaction {
         if (cursor.isEmpty()) {
             throw new IllegalStateException("The listener \"" + listener.name() + "\" is not registered.");
         }
-        Stream.concat(named.stream(), first.stream()).forEach(row -> present.add(row.key()));
-        return new Snapshot(now.get(0), named, first, page);
+        Stream.concat(requestedRows.stream(), earliestRows.stream()).forEach(row -> existingKeys.add(row.key()));
+        return new Snapshot(now.get(0), requestedRows, earliestRows, page);
     }
 
     private List<KeyRow> keyRows(Sql condition) {
@@ -87,11 +87,11 @@ final class JdbcKeyTransaction implements KeyTransaction {
                         firstDeliveriesPerKey(claimed, deliveriesPerKey),
                         (row, index) -> Map.entry(row.getString(8), DurableTables.entry(row, index)));
         statements.send();
-        present.addAll(existing);
+        existingKeys.addAll(existing);
         return new Stored(
                 Set.copyOf(existing),
                 messages.stream()
-                        .sorted(Comparator.comparingLong(each -> each.getValue().position()))
+                        .sorted(Comparator.comparingLong(entry -> entry.getValue().position()))
                         .collect(Collectors.groupingBy(
                                 Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList()))));
     }
@@ -122,11 +122,11 @@ final class JdbcKeyTransaction implements KeyTransaction {
         insert(
                 tables.delivery + " (listener_id, log_position, key_id)",
                 deliveries.entrySet().stream()
-                        .map(each -> List.<Object>of(listenerId, each.getKey(), each.getValue()))
+                        .map(entry -> List.<Object>of(listenerId, entry.getKey(), entry.getValue()))
                         .toList());
         // Deleting a missing row would lock a gap on MariaDB and MySQL
         List<String> replaced = Stream.concat(put.stream().map(KeyRow::key), delete.stream())
-                .filter(present::contains)
+                .filter(existingKeys::contains)
                 .toList();
         if (!replaced.isEmpty()) {
             statements.execute(DurableTables.delete(dialect, tables.key, replaced));

@@ -47,7 +47,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     private static final int SWEEP_BATCH_SIZE = 500;
 
-    private final OwnConnections database;
+    private final AutoCommitRunner database;
     private final LockTable table;
     private final @Nullable SharedWakeUps wakeUps;
 
@@ -65,11 +65,11 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @param wakeUps notifies waiters of a release, or {@code null} if waiters must poll
      */
     public JdbcLeaseStore(DataSource dataSource, LockTable table, Duration timeout, @Nullable SharedWakeUps wakeUps) {
-        this.database = new OwnConnections(dataSource, timeout, FeatureTables.of(table));
+        this.database = new AutoCommitRunner(dataSource, timeout, FeatureTables.of(table));
         this.table = table;
         this.wakeUps = wakeUps;
         this.encryption = wakeUps != null && wakeUps.isExposed() ? WakeUpEncryption.of(table, wakeUps) : null;
-        this.isolation = new FailureIsolation(this::blocked, timeout);
+        this.isolation = new FailureIsolation(this::blockedRows, timeout);
     }
 
     /**
@@ -240,14 +240,14 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         }
     }
 
-    private Set<Resource> blocked(List<Resource> suspects) {
+    private Set<Resource> blockedRows(List<Resource> suspects) {
         return database.run(jdbc -> {
             LockRows rows = protocol(jdbc).rows();
             try {
-                Set<String> blocked =
+                Set<String> blockedRows =
                         rows.blocked(jdbc, suspects.stream().map(rows::id).toList());
                 return suspects.stream()
-                        .filter(resource -> blocked.contains(rows.id(resource)))
+                        .filter(resource -> blockedRows.contains(rows.id(resource)))
                         .collect(Collectors.toSet());
             } catch (BadSqlGrammarException skipLockedUnsupported) {
                 // MariaDB before 10.6 and MySQL before 8 do not support SKIP LOCKED

@@ -43,9 +43,9 @@ public final class JdbcOutbox implements Outbox {
     final OutboxTable table;
     final OutboxKeys keys;
 
-    private final OwnConnections connections;
+    private final AutoCommitRunner connections;
     private final TimeSource clock = new SystemTimeSource();
-    private final HybridClock order = new HybridClock();
+    private final HybridClock hybridClock = new HybridClock();
     private volatile long size;
 
     /**
@@ -58,7 +58,7 @@ public final class JdbcOutbox implements Outbox {
     /** Creates an outbox that takes over only the messages of the given cluster, and messages without a cluster. */
     public JdbcOutbox(DataSource dataSource, OutboxTable table, String cluster) {
         this.transaction = new CallersTransaction(dataSource, FeatureTables.of(table));
-        this.connections = new OwnConnections(dataSource, NETWORK_TIMEOUT, FeatureTables.of(table));
+        this.connections = new AutoCommitRunner(dataSource, NETWORK_TIMEOUT, FeatureTables.of(table));
         this.table = table;
         this.keys = new OutboxKeys(cluster);
     }
@@ -66,7 +66,7 @@ public final class JdbcOutbox implements Outbox {
     @Override
     public Row add(ProcessId owner, String topic, Body payload) {
         boolean unusedInTransaction = requireWritable(topic);
-        Row row = new Row(keys.unlogged(), owner, null, topic, payload);
+        Row row = new Row(keys.newUnloggedKey(), owner, null, topic, payload);
         Sql insert = insert(row, nextTime());
         int unused = translateErrors(() -> transaction.run(jdbc -> jdbc.update(insert.text(), insert.values())));
         return row;
@@ -89,7 +89,7 @@ public final class JdbcOutbox implements Outbox {
 
     /** Returns a timestamp that increases with each call. */
     long nextTime() {
-        return order.next(clock.now().micros());
+        return hybridClock.next(clock.now().micros());
     }
 
     Sql insert(Row row, long writtenAt) {
@@ -133,13 +133,13 @@ public final class JdbcOutbox implements Outbox {
                     unconfirmed.put(messages.get(i).key(), ids.get(i));
                 }
             }
-            claimed.addAll(unconfirmed.isEmpty() ? List.of() : withIds(jdbc, owner, unconfirmed));
+            claimed.addAll(unconfirmed.isEmpty() ? List.of() : findKeysWithIds(jdbc, owner, unconfirmed));
             return claimed;
         }));
     }
 
     /** Returns the keys of the rows that have the given owner and message ids. */
-    private List<String> withIds(JdbcTemplate jdbc, ProcessId owner, Map<String, MessageId> ids) {
+    private List<String> findKeysWithIds(JdbcTemplate jdbc, ProcessId owner, Map<String, MessageId> ids) {
         Sql sql = new Sql(
                         "select id, sender, message_number from " + table.name()
                                 + " where owner = ? and sender is not null and ",
@@ -181,7 +181,7 @@ public final class JdbcOutbox implements Outbox {
         Sql sql = new Sql(
                         "select owner, min(written_at), count(*) from " + table.name() + " where application = ? and ",
                         table.application())
-                .add(keys.belongsToCluster())
+                .add(keys.clusterCondition())
                 .add(" group by owner");
         List<Owner> owners = translateErrors(() -> connections.run(jdbc -> jdbc.query(
                 sql.text(),

@@ -21,7 +21,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 public final class JdbcRegistry implements Registry, NodeIdReservations {
     private static final int SCOPE_DIGITS = 24;
 
-    private final OwnConnections database;
+    private final AutoCommitRunner database;
     private final String table;
     private final RegistrationReader reader;
 
@@ -36,7 +36,7 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
      * are the same.
      */
     public JdbcRegistry(DataSource dataSource, LockTable table, String cluster, Duration timeout) {
-        this.database = new OwnConnections(dataSource, timeout, FeatureTables.of(table));
+        this.database = new AutoCommitRunner(dataSource, timeout, FeatureTables.of(table));
         this.table = table.name();
         this.reader = new RegistrationReader("the table " + table.name());
         this.scope =
@@ -95,7 +95,7 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
 
     @Override
     public Reservation reserve(String nodeId, String claimant, Duration lifetime) {
-        String id = reservationRow(nodeId);
+        String id = reservationRowId(nodeId);
         long micros = Sql.micros(lifetime);
         // If two instances insert the row concurrently, the statements of the second are retried
         return database.run(jdbc -> {
@@ -107,16 +107,16 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
                     micros,
                     id,
                     claimant);
-            List<Reservation> found = reservation(jdbc, id);
+            List<Reservation> found = findReservation(jdbc, id);
             if (found.isEmpty()) {
                 insert(jdbc, id, "coordination-node-id", nodeId, claimant, micros);
-                found = reservation(jdbc, id);
+                found = findReservation(jdbc, id);
             }
             return DataAccessUtils.requiredSingleResult(found);
         });
     }
 
-    private List<Reservation> reservation(JdbcTemplate jdbc, String id) {
+    private List<Reservation> findReservation(JdbcTemplate jdbc, String id) {
         return jdbc.query(
                 "select left(next_owner, 64), lease_until from " + table + " where id = ?",
                 (row, number) -> new Reservation(String.valueOf(row.getString(1)), row.getLong(2)),
@@ -126,10 +126,10 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
     @Override
     public void release(String nodeId, String claimant) {
         int unused = database.run(jdbc -> jdbc.update(
-                "delete from " + table + " where id = ? and next_owner = ?", reservationRow(nodeId), claimant));
+                "delete from " + table + " where id = ? and next_owner = ?", reservationRowId(nodeId), claimant));
     }
 
-    private String reservationRow(String nodeId) {
+    private String reservationRowId(String nodeId) {
         return "n" + TableFormat.digest(List.of(scope, nodeId)).substring(0, 2 * SCOPE_DIGITS);
     }
 

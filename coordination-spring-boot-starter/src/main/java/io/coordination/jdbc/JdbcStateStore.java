@@ -133,8 +133,8 @@ public final class JdbcStateStore implements SharedStateStore {
             values.add(tableFormat.replaceUnsupportedCharacters(machine.substring(0, Math.min(machine.length(), 255))));
             values.add(tableFormat.replaceUnsupportedCharacters(key.substring(0, Math.min(key.length(), 512))));
             String insert = "insert into " + table.name() + " (state, version, token, transition_id, stamp, definition,"
-                    + " pending_to, pending_until, id, machine, state_key" + tableFormat.lastColumn()
-                    + ") values (?, ?, ?, ?, ?, ?, ?, " + now + " + ?, ?, ?, ?" + tableFormat.lastValue() + ")"
+                    + " pending_to, pending_until, id, machine, state_key" + tableFormat.columnSuffix()
+                    + ") values (?, ?, ?, ?, ?, ?, ?, " + now + " + ?, ?, ?, ?" + tableFormat.valueSuffix() + ")"
                     + tableFormat.dialect().ignoreDuplicateClause();
             try {
                 return jdbc.update(insert, values.toArray());

@@ -24,19 +24,19 @@ final class JdbcTopicLog implements TopicLog {
 
     private final DurableTables tables;
     private final JdbcOutbox outbox;
-    private final ForeignMessages foreign;
+    private final ForeignMessages foreignMessages;
 
     JdbcTopicLog(DurableTables tables, JdbcOutbox outbox) {
         this.tables = tables;
         this.outbox = outbox;
-        this.foreign = new ForeignMessages(tables, outbox);
+        this.foreignMessages = new ForeignMessages(tables, outbox);
     }
 
     @Override
     public Added add(ProcessId owner, String topic, Body payload, Runnable committed) {
         boolean inTransaction = outbox.requireWritable(topic);
         long number = outbox.nextTime();
-        Outbox.Row row = new Outbox.Row(outbox.keys.logged(number), owner, null, topic, payload);
+        Outbox.Row row = new Outbox.Row(outbox.keys.newLoggedKey(number), owner, null, topic, payload);
         MessageId id = new MessageId(owner, number);
         Function<Statements, Boolean> write = statements -> {
             statements.execute(outbox.insert(row, number));
@@ -62,17 +62,17 @@ final class JdbcTopicLog implements TopicLog {
 
     @Override
     public void announce(ProcessId writer) {
-        foreign.announce(writer);
+        foreignMessages.announce(writer);
     }
 
     @Override
     public boolean accept(String topic, ProcessId sender, MessageId id, Body payload) {
-        return foreign.accept(topic, sender, id, payload);
+        return foreignMessages.accept(topic, sender, id, payload);
     }
 
     @Override
     public void adopt(ProcessId owner, Set<String> onlyLogged) {
-        foreign.adopt(owner, onlyLogged);
+        foreignMessages.adopt(owner, onlyLogged);
     }
 
     /** Uses the reserved connection, because every message waits for sequencing. */

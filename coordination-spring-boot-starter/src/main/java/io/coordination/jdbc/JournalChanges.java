@@ -30,7 +30,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
     }
 
     void renew(String owner, Duration lease) {
-        boolean unused = tables.separately(Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> {
+        boolean unused = tables.runSeparately(Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> {
             Sql expiry = new Sql(statements.dialect.now() + " + ?", Sql.micros(lease));
             AtomicInteger renewed = statements.count(new Sql("update " + tables.owner + " set expires_at = ")
                     .add(expiry)
@@ -51,13 +51,13 @@ record JournalChanges(JournalTables tables, Duration retention) {
             IdentityHashMap<Replacement, AtomicInteger> counts = new IdentityHashMap<>();
             batch.stream()
                     .sorted(Comparator.comparing(Replacement::rootId))
-                    .forEach(each -> counts.put(each, statements.count(update(statements.dialect, each))));
+                    .forEach(replacement -> counts.put(replacement, statements.count(update(statements.dialect, replacement))));
             return counts;
         };
         IdentityHashMap<Replacement, AtomicInteger> counts = batch.size() == 1
-                ? tables.separately(Purpose.OTHER, Commit.MAY_BE_LOST, body)
-                : tables.transaction(Purpose.OTHER, Commit.MAY_BE_LOST, body);
-        return each -> Objects.requireNonNull(counts.get(each)).get() == 1;
+                ? tables.runSeparately(Purpose.OTHER, Commit.MAY_BE_LOST, body)
+                : tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, body);
+        return replacement -> Objects.requireNonNull(counts.get(replacement)).get() == 1;
     }
 
     private Sql update(Dialect dialect, Replacement replacement) {
@@ -71,7 +71,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
                 next.owner(),
                 next.tries(),
                 next.crashes(),
-                JournalRows.problem(next.problem()),
+                JournalRows.encodeProblem(next.problem()),
                 Sql.micros(next.dueIn()),
                 replacement.rootId(),
                 expected.state().name(),
@@ -80,7 +80,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
     }
 
     void write(List<Change> changes) {
-        boolean unused = tables.transaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+        boolean unused = tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
             Dialect dialect = statements.dialect;
             String closed =
                     "state = 'CLOSED', owner = '', problem = '', arguments = '', due_at = " + dialect.now() + " + ?";
@@ -154,7 +154,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
                         Sql.micros(Duration.ofHours(1))),
                 DurableTables::text);
         if (!expired.isEmpty() || !owners.isEmpty()) {
-            boolean unused = tables.transaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+            boolean unused = tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
                 deleteSteps(statements, expired.stream().sorted().toList());
                 delete(statements, tables.owner, owners);
                 return true;

@@ -32,8 +32,8 @@ record JournalInserts(JournalTables tables) {
         Function<Statements, Map<String, String>> body = statements -> {
             // Use the same order on all instances, so that two batches cannot deadlock
             Map<String, List<Object>> steps = new TreeMap<>();
-            batch.forEach(each ->
-                    steps.putIfAbsent(rows.callId(each.intent()), rows.stepValues(each.intent(), each.owner())));
+            batch.forEach(owned ->
+                    steps.putIfAbsent(rows.callId(owned.intent()), rows.stepValues(owned.intent(), owned.owner())));
             Map<String, String> holders = insert(
                     statements,
                     tables.step + " (" + JournalRows.STEP_COLUMNS + ")",
@@ -44,11 +44,11 @@ record JournalInserts(JournalTables tables) {
             return holders;
         };
         boolean hasLocks =
-                batch.stream().anyMatch(each -> !each.intent().locks().isEmpty());
+                batch.stream().anyMatch(owned -> !owned.intent().locks().isEmpty());
         Map<String, String> holders = hasLocks
-                ? tables.transaction(Purpose.RENEWAL, Commit.DURABLE, body)
-                : tables.separately(Purpose.RENEWAL, Commit.DURABLE, body);
-        return each -> Objects.requireNonNull(holders.get(rows.callId(each.intent())));
+                ? tables.runInTransaction(Purpose.RENEWAL, Commit.DURABLE, body)
+                : tables.runSeparately(Purpose.RENEWAL, Commit.DURABLE, body);
+        return owned -> Objects.requireNonNull(holders.get(rows.callId(owned.intent())));
     }
 
     Map<String, String> holders(Statements statements, List<String> callIds) {
@@ -69,10 +69,10 @@ record JournalInserts(JournalTables tables) {
                 statements.execute(JournalTables.insert(
                         statements.dialect, tables.lock + " (id, scope_id, lock_id, root_id, lock_name)", part));
             }
-        } catch (DuplicateKeyException repeated) {
+        } catch (DuplicateKeyException duplicate) {
             // An earlier call has already committed this intent with all its locks
             if (batch.size() > 1) {
-                throw repeated;
+                throw duplicate;
             }
         }
     }
@@ -83,7 +83,7 @@ record JournalInserts(JournalTables tables) {
         batch.forEach(end -> endsByStepId.putIfAbsent(end.stepId(), end));
         Map<String, List<Object>> rows = new TreeMap<>();
         endsByStepId.forEach((id, end) -> rows.put(id, JournalRows.endValues(end)));
-        Map<String, End> stored = tables.separately(
+        Map<String, End> stored = tables.runSeparately(
                 purpose,
                 Commit.DURABLE,
                 statements -> insert(
@@ -107,7 +107,7 @@ record JournalInserts(JournalTables tables) {
      * exception on timeout.
      */
     void awaitEnd(String stepId) {
-        boolean unused = tables.transaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+        boolean unused = tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
             try {
                 statements.execute(JournalTables.insert(
                         statements.dialect, endTable(), List.of(List.of(stepId, "PROBE", "", ""))));
@@ -120,9 +120,9 @@ record JournalInserts(JournalTables tables) {
     }
 
     /** Inserts the end record in the given transaction. Returns false if the step already has one. */
-    boolean endIn(JdbcTemplate transaction, End end) {
+    boolean insertEndInTransaction(JdbcTemplate transaction, End end) {
         try {
-            Sql insert = insertOf(end).add(Dialect.of(transaction).ignoreDuplicateClause());
+            Sql insert = insertStatement(end).add(Dialect.of(transaction).ignoreDuplicateClause());
             return transaction.update(insert.text(), insert.values()) == 1;
         } catch (DuplicateKeyException present) {
             return false;
@@ -130,7 +130,7 @@ record JournalInserts(JournalTables tables) {
     }
 
     /** Returns an insert that fails if the step already has an end record. */
-    Sql insertOf(End end) {
+    Sql insertStatement(End end) {
         return new Sql(
                 "insert into " + endTable() + " values (?, ?, ?, ?)",
                 JournalRows.endValues(end).toArray());

@@ -23,7 +23,7 @@ import java.util.function.Function;
 /** Reads the journal. */
 record JournalQueries(JournalTables tables) {
 
-    private static final String IS_OPEN = "scope_id = ? and state in ('OPEN', 'UNKNOWN')";
+    private static final String OPEN_CONDITION = "scope_id = ? and state in ('OPEN', 'UNKNOWN')";
     private static final int PAGE_SIZE = 1_000;
 
     /** An inclusive range of step ids. */
@@ -97,7 +97,7 @@ record JournalQueries(JournalTables tables) {
     }
 
     /** The sort order deliberately matches no index, so that no query plan scans the closed rows. */
-    Map<String, String> due(Progress.State state, String owner, String after, int maximum) {
+    Map<String, String> findDue(Progress.State state, String owner, String after, int limit) {
         Map<String, String> owners = new LinkedHashMap<>();
         tables.query(
                         Purpose.OTHER,
@@ -112,7 +112,7 @@ record JournalQueries(JournalTables tables) {
                                 state.name(),
                                 after,
                                 owner,
-                                maximum),
+                                limit),
                         (row, index) -> Map.entry(row.getString(1), row.getString(2)))
                 .forEach(row -> owners.put(row.getKey(), row.getValue()));
         return owners;
@@ -120,7 +120,7 @@ record JournalQueries(JournalTables tables) {
 
     Journal.Survey survey() {
         String scope = tables.rows.scope;
-        List<Journal.Survey> survey = tables.separately(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+        List<Journal.Survey> survey = tables.runSeparately(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
             List<String> names = statements.query(
                     new Sql(
                             "select distinct lock_name from " + tables.lock + " where scope_id = ? limit " + PAGE_SIZE,
@@ -129,7 +129,7 @@ record JournalQueries(JournalTables tables) {
             return statements.query(
                     new Sql(
                             "select count(*), count(nullif(problem, '')), count(nullif(state, 'OPEN')) from "
-                                    + tables.step + " where " + IS_OPEN,
+                                    + tables.step + " where " + OPEN_CONDITION,
                             scope),
                     (row, index) ->
                             new Journal.Survey(Set.copyOf(names), row.getLong(1), row.getLong(2), row.getLong(3)));
@@ -137,14 +137,14 @@ record JournalQueries(JournalTables tables) {
         return survey.get(0);
     }
 
-    List<String> stuck(int maximum) {
+    List<String> findStuck(int limit) {
         return tables.query(
                 Purpose.OTHER,
                 dialect -> new Sql(
-                        "select id from " + tables.step + " where " + IS_OPEN
+                        "select id from " + tables.step + " where " + OPEN_CONDITION
                                 + " and problem <> '' order by started_at, id limit ?",
                         tables.rows.scope,
-                        maximum),
+                        limit),
                 DurableTables::text);
     }
 }

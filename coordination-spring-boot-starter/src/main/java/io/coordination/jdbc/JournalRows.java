@@ -163,7 +163,7 @@ final class JournalRows {
                 Instant.EPOCH.plus(row.getLong("started_at"), ChronoUnit.MICROS));
     }
 
-    static String problem(String text) {
+    static String encodeProblem(String text) {
         String escaped = escape(text.substring(0, Math.min(text.length(), MAX_PROBLEM_LENGTH)));
         return escaped.substring(0, Math.min(escaped.length(), MAX_PROBLEM_LENGTH));
     }

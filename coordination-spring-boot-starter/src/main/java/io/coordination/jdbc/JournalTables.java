@@ -23,7 +23,7 @@ final class JournalTables {
     final JournalRows rows;
 
     private final FeatureTables featureTables;
-    private final OwnConnections ownConnections;
+    private final AutoCommitRunner runner;
 
     JournalTables(JournalTable table, String node, DataSource connections) {
         step = table.name();
@@ -32,36 +32,36 @@ final class JournalTables {
         owner = step + "_owner";
         rows = new JournalRows(table.application(), node);
         featureTables = FeatureTables.of(table);
-        ownConnections = new OwnConnections(connections, TIMEOUT, featureTables);
+        runner = new AutoCommitRunner(connections, TIMEOUT, featureTables);
     }
 
     /**
      * Runs statements that do not need a shared transaction. As with a transaction, they may be retried after a
      * deadlock.
      */
-    <T> T separately(Purpose purpose, Commit commit, Function<Statements, T> body) {
-        return ownConnections.run(purpose, jdbc -> Statements.separately(jdbc, commit, body));
+    <T> T runSeparately(Purpose purpose, Commit commit, Function<Statements, T> body) {
+        return runner.run(purpose, jdbc -> Statements.separately(jdbc, commit, body));
     }
 
     /** Runs a transaction without gap locks, which would block operations that insert their end records. */
-    <T> T transaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
+    <T> T runInTransaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
         Function<Dialect, List<String>> begin =
                 dialect -> Stream.concat(dialect.beginBulk().stream(), dialect.settings(commit).stream())
                         .toList();
-        return ownConnections.run(purpose, jdbc -> Statements.inTransaction(jdbc, begin, body));
+        return runner.run(purpose, jdbc -> Statements.inTransaction(jdbc, begin, body));
     }
 
     <T> List<T> query(Purpose purpose, Function<Dialect, Sql> sql, RowMapper<T> mapper) {
-        return separately(
+        return runSeparately(
                 purpose, Commit.MAY_BE_LOST, statements -> statements.query(sql.apply(statements.dialect), mapper));
     }
 
     /** Throws {@link IllegalStateException} if a table is missing, or the database is not supported. */
     void check() {
         try {
-            boolean unused = ownConnections.run(jdbc -> {
+            boolean unused = runner.run(jdbc -> {
                 Dialect dialect = Dialect.of(jdbc);
-                if (dialect instanceof OtherDialect other) {
+                if (dialect instanceof GenericDialect other) {
                     throw new IllegalStateException(
                             "The database of durable operations must be PostgreSQL, MariaDB, MySQL or H2, but is "
                                     + other.product() + ".");

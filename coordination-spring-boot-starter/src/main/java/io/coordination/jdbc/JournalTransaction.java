@@ -18,7 +18,7 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
     private final JournalInserts inserts;
     private final @Nullable CommitPipeline pipeline;
     private final boolean canWrite;
-    private final Outcome outcome = Outcome.watch();
+    private final TransactionOutcome outcome = TransactionOutcome.watch();
     private Runnable check = () -> {};
     private volatile boolean isCompleting;
 
@@ -59,13 +59,13 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
 
     @Override
     public boolean end(End end) {
-        return transaction.runInside(jdbc -> inserts.endIn(jdbc, end));
+        return transaction.runInside(jdbc -> inserts.insertEndInTransaction(jdbc, end));
     }
 
     @Override
     public boolean endWithCommit(End end, Consumer<Commit> onSent) {
         return pipeline != null
-                && pipeline.sendWithCommit(transaction, inserts.insertOf(end), commit -> {
+                && pipeline.sendWithCommit(transaction, inserts.insertStatement(end), commit -> {
                     Commit result = Commit.UNANSWERED;
                     try {
                         commit.run();

@@ -24,7 +24,7 @@ final class KnownDataSources {
     private static final int MAXIMUM_WRAPPERS = 20;
 
     /** Keyed by class name, because all of these classes are optional dependencies. */
-    private static final Map<String, Function<DataSource, @Nullable ConnectionRecipe>> READERS = Map.of(
+    private static final Map<String, Function<DataSource, @Nullable ConnectionSettings>> READERS = Map.of(
             "com.zaxxer.hikari.HikariDataSource", pool -> HikariRecipe.of(pool),
             "org.apache.tomcat.jdbc.pool.DataSource", KnownDataSources::tomcat,
             "org.apache.commons.dbcp2.BasicDataSource", KnownDataSources::dbcp,
@@ -46,13 +46,13 @@ final class KnownDataSources {
     }
 
     /** Returns null if the data source is of an unknown type or does not expose its settings. */
-    static @Nullable ConnectionRecipe recipe(DataSource outermost) throws Exception {
+    static @Nullable ConnectionSettings recipe(DataSource outermost) throws Exception {
         DataSource layer = outermost;
         for (int depth = 0; layer != null && depth < MAXIMUM_WRAPPERS; depth++) {
             for (Class<?> type = layer.getClass();
                     type != null && !(layer instanceof Advised);
                     type = type.getSuperclass()) {
-                Function<DataSource, @Nullable ConnectionRecipe> reader = READERS.get(type.getName());
+                Function<DataSource, @Nullable ConnectionSettings> reader = READERS.get(type.getName());
                 if (reader != null) {
                     return reader.apply(layer);
                 }
@@ -96,54 +96,54 @@ final class KnownDataSources {
     }
 
     /** Returns null for a data source that shares a single connection, because it cannot open new ones. */
-    private static @Nullable ConnectionRecipe unpooled(DataSource driver) {
+    private static @Nullable ConnectionSettings unpooled(DataSource driver) {
         return driver instanceof SingleConnectionDataSource
                 ? null
-                : new ConnectionRecipe(driver::getConnection, null, null, List.of());
+                : new ConnectionSettings(driver::getConnection, null, null, List.of());
     }
 
-    private static @Nullable ConnectionRecipe tomcat(DataSource pool) {
+    private static @Nullable ConnectionSettings tomcat(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(
                 Objects.requireNonNull(new BeanWrapperImpl(pool).getPropertyValue("poolProperties")));
         SqlCall<Connection> driver =
                 driver(settings, "url", "driverClassName", "username", settings.getPropertyValue("dbProperties"));
         return driver == null
                 ? null
-                : new ConnectionRecipe(
+                : new ConnectionSettings(
                         driver,
                         stringProperty(settings, "defaultCatalog"),
                         null,
                         Stream.ofNullable(stringProperty(settings, "initSQL")).toList());
     }
 
-    private static @Nullable ConnectionRecipe dbcp(DataSource pool) {
+    private static @Nullable ConnectionSettings dbcp(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(pool);
         // The connection properties have no public getter
         Object properties = new DirectFieldAccessor(pool).getPropertyValue("connectionProperties");
         SqlCall<Connection> driver = driver(settings, "url", "driverClassName", "username", properties);
         return driver == null
                 ? null
-                : new ConnectionRecipe(
+                : new ConnectionSettings(
                         driver,
                         stringProperty(settings, "defaultCatalog"),
                         stringProperty(settings, "defaultSchema"),
                         initSql(settings));
     }
 
-    private static @Nullable ConnectionRecipe druid(DataSource pool) {
+    private static @Nullable ConnectionSettings druid(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(pool);
         SqlCall<Connection> driver =
                 driver(settings, "url", "driverClassName", "username", settings.getPropertyValue("connectProperties"));
         return driver == null
                 ? null
-                : new ConnectionRecipe(driver, stringProperty(settings, "defaultCatalog"), null, initSql(settings));
+                : new ConnectionSettings(driver, stringProperty(settings, "defaultCatalog"), null, initSql(settings));
     }
 
-    private static @Nullable ConnectionRecipe c3p0(DataSource pool) {
+    private static @Nullable ConnectionSettings c3p0(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(pool);
         SqlCall<Connection> driver =
                 driver(settings, "jdbcUrl", "driverClass", "user", settings.getPropertyValue("properties"));
-        return driver == null ? null : new ConnectionRecipe(driver, null, null, List.of());
+        return driver == null ? null : new ConnectionSettings(driver, null, null, List.of());
     }
 
     /** The string arguments are the names of the pool's properties. */
@@ -152,7 +152,7 @@ final class KnownDataSources {
         String jdbcUrl = stringProperty(settings, url);
         return jdbcUrl == null
                 ? null
-                : ConnectionRecipe.opener(
+                : ConnectionSettings.opener(
                         jdbcUrl,
                         stringProperty(settings, driverClass),
                         properties instanceof Map<?, ?> map ? map : Map.of(),

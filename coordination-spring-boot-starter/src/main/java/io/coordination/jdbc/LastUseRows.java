@@ -78,15 +78,15 @@ final class LastUseRows {
      */
     @Nullable
     TableFormat format() {
-        if (format == null && inbox.runOutside(this::isUsable)) {
-            format = inbox.runOutside(inbox::format);
+        if (format == null && inbox.runOutsideTransaction(this::isUsable)) {
+            format = inbox.runOutsideTransaction(inbox::format);
         }
         return format;
     }
 
     /** Checks the catalog instead of querying the table, because servers and drivers log failed statements. */
     private boolean isUsable(JdbcTemplate jdbc) {
-        return !(Dialect.of(jdbc) instanceof OtherDialect) && Boolean.TRUE.equals(jdbc.execute(this::hasTable));
+        return !(Dialect.of(jdbc) instanceof GenericDialect) && Boolean.TRUE.equals(jdbc.execute(this::hasTable));
     }
 
     private boolean hasTable(Connection connection) throws SQLException {
@@ -107,7 +107,7 @@ final class LastUseRows {
     /** Records the current time as the last use of an inbox row. Returns false if the row does not exist. */
     boolean record(String rowId, Kind kind) {
         String id = scope + 5 + rowId.substring(0, ROW_DIGITS);
-        return inbox.runOutside(jdbc -> {
+        return inbox.runOutsideTransaction(jdbc -> {
             List<Long> numbers = jdbc.query(
                     "select last_number from " + table + " where id = ?", (row, index) -> row.getLong(1), rowId);
             if (numbers.isEmpty()) {
@@ -129,7 +129,7 @@ final class LastUseRows {
     }
 
     void forEachOlderThan(Duration age, Consumer<LastUse> action) {
-        String now = inbox.runOutside(Dialect::of).now();
+        String now = inbox.runOutsideTransaction(Dialect::of).now();
         forEach(new Sql("u.last_number < " + now + " - ?", Sql.micros(age)), action);
     }
 
@@ -145,7 +145,7 @@ final class LastUseRows {
                     .add(condition)
                     .add(" order by u.id limit " + PAGE_SIZE);
             List<LastUse> page =
-                    inbox.runOutside(jdbc -> jdbc.query(select.text(), (row, index) -> read(row), select.values()));
+                    inbox.runOutsideTransaction(jdbc -> jdbc.query(select.text(), (row, index) -> read(row), select.values()));
             page.forEach(action);
             if (page.size() < PAGE_SIZE) {
                 return;
@@ -174,7 +174,7 @@ final class LastUseRows {
     }
 
     private boolean delete(String id, long number) {
-        return inbox.runOutside(
+        return inbox.runOutsideTransaction(
                 jdbc -> jdbc.update("delete from " + table + " where id = ? and last_number = ?", id, number) == 1);
     }
 }

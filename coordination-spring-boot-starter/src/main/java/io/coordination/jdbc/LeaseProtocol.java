@@ -36,7 +36,7 @@ final class LeaseProtocol {
     private final LockRows rows;
     private final WaiterRows waiters;
     private final boolean wakesAll;
-    private final BooleanSupplier isNotifiedOfWaiters;
+    private final BooleanSupplier receivesWaiterNotifications;
 
     /** The tickets of this store that may have a row in a queue. */
     private final Set<Waiter> queued = ConcurrentHashMap.newKeySet();
@@ -53,7 +53,7 @@ final class LeaseProtocol {
         this.rows = rows;
         this.waiters = new WaiterRows(rows);
         this.wakesAll = wakeUps != null && wakeUps.reachesAll();
-        this.isNotifiedOfWaiters = () -> wakeUps != null && wakeUps.reachesAll() && wakeUps.isReceiving();
+        this.receivesWaiterNotifications = () -> wakeUps != null && wakeUps.reachesAll() && wakeUps.isReceiving();
     }
 
     LockRows rows() {
@@ -174,7 +174,7 @@ final class LeaseProtocol {
         pending.forEach((row, release) -> {
             HandOver handOver = HandOver.of(row, rows.encode(release.ticket()), queues.apply(row.id()));
             handOvers.add(handOver);
-            String woken = handOver.wakes();
+            String woken = handOver.wakeTarget();
             if (woken != null) {
                 wakeUps.add(new WakeUp(woken, release.resource(), handOver.wakesEarlierRelease()));
             }
@@ -205,7 +205,7 @@ final class LeaseProtocol {
     }
 
     AcquireAnswer.Granted grantedWithoutWaiters(LeaseRequest request, long tokenBase) {
-        return new AcquireAnswer.Granted(tokenBase, request.sentAt(), !isNotifiedOfWaiters.getAsBoolean());
+        return new AcquireAnswer.Granted(tokenBase, request.sentAt(), !receivesWaiterNotifications.getAsBoolean());
     }
 
     private AcquireAnswer.Granted granted(LeaseRequest request, LeaseRow row) {
@@ -214,7 +214,7 @@ final class LeaseProtocol {
 
     /** Without wake-ups, the holder is not notified of waiters that arrive later. */
     private boolean othersMayWait(LeaseRow row) {
-        return !isNotifiedOfWaiters.getAsBoolean() || row.hasWaiters();
+        return !receivesWaiterNotifications.getAsBoolean() || row.hasWaiters();
     }
 
     private AcquireAnswer.Busy busy(LeaseRow row) {

@@ -48,7 +48,7 @@ final class LockRows {
         this.table = table.name();
         this.format = TableFormat.of(jdbc, table.name(), table.application());
         this.now = dialect.now();
-        this.rules = new TakeRules(table.name(), format.lastColumn(), format.lastValue(), now);
+        this.rules = new TakeRules(table.name(), format.columnSuffix(), format.valueSuffix(), now);
     }
 
     String id(Resource resource) {
@@ -161,11 +161,11 @@ final class LockRows {
                         "lease_until",
                         handOvers,
                         change -> new Sql(
-                                change.isByHolder()
+                                change.releasedByHolder()
                                         ? now
                                         : change.isFree() ? "greatest(lease_until, " + now + ")" : "lease_until")))
                 .add(", ")
-                .add(assign("owner", handOvers, change -> new Sql(change.isByHolder() ? "''" : "owner")))
+                .add(assign("owner", handOvers, change -> new Sql(change.releasedByHolder() ? "''" : "owner")))
                 .add(", ")
                 .add(assign("next_owner", handOvers, change -> new Sql("?", change.next())))
                 .add(", ")
@@ -175,9 +175,9 @@ final class LockRows {
                 .add(" where ")
                 .add(dialect.in(
                         "id",
-                        handOvers.stream().map(change -> change.before().id()).toList()))
+                        handOvers.stream().map(change -> change.previousRow().id()).toList()))
                 .add(" and (")
-                .addEach(handOvers, " or ", change -> isUnchanged(change.before()))
+                .addEach(handOvers, " or ", change -> unchangedCondition(change.previousRow()))
                 .add(")");
         return dialect.update(jdbc, update, Commit.MAY_BE_LOST);
     }
@@ -187,11 +187,11 @@ final class LockRows {
                 .addEach(
                         handOvers,
                         " ",
-                        change -> new Sql("when ? then ", change.before().id()).add(value.apply(change)))
+                        change -> new Sql("when ? then ", change.previousRow().id()).add(value.apply(change)))
                 .add(" else " + column + " end");
     }
 
-    private static Sql isUnchanged(LeaseRow row) {
+    private static Sql unchangedCondition(LeaseRow row) {
         return new Sql(
                 "id = ? and owner = ? and next_owner = ? and others_wait = ?",
                 row.id(),
@@ -264,16 +264,16 @@ final class LockRows {
      */
     List<String> unused(JdbcOperations jdbc, Duration age, int limit) {
         Sql select = new Sql("select id from " + table + " where ")
-                .add(isUnused(age))
+                .add(unusedCondition(age))
                 .add(" limit " + limit);
         return jdbc.query(select.text(), (row, number) -> row.getString(1), select.values());
     }
 
     int deleteIfUnused(JdbcOperations jdbc, List<String> ids, Duration age) {
-        return dialect.update(jdbc, deleteStatement(ids).add(" and ").add(isUnused(age)), Commit.MAY_BE_LOST);
+        return dialect.update(jdbc, deleteStatement(ids).add(" and ").add(unusedCondition(age)), Commit.MAY_BE_LOST);
     }
 
-    private Sql isUnused(Duration age) {
+    private Sql unusedCondition(Duration age) {
         return new Sql(
                 "lease_until < " + now + " - ? and token_base < " + now + " - ?", Sql.micros(age), Sql.micros(age));
     }

@@ -135,7 +135,7 @@ record MySqlDialect() implements Dialect {
      * would block each other.
      */
     @Override
-    public boolean raise(JdbcOperations jdbc, Mark mark) {
+    public boolean raiseMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
         String upsert = mark.insert("", "last_insert_id(?)")
                 + " on duplicate key update %1$s = if(%1$s %2$s values(%1$s), last_insert_id(values(%1$s)), %1$s + last_insert_id(0))"
                         .formatted(mark.column(), mark.operator());

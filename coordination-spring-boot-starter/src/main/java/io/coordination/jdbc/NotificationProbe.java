@@ -25,7 +25,7 @@ final class NotificationProbe {
     /** Limits retries, because PgBouncer logs every notification it drops. */
     private static final long PAUSE_AFTER_FAILURE = TimeUnit.MINUTES.toNanos(1);
 
-    private final OwnConnections database;
+    private final AutoCommitRunner database;
     private final String channel;
     private final Consumer<PGNotification> otherNotifications;
     private long sentCount;
@@ -33,7 +33,7 @@ final class NotificationProbe {
     private long testedAt;
 
     /** @param otherNotifications receives the notifications that arrive on other channels during a test */
-    NotificationProbe(OwnConnections database, String address, Consumer<PGNotification> otherNotifications) {
+    NotificationProbe(AutoCommitRunner database, String address, Consumer<PGNotification> otherNotifications) {
         this.database = database;
         this.channel = "coordination_probe_" + address;
         this.otherNotifications = otherNotifications;

@@ -23,12 +23,12 @@ final class OutboxKeys {
         loggedPrefix = clusterPrefix + "log:";
     }
 
-    String unlogged() {
+    String newUnloggedKey() {
         return (hasCluster ? clusterPrefix : "") + UUID.randomUUID();
     }
 
     /** Keys increase over time, so that new rows share index pages. */
-    String logged(long time) {
+    String newLoggedKey(long time) {
         return loggedPrefix
                 + HexFormat.of().toHexDigits(time)
                 + HexFormat.of().toHexDigits(UUID.randomUUID().getLeastSignificantBits());
@@ -39,18 +39,18 @@ final class OutboxKeys {
     }
 
     /** Returns the condition that matches this cluster's rows. Rows written by release 0.2 belong to every cluster. */
-    Sql belongsToCluster() {
+    Sql clusterCondition() {
         return hasCluster
                 ? new Sql("(id like ? or id not like '" + "_".repeat(CLUSTER_LENGTH) + ":%')", clusterPrefix + "%")
                 : new Sql("1 = 1");
     }
 
-    Sql isUnlogged() {
-        return belongsToCluster().add(" and id not like ?", loggedPrefix + "%");
+    Sql unloggedCondition() {
+        return clusterCondition().add(" and id not like ?", loggedPrefix + "%");
     }
 
     /** Returns the expression for a row's key once the row has been copied into the log. */
-    Sql asLogged() {
+    Sql loggedKeyExpression() {
         return new Sql("concat(cast(? as char(" + loggedPrefix.length() + ")), right(id, 36))", loggedPrefix);
     }
 }

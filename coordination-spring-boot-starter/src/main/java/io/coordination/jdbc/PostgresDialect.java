@@ -321,7 +321,7 @@ record PostgresDialect() implements Dialect {
     }
 
     @Override
-    public boolean raise(JdbcOperations jdbc, Mark mark) {
+    public boolean raiseMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
         String upsert = mark.insert(" as mark", "?")
                 + " on conflict (id) do update set %1$s = excluded.%1$s where mark.%1$s %2$s excluded.%1$s"
                         .formatted(mark.column(), mark.operator());

@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 /** Sends packets as PostgreSQL notifications. They are received on the connection that listens for wake-ups. */
 final class PostgresMailbox implements Mailbox {
     private final String address = new SecureNonces().hex();
-    final OwnConnections database;
+    final AutoCommitRunner database;
 
     /** Set on every send. A response is then expected, so a lack of traffic suggests a broken connection. */
     final AtomicBoolean hasSent = new AtomicBoolean();
 
     volatile Consumer<String> receiver = text -> {};
 
-    PostgresMailbox(OwnConnections database) {
+    PostgresMailbox(AutoCommitRunner database) {
         this.database = database;
     }
 

@@ -37,7 +37,7 @@ public final class PostgresWakeUps implements AutoCloseable {
     private static final long RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final DataSource listenerDataSource;
-    private final OwnConnections database;
+    private final AutoCommitRunner database;
     private final SharedWakeUps wakeUps;
     private final PostgresMailbox mailbox;
     private final NotificationStatus status;
@@ -64,7 +64,7 @@ public final class PostgresWakeUps implements AutoCloseable {
      */
     public PostgresWakeUps(DataSource dataSource, DataSource listenerDataSource, ProcessId self, Duration timeout) {
         this.listenerDataSource = listenerDataSource;
-        this.database = new OwnConnections(dataSource, timeout);
+        this.database = new AutoCommitRunner(dataSource, timeout);
         this.wakeUps = SharedWakeUps.exposed(self, this::send);
         this.mailbox = new PostgresMailbox(database);
         this.status = new NotificationStatus(wakeUps::setReceiving);

@@ -51,12 +51,12 @@ public final class SpringTransactions implements OperationSurroundings, Transact
 
     @Override
     public @Nullable Runnable join(Consumer<Boolean> completionCallback) {
-        return isInTransaction() ? Outcome.addListenerFirst(completionCallback) : null;
+        return isInTransaction() ? TransactionOutcome.addListenerFirst(completionCallback) : null;
     }
 
     @Override
     public @Nullable Runnable afterCompletion(Consumer<Boolean> committed) {
-        return isInTransaction() ? Outcome.addListener(committed) : null;
+        return isInTransaction() ? TransactionOutcome.addListener(committed) : null;
     }
 
     private static boolean isInTransaction() {
@@ -66,7 +66,7 @@ public final class SpringTransactions implements OperationSurroundings, Transact
 
     @Override
     public boolean hasRoom() {
-        return Outcome.hiddenResources().keySet().stream()
+        return TransactionOutcome.hiddenResources().keySet().stream()
                 .noneMatch(key -> key instanceof DataSource dataSource && !hasSpareConnection.test(dataSource));
     }
 
@@ -74,6 +74,6 @@ public final class SpringTransactions implements OperationSurroundings, Transact
     public Runnable leaveEnded() {
         boolean hasEnded = TransactionSynchronizationManager.isActualTransactionActive()
                 && !TransactionSynchronizationManager.isSynchronizationActive();
-        return hasEnded ? Outcome.hideTransaction() : () -> {};
+        return hasEnded ? TransactionOutcome.hideTransaction() : () -> {};
     }
 }

@@ -107,12 +107,12 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
     }
 
     /** Returns the suffix for the column list of an insert. */
-    String lastColumn() {
+    String columnSuffix() {
         return application.isEmpty() ? "" : ", application";
     }
 
     /** Returns the suffix for the value list of an insert. */
-    String lastValue() {
+    String valueSuffix() {
         return application.isEmpty() ? "" : ", '" + application.replaceAll("[^\\w .:-]", "?") + "'";
     }
 }

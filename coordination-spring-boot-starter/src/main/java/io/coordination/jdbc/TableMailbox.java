@@ -34,7 +34,7 @@ public final class TableMailbox implements Mailbox {
     private static final Duration RETENTION = Duration.ofMinutes(1);
 
     private final String address;
-    private final OwnConnections database;
+    private final AutoCommitRunner database;
     private final String table;
     private final FeatureTables tables;
     private final String warningPrefix;
@@ -46,11 +46,11 @@ public final class TableMailbox implements Mailbox {
 
     /** Creates a mailbox. The table is used only between instances that have no direct link. */
     public TableMailbox(DataSource dataSource, MailboxTable table, Duration timeout) {
-        this(new OwnConnections(dataSource, timeout), table, new SecureNonces().hex(), "");
+        this(new AutoCommitRunner(dataSource, timeout), table, new SecureNonces().hex(), "");
     }
 
     /** @param warningPrefix the start of the warning that is logged if the table is missing */
-    TableMailbox(OwnConnections database, MailboxTable table, String address, String warningPrefix) {
+    TableMailbox(AutoCommitRunner database, MailboxTable table, String address, String warningPrefix) {
         this.tables = new FeatureTables(table.name(), MailboxTable.DEFAULT_NAME);
         this.database = database;
         this.table = table.name();

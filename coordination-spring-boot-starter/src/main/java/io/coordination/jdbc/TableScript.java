@@ -55,7 +55,7 @@ public final class TableScript {
                 + renameHint(" That script has %s in place of %s.");
     }
 
-    boolean isForThisDatabase() {
+    boolean isDatabaseSupported() {
         return database != null;
     }
 

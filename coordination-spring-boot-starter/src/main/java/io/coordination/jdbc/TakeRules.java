@@ -14,18 +14,18 @@ package io.coordination.jdbc;
  *       untrusted.
  * </ul>
  *
- * @param lastColumn the application-specific suffix for the column list of an insert
- * @param lastValue the matching suffix for the value list
+ * @param columnSuffix the application-specific suffix for the column list of an insert
+ * @param valueSuffix the matching suffix for the value list
  * @param now the SQL expression for the current database time
  */
-record TakeRules(String table, String lastColumn, String lastValue, String now) {
+record TakeRules(String table, String columnSuffix, String valueSuffix, String now) {
 
     static final String COLUMNS =
             "id, lock_name, lock_key, owner, ticket, thread, token_base, lease_until, next_owner, next_ticket, others_wait";
 
     /** Returns the column list of an insert, in parentheses. */
     String columns() {
-        return "(" + COLUMNS + lastColumn + ")";
+        return "(" + COLUMNS + columnSuffix + ")";
     }
 
     /**
@@ -35,7 +35,7 @@ record TakeRules(String table, String lastColumn, String lastValue, String now) 
      * @param tokenBase an expression that evaluates to the current time
      */
     String row(String claim, String tokenBase, String lease) {
-        return claim + ", " + tokenBase + ", " + now + " + " + lease + ", '', 0, 0" + lastValue;
+        return claim + ", " + tokenBase + ", " + now + " + " + lease + ", '', 0, 0" + valueSuffix;
     }
 
     /**
@@ -45,10 +45,10 @@ record TakeRules(String table, String lastColumn, String lastValue, String now) 
      *
      * @param held the qualifier for columns of the stored row, or an empty string if columns reflect the preceding
      *     assignments
-     * @param asked the template for a column of the new row, with {@code $1} for the column name. The token base of the
+     * @param newColumnTemplate the template for a column of the new row, with {@code $1} for the column name. The token base of the
      *     new row is the current time
      */
-    static String changes(String held, String asked) {
+    static String changes(String held, String newColumnTemplate) {
         String sameOwner = "held.owner = asked.owner";
         String free =
                 "held.lease_until <= asked.token_base and (held.next_ticket = 0 or held.next_ticket >= asked.ticket"
@@ -79,6 +79,6 @@ record TakeRules(String table, String lastColumn, String lastValue, String now) 
                 + " then asked.ticket else held.next_ticket end"
                 + ", lease_until = case when " + isOwner
                 + " then greatest(held.lease_until, asked.lease_until) else held.lease_until end";
-        return changes.replace("held.", held).replaceAll("asked\\.(\\w+)", asked);
+        return changes.replace("held.", held).replaceAll("asked\\.(\\w+)", newColumnTemplate);
     }
 }

@@ -96,8 +96,8 @@ final class JedisAccess {
             try (RedisConnection connection = factory.getConnection()) {
                 if (connection.getNativeConnection() instanceof UnifiedJedis cluster) {
                     try (AbstractPipeline pipeline = pipelineOf(cluster)) {
-                        invocations.forEach(each -> responses.put(
-                                each, pipeline.evalsha(script.text().getSha1(), each.keys(), each.arguments())));
+                        invocations.forEach(invocation -> responses.put(
+                                invocation, pipeline.evalsha(script.text().getSha1(), invocation.keys(), invocation.arguments())));
                     }
                 }
             } catch (RuntimeException failure) {

@@ -79,9 +79,9 @@ final class LettuceDriver implements RedisDriver {
 
     private List<CompletableFuture<List<?>>> run(OpenConnection open, Script script, List<Invocation> invocations) {
         List<CompletableFuture<List<Object>>> sent =
-                invocations.stream().map(each -> send(open, script, each)).toList();
+                invocations.stream().map(element -> send(open, script, element)).toList();
         Object unused = withTimeout(CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)))
-                .whenComplete((all, failure) -> {
+                .whenComplete((ignored, failure) -> {
                     if (failure instanceof TimeoutException) {
                         sent.forEach(reply -> reply.completeExceptionally(failure));
                     }
@@ -262,9 +262,9 @@ final class LettuceDriver implements RedisDriver {
 
     private static List<?> decode(List<?> reply) {
         return reply.stream()
-                .map(each -> each instanceof byte[] text
+                .map(element -> element instanceof byte[] text
                         ? new String(text, StandardCharsets.UTF_8)
-                        : each instanceof List<?> list ? decode(list) : each)
+                        : element instanceof List<?> list ? decode(list) : element)
                 .toList();
     }
 }

@@ -79,11 +79,11 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
 
     @Override
     public void stop() {
-        RedisSubscription last = subscription;
+        RedisSubscription current = subscription;
         subscription = null;
-        if (last != null) {
-            last.stop();
-            last.firstAttempt.complete(null);
+        if (current != null) {
+            current.stop();
+            current.firstAttempt.complete(null);
         }
     }
 

@@ -42,10 +42,10 @@ final class RedisSubscription {
 
     void stop() {
         stopped.countDown();
-        RedisDriver.ChannelSubscription last = activeSubscription;
-        if (last != null) {
+        RedisDriver.ChannelSubscription current = activeSubscription;
+        if (current != null) {
             // Close the subscription before the application closes its client
-            last.close();
+            current.close();
         }
     }
 

@@ -64,10 +64,10 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
 
     @Override
     public void stop() {
-        RedisSubscription last = subscription;
+        RedisSubscription current = subscription;
         subscription = null;
-        if (last != null) {
-            last.stop();
+        if (current != null) {
+            current.stop();
         }
     }
 

@@ -15,15 +15,15 @@ record Script(RedisScript<List> text) {
 
     /** Concatenates the given files into one script. */
     static Script read(String... names) {
-        return new Script(RedisScript.of(Stream.of(names).map(Script::file).collect(Collectors.joining()), List.class));
+        return new Script(RedisScript.of(Stream.of(names).map(Script::readFile).collect(Collectors.joining()), List.class));
     }
 
-    private static String file(String name) {
-        ClassPathResource file = new ClassPathResource("io/coordination/redis/" + name + ".lua");
+    private static String readFile(String name) {
+        ClassPathResource readFile = new ClassPathResource("io/coordination/redis/" + name + ".lua");
         try {
-            return file.getContentAsString(StandardCharsets.UTF_8);
+            return readFile.getContentAsString(StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException("The script " + file + " could not be read.", e);
+            throw new UncheckedIOException("The script " + readFile + " could not be read.", e);
         }
     }
 }

@@ -88,14 +88,14 @@ final class TemplateDriver implements RedisDriver {
     @Override
     public List<Properties> info(String section) {
         @Nullable
-        Properties all = redis.execute((RedisCallback<Properties>)
+        Properties info = redis.execute((RedisCallback<Properties>)
                 connection -> connection.serverCommands().info(section));
         Map<String, Properties> byServer = new HashMap<>();
-        for (String name : all == null ? Set.<String>of() : all.stringPropertyNames()) {
+        for (String name : info == null ? Set.<String>of() : info.stringPropertyNames()) {
             int dot = name.lastIndexOf('.');
             byServer.computeIfAbsent(name.substring(0, dot + 1), server -> new Properties())
                     .setProperty(
-                            name.substring(dot + 1), Objects.requireNonNull(all).getProperty(name));
+                            name.substring(dot + 1), Objects.requireNonNull(info).getProperty(name));
         }
         return List.copyOf(byServer.values());
     }

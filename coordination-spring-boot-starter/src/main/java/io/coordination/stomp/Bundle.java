@@ -38,18 +38,18 @@ final class Bundle extends WireReader {
      * {@return the index after the last frame that fits into a bundle starting at {@code first}, or {@code first} if
      * that frame must be sent alone}
      */
-    static int end(List<Frame> frames, int first) {
+    static int endIndex(List<Frame> frames, int first) {
         int bytes = 0;
-        int end = first;
-        while (end < frames.size()) {
-            Frame frame = frames.get(end);
+        int endIndex = first;
+        while (endIndex < frames.size()) {
+            Frame frame = frames.get(endIndex);
             bytes += maxEncodedSize(frame);
             if (bytes > Body.LONGEST || !(frame instanceof Message || frame instanceof Acknowledged)) {
                 break;
             }
-            end++;
+            endIndex++;
         }
-        return end;
+        return endIndex;
     }
 
     private static int maxEncodedSize(Frame frame) {

@@ -116,7 +116,7 @@ final class Connection implements SocketLoop.Socket {
     }
 
     /** Schedules a task that is cancelled when the connection closes. */
-    void after(Duration delay, Runnable task) {
+    void schedule(Duration delay, Runnable task) {
         loop.after(delay, this, task);
         if (closed.get()) {
             loop.cancel(this);
@@ -161,7 +161,7 @@ final class Connection implements SocketLoop.Socket {
     private void scheduleWriteTimeout(Duration time) {
         if (!isTimeoutScheduled) {
             isTimeoutScheduled = true;
-            after(time, this::checkWriteTimeout);
+            schedule(time, this::checkWriteTimeout);
         }
     }
 

@@ -60,7 +60,7 @@ final class Dialer {
                     InetAddress resolved = resolver.resolve(target.getHost());
                     loop.execute(() -> new DialAttempt(target, listener).begin(resolved));
                 } catch (UnknownHostException | InterruptedException unknown) {
-                    reportFailure(listener, problem(target, unknown));
+                    reportFailure(listener, describeFailure(target, unknown));
                 }
             });
         } catch (IllegalArgumentException e) {
@@ -94,7 +94,7 @@ final class Dialer {
         pipes.close();
     }
 
-    private static String problem(URI address, Throwable failure) {
+    private static String describeFailure(URI address, Throwable failure) {
         String detail = Texts.failure(failure);
         boolean isCutOff =
                 failure instanceof EOFException && address.getScheme().equals("wss");
@@ -117,7 +117,7 @@ final class Dialer {
                 + " wss or ws.";
     }
 
-    private static String problem(URI address, int status) {
+    private static String describeFailure(URI address, int status) {
         String prefix = address + " responded with " + status;
         return switch (status) {
             case 401, 403 ->
@@ -203,7 +203,7 @@ final class Dialer {
                     handleResponse(response, connection, bytes);
                 }
             } catch (BadInputException e) {
-                abort(problem(target, e));
+                abort(describeFailure(target, e));
             }
         }
 
@@ -211,7 +211,7 @@ final class Dialer {
                 throws BadInputException {
             int status = HttpUpgrade.status(response);
             if (status != SWITCHING_PROTOCOLS) {
-                abort(problem(target, status));
+                abort(describeFailure(target, status));
                 return;
             }
             HttpUpgrade.validateResponse(response, key);
@@ -229,7 +229,7 @@ final class Dialer {
         @Override
         public void failed(IOException failure) {
             if (!isFinished) {
-                abort(problem(target, failure));
+                abort(describeFailure(target, failure));
             }
         }
 

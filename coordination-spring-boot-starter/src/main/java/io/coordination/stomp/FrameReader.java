@@ -20,8 +20,8 @@ final class FrameReader {
     private static final byte[] CONTENT_LENGTH = "content-length:".getBytes(StandardCharsets.US_ASCII);
     private static final int INITIAL_BUFFER_SIZE = 512;
 
-    private enum Part {
-        BETWEEN,
+    private enum ParserState {
+        BETWEEN_FRAMES,
         HEAD,
         BODY_OF_KNOWN_LENGTH,
         BODY_UP_TO_NUL,
@@ -40,7 +40,7 @@ final class FrameReader {
     private int size;
     private int lineStart;
     private byte[] body = {};
-    private Part part = Part.BETWEEN;
+    private ParserState state = ParserState.BETWEEN_FRAMES;
     private int lines;
     private int length;
     private int remaining;
@@ -88,7 +88,7 @@ final class FrameReader {
      */
     private @Nullable StompFrame next(ByteBuffer bytes) throws BadInputException {
         while (bytes.hasRemaining()) {
-            if (part == Part.BODY_OF_KNOWN_LENGTH) {
+            if (state == ParserState.BODY_OF_KNOWN_LENGTH) {
                 consumeBody(bytes);
             } else if (consume(bytes.get())) {
                 return completeFrame();
@@ -101,26 +101,26 @@ final class FrameReader {
         // The head ends with an empty line
         String head = new String(buffer, 0, lineStart, StandardCharsets.UTF_8);
         int begin = lineStart + (buffer[lineStart] == '\r' ? 2 : 1);
-        byte[] content = part == Part.BODY_UP_TO_NUL ? Arrays.copyOfRange(buffer, begin, size - 1) : body;
+        byte[] content = state == ParserState.BODY_UP_TO_NUL ? Arrays.copyOfRange(buffer, begin, size - 1) : body;
         size = 0;
         body = new byte[0];
-        part = Part.BETWEEN;
+        state = ParserState.BETWEEN_FRAMES;
         return StompCodec.read(head, Body.of(content));
     }
 
     /** Consumes one byte and returns whether the frame is complete. */
     private boolean consume(byte octet) throws BadInputException {
-        if (part == Part.BETWEEN) {
+        if (state == ParserState.BETWEEN_FRAMES) {
             if (octet == '\n' || octet == '\r') {
                 return false;
             }
-            part = Part.HEAD;
+            state = ParserState.HEAD;
             lines = 0;
             length = -1;
             lineStart = 0;
         }
         append(octet);
-        if (part == Part.HEAD) {
+        if (state == ParserState.HEAD) {
             if (octet == 0) {
                 throw BadInputException.malformed("A frame ends within its headers.");
             } else if (size > Limits.HEAD_BYTES) {
@@ -132,7 +132,7 @@ final class FrameReader {
             return false;
         } else if (octet == 0) {
             return true;
-        } else if (part == Part.AFTER_BODY) {
+        } else if (state == ParserState.AFTER_BODY) {
             throw BadInputException.malformed("A frame is longer than its content-length.");
         } else if (++length > bodyLimit()) {
             throw bodyTooLarge(length);
@@ -169,12 +169,12 @@ final class FrameReader {
 
     private void beginBody() {
         if (length < 0) {
-            part = Part.BODY_UP_TO_NUL;
+            state = ParserState.BODY_UP_TO_NUL;
             length = 0;
         } else {
             remaining = length;
             body = new byte[length];
-            part = length == 0 ? Part.AFTER_BODY : Part.BODY_OF_KNOWN_LENGTH;
+            state = length == 0 ? ParserState.AFTER_BODY : ParserState.BODY_OF_KNOWN_LENGTH;
         }
     }
 
@@ -182,7 +182,7 @@ final class FrameReader {
         int count = Math.min(remaining, bytes.remaining());
         bytes.get(body, length - remaining, count);
         remaining -= count;
-        part = remaining == 0 ? Part.AFTER_BODY : part;
+        state = remaining == 0 ? ParserState.AFTER_BODY : state;
     }
 
     private int parseContentLength(String value) throws BadInputException {

@@ -150,7 +150,7 @@ final class Hub {
 
         IncomingRequest(Connection connection) {
             this.connection = connection;
-            connection.after(Limits.CONNECT_TIMEOUT, () -> {
+            connection.schedule(Limits.CONNECT_TIMEOUT, () -> {
                 report(Cause.TOO_LATE, "it sent no request within " + Limits.CONNECT_TIMEOUT.toSeconds() + " s.");
                 connection.close();
             });
@@ -197,7 +197,7 @@ final class Hub {
         private void refuse(String status) {
             respond("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
             connection.shutdownOutput();
-            connection.after(Limits.CLOSE_TIMEOUT, connection::close);
+            connection.schedule(Limits.CLOSE_TIMEOUT, connection::close);
         }
 
         private void respond(String response) {

@@ -31,7 +31,7 @@ final class MessagePacker {
         out.clear();
         int next = 0;
         while (next < frames.size()) {
-            int end = conversation.supportsBundles() ? Bundle.end(frames, next) : next;
+            int end = conversation.supportsBundles() ? Bundle.endIndex(frames, next) : next;
             if (end == next) {
                 conversation.toStomp(frames.get(next++)).forEach(frame -> append(frame, asText, messages));
             } else {

@@ -8,20 +8,20 @@ import java.nio.channels.ByteChannel;
 final class MeteredSocket implements ByteChannel {
 
     @FunctionalInterface
-    interface Check {
+    interface ReadListener {
 
         /** Called on the loop thread before TLS parses the new bytes. Throwing an exception fails the read. */
         void received(MeteredSocket socket) throws IOException;
     }
 
     private final ByteChannel socket;
-    private final Check check;
+    private final ReadListener readListener;
     private volatile boolean isInHandshake = true;
     private int received;
 
-    MeteredSocket(ByteChannel socket, Check check) {
+    MeteredSocket(ByteChannel socket, ReadListener readListener) {
         this.socket = socket;
-        this.check = check;
+        this.readListener = readListener;
     }
 
     /** {@return the bytes received so far; 0 after the handshake} */
@@ -38,7 +38,7 @@ final class MeteredSocket implements ByteChannel {
         int count = socket.read(bytes);
         if (count > 0 && isInHandshake) {
             received += count;
-            check.received(this);
+            readListener.received(this);
         }
         return count;
     }

@@ -30,7 +30,7 @@ final class OpenPipes {
         if (closed) {
             pipe.close();
         }
-        var unused = pipe.end.whenComplete((result, failure) -> pipes.remove(pipe));
+        var unused = pipe.closeFuture.whenComplete((result, failure) -> pipes.remove(pipe));
         pipe.open(initialBytes);
     }
 
@@ -40,7 +40,7 @@ final class OpenPipes {
         List<StompPipe> open = List.copyOf(pipes);
         open.forEach(StompPipe::closeAsync);
         try {
-            CompletableFuture.allOf(open.stream().map(pipe -> pipe.end).toArray(CompletableFuture<?>[]::new))
+            CompletableFuture.allOf(open.stream().map(pipe -> pipe.closeFuture).toArray(CompletableFuture<?>[]::new))
                     .get(1, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException | InterruptedException e) {
             open.forEach(pipe -> pipe.abort("closed locally"));

@@ -54,15 +54,15 @@ final class StompCodec {
     }
 
     private static void escape(StringBuilder target, String text, StompCommand command) {
-        int plain = 0;
+        int unescaped = 0;
         for (int i = 0; command.escapes() && i < text.length(); i++) {
             char next = text.charAt(i);
             if (next == '\\' || next == ':' || next == '\r' || next == '\n') {
-                target.append(text, plain, i).append('\\').append(ESCAPES.charAt(ESCAPED.indexOf(next)));
-                plain = i + 1;
+                target.append(text, unescaped, i).append('\\').append(ESCAPES.charAt(ESCAPED.indexOf(next)));
+                unescaped = i + 1;
             }
         }
-        target.append(text.substring(plain));
+        target.append(text.substring(unescaped));
     }
 
     /** @param head the command and header lines, including their line terminators */
@@ -110,19 +110,19 @@ final class StompCodec {
         if (next < 0 || !command.escapes()) {
             return text;
         }
-        StringBuilder plain = new StringBuilder(text.length());
+        StringBuilder unescaped = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) != '\\') {
-                plain.append(text.charAt(i));
+                unescaped.append(text.charAt(i));
                 continue;
             }
             int escape = ++i < text.length() ? ESCAPES.indexOf(text.charAt(i)) : -1;
             if (escape < 0) {
                 throw BadInputException.malformed("A header contains an escape sequence that STOMP does not define.");
             }
-            plain.append(ESCAPED.charAt(escape));
+            unescaped.append(ESCAPED.charAt(escape));
         }
-        return plain.toString();
+        return unescaped.toString();
     }
 
     private static void requireMimeType(@Nullable String type) throws BadInputException {

@@ -36,7 +36,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     final Conversation conversation;
 
     /** Completes when the listener has been notified of the close. */
-    final CompletableFuture<Void> end = new CompletableFuture<>();
+    final CompletableFuture<Void> closeFuture = new CompletableFuture<>();
 
     private final Connection connection;
     private final boolean isClient;
@@ -165,7 +165,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     @Override
     public void startHeartbeats(Duration interval) {
         // Send slightly early to allow for network latency
-        connection.after(interval.multipliedBy(4).dividedBy(5), () -> {
+        connection.schedule(interval.multipliedBy(4).dividedBy(5), () -> {
             if (!ended.get()) {
                 if (pendingReplies.get() == 0) {
                     reply(new MessagePacker.Packed(ByteBuffer.wrap(new byte[] {'\n'}), text));
@@ -180,7 +180,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         int count = bytes.remaining();
         try {
             webSocket.read(bytes);
-        } catch (WebSocketCodec.Violation e) {
+        } catch (WebSocketCodec.ProtocolViolationException e) {
             refuse(e.code, Cause.MALFORMED, "the other end violated the WebSocket protocol: " + e.getMessage());
         }
         recordAcceptance();
@@ -274,7 +274,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     private void closeGracefully(String reason, String remoteReason) {
         closeReason = reason;
         sendClose(WebSocketCodec.NORMAL, remoteReason);
-        connection.after(Limits.CLOSE_TIMEOUT, () -> abort(reason));
+        connection.schedule(Limits.CLOSE_TIMEOUT, () -> abort(reason));
     }
 
     private void sendClose(int code, String reason) {
@@ -310,7 +310,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         } catch (RuntimeException e) {
             LOG.error("Failed to process the closing of the link to {}. Please report this.", remote(), e);
         } finally {
-            end.complete(null);
+            closeFuture.complete(null);
         }
     }
 }

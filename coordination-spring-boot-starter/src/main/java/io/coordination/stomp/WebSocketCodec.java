@@ -31,11 +31,11 @@ final class WebSocketCodec {
 
     private static final int OPCODE_MASK = 0x0f;
     private static final int RESERVED = 0x70;
-    private static final int LAST = 0x80;
+    private static final int FIN = 0x80;
     private static final int MASKED = 0x80;
     private static final int SHORT_LENGTH = 0x7f;
-    private static final int LENGTH_OF_TWO_BYTES = 126;
-    private static final int LENGTH_OF_EIGHT_BYTES = 127;
+    private static final int EXTENDED_LENGTH_16 = 126;
+    private static final int EXTENDED_LENGTH_64 = 127;
     private static final int MAX_CONTROL_PAYLOAD = 125;
     private static final int MAX_HEAD_BYTES = 14;
     private static final int DECODE_BUFFER_SIZE = 512;
@@ -44,14 +44,14 @@ final class WebSocketCodec {
     private static final SecureRandom KEYS = new SecureRandom();
 
     /** Thrown when the remote end violates RFC 6455. */
-    static final class Violation extends ProtocolException {
+    static final class ProtocolViolationException extends ProtocolException {
 
         private static final long serialVersionUID = 1L;
 
         /** The code to send in the close frame. */
         final int code;
 
-        Violation(int code, String problem) {
+        ProtocolViolationException(int code, String problem) {
             super(problem);
             this.code = code;
         }
@@ -94,7 +94,7 @@ final class WebSocketCodec {
     }
 
     /** Consumes all of the given bytes and unmasks them in place. Bytes after a close frame are ignored. */
-    void read(ByteBuffer bytes) throws Violation {
+    void read(ByteBuffer bytes) throws ProtocolViolationException {
         while (bytes.hasRemaining() && !isClosed) {
             if (isInPayload) {
                 consumePayload(bytes);
@@ -114,19 +114,19 @@ final class WebSocketCodec {
         }
         int length = head.get(1) & SHORT_LENGTH;
         int extendedLengthBytes =
-                length == LENGTH_OF_TWO_BYTES ? Short.BYTES : length == LENGTH_OF_EIGHT_BYTES ? Long.BYTES : 0;
+                length == EXTENDED_LENGTH_16 ? Short.BYTES : length == EXTENDED_LENGTH_64 ? Long.BYTES : 0;
         return 2 + extendedLengthBytes + ((head.get(1) & MASKED) == 0 ? 0 : Integer.BYTES);
     }
 
-    private void begin() throws Violation {
+    private void begin() throws ProtocolViolationException {
         int first = head.get(0);
         int length = head.get(1) & SHORT_LENGTH;
         boolean masked = (head.get(1) & MASKED) != 0;
         opcode = first & OPCODE_MASK;
-        isLast = (first & LAST) != 0;
-        remaining = length == LENGTH_OF_TWO_BYTES
+        isLast = (first & FIN) != 0;
+        remaining = length == EXTENDED_LENGTH_16
                 ? head.getShort(2) & 0xffff
-                : length == LENGTH_OF_EIGHT_BYTES ? head.getLong(2) : length;
+                : length == EXTENDED_LENGTH_64 ? head.getLong(2) : length;
         key = masked ? Integer.reverseBytes(head.getInt(head.position() - Integer.BYTES)) : 0;
         head.clear();
         require((first & RESERVED) == 0, "a frame sets the bits of an extension that was not negotiated");
@@ -148,19 +148,19 @@ final class WebSocketCodec {
         }
     }
 
-    private static void require(boolean isAllowed, String problem) throws Violation {
+    private static void require(boolean isAllowed, String problem) throws ProtocolViolationException {
         if (!isAllowed) {
-            throw new Violation(PROTOCOL_ERROR, problem);
+            throw new ProtocolViolationException(PROTOCOL_ERROR, problem);
         }
     }
 
-    private static void requireUtf8(boolean isValid, String problem) throws Violation {
+    private static void requireUtf8(boolean isValid, String problem) throws ProtocolViolationException {
         if (!isValid) {
-            throw new Violation(INVALID_TEXT, problem);
+            throw new ProtocolViolationException(INVALID_TEXT, problem);
         }
     }
 
-    private void consumePayload(ByteBuffer bytes) throws Violation {
+    private void consumePayload(ByteBuffer bytes) throws ProtocolViolationException {
         int size = (int) Math.min(remaining, bytes.remaining());
         ByteBuffer chunk = bytes.slice(bytes.position(), size);
         bytes.position(bytes.position() + size);
@@ -182,7 +182,7 @@ final class WebSocketCodec {
         }
     }
 
-    private void end() throws Violation {
+    private void end() throws ProtocolViolationException {
         isInPayload = false;
         if (opcode >= CLOSE) {
             byte[] payload = new byte[control.flip().remaining()];
@@ -202,7 +202,7 @@ final class WebSocketCodec {
     }
 
     /** @param payload the payload of a close frame: empty, or a code optionally followed by text */
-    private static String closeReason(byte[] payload) throws Violation {
+    private static String closeReason(byte[] payload) throws ProtocolViolationException {
         require(payload.length != 1, "a close frame has an incomplete code");
         ByteBuffer bytes = ByteBuffer.wrap(payload);
         int code = bytes.hasRemaining() ? bytes.getShort() & 0xffff : NORMAL;
@@ -222,7 +222,7 @@ final class WebSocketCodec {
     }
 
     /** A character may span two chunks. */
-    private void requireText(ByteBuffer chunk) throws Violation {
+    private void requireText(ByteBuffer chunk) throws ProtocolViolationException {
         CharBuffer scratch = CharBuffer.allocate(DECODE_BUFFER_SIZE);
         while (partialCharacter.position() > 0 && chunk.hasRemaining()) {
             decode(partialCharacter.put(chunk.get()).flip(), scratch);
@@ -233,7 +233,7 @@ final class WebSocketCodec {
     }
 
     /** Consumes all bytes except those of a trailing incomplete character. */
-    private void decode(ByteBuffer bytes, CharBuffer scratch) throws Violation {
+    private void decode(ByteBuffer bytes, CharBuffer scratch) throws ProtocolViolationException {
         CoderResult result;
         do {
             result = utf8Decoder.decode(bytes, scratch.clear(), false);
@@ -245,13 +245,13 @@ final class WebSocketCodec {
     static ByteBuffer head(int opcode, ByteBuffer payload, boolean isClient) {
         int length = payload.remaining();
         int masked = isClient ? MASKED : 0;
-        ByteBuffer head = ByteBuffer.allocate(MAX_HEAD_BYTES).put((byte) (LAST | opcode));
+        ByteBuffer head = ByteBuffer.allocate(MAX_HEAD_BYTES).put((byte) (FIN | opcode));
         if (length <= MAX_CONTROL_PAYLOAD) {
             head.put((byte) (masked | length));
         } else if (length <= 0xffff) {
-            head.put((byte) (masked | LENGTH_OF_TWO_BYTES)).putShort((short) length);
+            head.put((byte) (masked | EXTENDED_LENGTH_16)).putShort((short) length);
         } else {
-            head.put((byte) (masked | LENGTH_OF_EIGHT_BYTES)).putLong(length);
+            head.put((byte) (masked | EXTENDED_LENGTH_64)).putLong(length);
         }
         if (isClient) {
             int key = KEYS.nextInt();

@@ -8,7 +8,7 @@ import javax.tools.SimpleJavaFileObject;
 
 /**
  * Wraps a Java example in a class. Blocks that start like a class member become members; all others form the body of a
- * method. The example can use the imports below, its own imports, and the members of {@link Surroundings}.
+ * method. The example can use the imports below, its own imports, and the members of {@link ExampleFixture}.
  */
 final class ExampleClass extends SimpleJavaFileObject {
 

@@ -67,7 +67,7 @@ class ExamplesTests {
             Class<?> type = loader.loadClass("io.coordination.docs." + ExampleClass.nameOf(example));
             new ApplicationContextRunner()
                     .withClassLoader(loader)
-                    .withUserConfiguration(type, Surroundings.Shop.class, Application.class)
+                    .withUserConfiguration(type, ExampleFixture.Shop.class, Application.class)
                     .withPropertyValues(
                             "coordination.store=jdbc",
                             "coordination.peers.enabled=false",
@@ -82,7 +82,7 @@ class ExamplesTests {
                         for (Method method : type.getDeclaredMethods()) {
                             call(method, context);
                         }
-                        List<String> calls = context.getBean(Surroundings.Shop.class).done;
+                        List<String> calls = context.getBean(ExampleFixture.Shop.class).done;
                         SHOP_CALL
                                 .matcher(example.text())
                                 .results()
@@ -98,9 +98,9 @@ class ExamplesTests {
      */
     private static void call(Method method, ApplicationContext context) throws Exception {
         CausalListener listener = method.getAnnotation(CausalListener.class);
-        if (listener != null && method.getParameterTypes()[0] == Surroundings.Order.class) {
+        if (listener != null && method.getParameterTypes()[0] == ExampleFixture.Order.class) {
             Object unused =
-                    context.getBean(CrossInstanceSynchronizer.class).publish(listener.topic(), Surroundings.ORDER);
+                    context.getBean(CrossInstanceSynchronizer.class).publish(listener.topic(), ExampleFixture.ORDER);
         } else if (listener == null
                 && !method.isSynthetic()
                 && !method.isAnnotationPresent(Bean.class)
@@ -109,7 +109,7 @@ class ExamplesTests {
             method.invoke(
                     context.getBean(method.getDeclaringClass()),
                     Stream.of(method.getParameterTypes())
-                            .map(type -> type == long.class ? Surroundings.ORDER.id() : Surroundings.ORDER)
+                            .map(type -> type == long.class ? ExampleFixture.ORDER.id() : ExampleFixture.ORDER)
                             .toArray());
         }
     }

@@ -4,8 +4,8 @@ import static io.coordination.journal.DurableOperationException.Reason.OTHER_ARG
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.AtomicOperation;
-import io.coordination.docs.Surroundings.Order;
-import io.coordination.docs.Surroundings.Receipt;
+import io.coordination.docs.ExampleFixture.Order;
+import io.coordination.docs.ExampleFixture.Receipt;
 import io.coordination.journal.DurableOperationException;
 import io.coordination.operation.OperationRejectedException;
 import jakarta.servlet.Filter;

@@ -39,12 +39,12 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 class AbortedTransactionTests {
 
     private final RealDatabase database;
-    private final DataSource data;
+    private final DataSource dataSource;
     private final JdbcTemplate jdbc;
     private final StateManagers managers = StateManagers.create();
     private final SharedStates states;
     private final AtomicInteger charged = new AtomicInteger();
-    private final String run = UUID.randomUUID().toString();
+    private final String runId = UUID.randomUUID().toString();
 
     private final StateDefinition<String, String> order = StateDefinition.<String, String>named("order")
             .initial("new")
@@ -68,10 +68,10 @@ class AbortedTransactionTests {
 
     AbortedTransactionTests(RealDatabase database) {
         this.database = database;
-        data = database.dataSource();
-        jdbc = new JdbcTemplate(data);
-        RealDatabase.run(data, StateTable.SCRIPT, sql -> sql);
-        states = new SharedStates(managers, new JdbcStateStore(data));
+        dataSource = database.dataSource();
+        jdbc = new JdbcTemplate(dataSource);
+        RealDatabase.run(dataSource, StateTable.SCRIPT, sql -> sql);
+        states = new SharedStates(managers, new JdbcStateStore(dataSource));
     }
 
     @AfterEach
@@ -81,15 +81,15 @@ class AbortedTransactionTests {
 
     @Test
     void deadlockVictimFailsAndIsRolledBack() throws Exception {
-        states.of(order, run + "a").fire("open").orThrow();
-        states.of(order, run + "b").fire("open").orThrow();
+        states.of(order, runId + "a").fire("open").orThrow();
+        states.of(order, runId + "b").fire("open").orThrow();
         CyclicBarrier bothHoldOneRow = new CyclicBarrier(2);
 
         List<Throwable> failures = new ArrayList<>();
-        for (CompletableFuture<Void> each :
+        for (CompletableFuture<Void> future :
                 List.of(reserveAndPay("a", "b", bothHoldOneRow), reserveAndPay("b", "a", bothHoldOneRow))) {
             try {
-                each.join();
+                future.join();
             } catch (CompletionException e) {
                 failures.add(e.getCause());
             }
@@ -104,7 +104,7 @@ class AbortedTransactionTests {
         CompletableFuture<Void> done = new CompletableFuture<>();
         new Thread(() -> {
                     try {
-                        TransactionScenario.transaction(data).executeWithoutResult(status -> {
+                        TransactionScenario.transaction(dataSource).executeWithoutResult(status -> {
                             if (database == RealDatabase.POSTGRESQL) {
                                 jdbc.execute("set local deadlock_timeout = 10");
                             }
@@ -124,7 +124,7 @@ class AbortedTransactionTests {
 
     @Test
     void lockTimeoutLeavesStateUnchangedAndUndoesActions() throws Exception {
-        states.of(order, run).fire("open").orThrow();
+        states.of(order, runId).fire("open").orThrow();
         try (HikariDataSource shortTimeout = new HikariDataSource()) {
             shortTimeout.setDataSource(database.unpooled());
             shortTimeout.setMaximumPoolSize(1);
@@ -134,29 +134,29 @@ class AbortedTransactionTests {
                         case POSTGRESQL -> "set lock_timeout = 10";
                         default -> "set innodb_lock_wait_timeout = 0";
                     });
-            SharedStates others = new SharedStates(managers, new JdbcStateStore(shortTimeout));
+            SharedStates otherStates = new SharedStates(managers, new JdbcStateStore(shortTimeout));
 
-            TransactionScenario.transaction(data).executeWithoutResult(status -> {
+            TransactionScenario.transaction(dataSource).executeWithoutResult(status -> {
                 fire("", "reserve");
-                assertThat(others.of(order, run).fireAsync("pay").join().status())
+                assertThat(otherStates.of(order, runId).fireAsync("pay").join().status())
                         .isEqualTo(TransitionStatus.CONFLICT);
             });
         }
         assertThat(charged).hasValue(0);
-        assertThat(states.of(order, run).state()).isEqualTo("reserved");
+        assertThat(states.of(order, runId).state()).isEqualTo("reserved");
     }
 
     @Test
-    void stateWithLongKeyChanges() {
+    void stateWithLongKeyCanChange() {
         String longKey = "k".repeat(600);
         fire(longKey + "1", "open");
-        assertThat(states.of(order, run + longKey + "1").state()).isEqualTo("open");
-        assertThat(states.of(order, run + longKey + "2").state()).isEqualTo("new");
+        assertThat(states.of(order, runId + longKey + "1").state()).isEqualTo("open");
+        assertThat(states.of(order, runId + longKey + "2").state()).isEqualTo("new");
     }
 
     @Test
     void snapshotConflictNeverCommitsPartOfTransaction() throws Exception {
-        states.of(order, run).fire("open").orThrow();
+        states.of(order, runId).fire("open").orThrow();
         try (HikariDataSource strict = new HikariDataSource()) {
             strict.setDataSource(database.unpooled());
             strict.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
@@ -167,9 +167,9 @@ class AbortedTransactionTests {
             try {
                 TransactionScenario.transaction(strict).executeWithoutResult(status -> {
                     sell(strict);
-                    AtomicStateManager<String, String> seen = snapshot.of(order, run);
+                    AtomicStateManager<String, String> manager = snapshot.of(order, runId);
                     CompletableFuture.runAsync(() -> fire("", "reserve")).join();
-                    assertThat(fire(seen, "pay").isDone()).isFalse();
+                    assertThat(fire(manager, "pay").isDone()).isFalse();
                     sell(strict);
                 });
             } catch (DataAccessException endOfTransaction) {
@@ -178,31 +178,31 @@ class AbortedTransactionTests {
         }
         assertThat(sales()).isIn(0, 2);
         assertThat(charged).hasValue(0);
-        assertThat(states.of(order, run).state()).isEqualTo("reserved");
+        assertThat(states.of(order, runId).state()).isEqualTo("reserved");
     }
 
     @Test
     void recoverableActionsAreUndoneAfterRollback() throws Exception {
-        states.of(order, run).fire("open").orThrow();
+        states.of(order, runId).fire("open").orThrow();
 
-        TransactionScenario.transaction(data).executeWithoutResult(status -> {
+        TransactionScenario.transaction(dataSource).executeWithoutResult(status -> {
             sell();
             fire("", "pay later");
             status.setRollbackOnly();
         });
 
         assertThat(charged).hasValue(1);
-        assertThat(states.of(order, run).state()).isEqualTo("open");
+        assertThat(states.of(order, runId).state()).isEqualTo("open");
         assertThat(charged).hasValue(0);
-        TransactionScenario.transaction(data).executeWithoutResult(status -> fire("", "pay later"));
-        assertThat(states.of(order, run).state()).isEqualTo("paid");
+        TransactionScenario.transaction(dataSource).executeWithoutResult(status -> fire("", "pay later"));
+        assertThat(states.of(order, runId).state()).isEqualTo("paid");
         assertThat(charged).hasValue(1);
     }
 
     /** Verifies that other callers can see that the actions have started, as they would after a crash. */
     private void charge() {
         charged.incrementAndGet();
-        assertThat(CompletableFuture.supplyAsync(() -> fire(states.of(order, run), "reserve"))
+        assertThat(CompletableFuture.supplyAsync(() -> fire(states.of(order, runId), "reserve"))
                         .join()
                         .status())
                 .isEqualTo(TransitionStatus.CONFLICT);
@@ -210,7 +210,7 @@ class AbortedTransactionTests {
 
     @Test
     void messageIsNotHandledIfItsTransactionWasRolledBack() throws Exception {
-        JdbcInbox inbox = new JdbcInbox(data, new JdbcTransactionManager(data), run);
+        JdbcInbox inbox = new JdbcInbox(dataSource, new JdbcTransactionManager(dataSource), runId);
         MessageId message = new MessageId(new ProcessId("box-b", 17), 1);
 
         assertThatThrownBy(() -> inbox.handleOnce("board", message, () -> {
@@ -233,7 +233,7 @@ class AbortedTransactionTests {
     }
 
     private void fire(String key, String event) {
-        fire(states.of(order, run + key), event).orThrow();
+        fire(states.of(order, runId + key), event).orThrow();
     }
 
     private static TransitionResult<String> fire(AtomicStateManager<String, String> order, String event) {
@@ -253,15 +253,15 @@ class AbortedTransactionTests {
     }
 
     private void sell() {
-        sell(data);
+        sell(dataSource);
     }
 
     private void sell(DataSource pool) {
-        new JdbcTemplate(pool).update("insert into sale (seat, token) values (?, 1)", run);
+        new JdbcTemplate(pool).update("insert into sale (seat, token) values (?, 1)", runId);
     }
 
     private int sales() {
-        Integer count = jdbc.queryForObject("select count(*) from sale where seat = ?", Integer.class, run);
+        Integer count = jdbc.queryForObject("select count(*) from sale where seat = ?", Integer.class, runId);
         return count == null ? 0 : count;
     }
 }

@@ -127,11 +127,11 @@ class BatchesTests {
     private static <T> List<T> runConcurrently(Stream<Callable<List<T>>> calls) throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
-            List<T> all = new ArrayList<>();
+            List<T> results = new ArrayList<>();
             for (Future<List<T>> item : threads.invokeAll(calls.toList())) {
-                all.addAll(item.get());
+                results.addAll(item.get());
             }
-            return all;
+            return results;
         } finally {
             threads.shutdown();
         }

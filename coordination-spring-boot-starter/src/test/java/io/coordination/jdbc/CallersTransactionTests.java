@@ -129,12 +129,12 @@ class CallersTransactionTests {
         List<String> lines = EXPECTED.lines().toList();
         StringBuilder actual = new StringBuilder(lines.get(0)).append('\n');
         Iterator<String> rows = lines.listIterator(1);
-        for (TransactionScenario place : TransactionScenario.values()) {
+        for (TransactionScenario scenario : TransactionScenario.values()) {
             String expected = rows.next();
-            String name = place.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            String name = scenario.name().toLowerCase(Locale.ROOT).replace('_', ' ');
             StringBuilder line = new StringBuilder(String.format("%-36s", name));
             for (Call call : Call.values()) {
-                String outcome = outcome(place, call);
+                String outcome = outcome(scenario, call);
                 boolean isEither = expected.startsWith("either", line.length())
                         && Set.of("kept", "refused").contains(outcome);
                 line.append(String.format("%-9s", isEither ? "either" : outcome));
@@ -148,16 +148,16 @@ class CallersTransactionTests {
     void operationHoldsItsKeyUntilTheTransactionEnds() {
         List<TransactionScenario> checked = new ArrayList<>();
         List<TransactionScenario> notHeld = new ArrayList<>();
-        for (TransactionScenario place : TransactionScenario.values()) {
-            Operation<Boolean> operation = Operation.of("pay", context -> true).withKey(place.name());
+        for (TransactionScenario scenario : TransactionScenario.values()) {
+            Operation<Boolean> operation = Operation.of("pay", context -> true).withKey(scenario.name());
             try {
-                place.call(
+                scenario.call(
                         () -> {
                             execute(operation);
                             if (operations.submit(operation).state() != OperationState.QUEUED) {
-                                notHeld.add(place);
+                                notHeld.add(scenario);
                             }
-                            checked.add(place);
+                            checked.add(scenario);
                         },
                         dataSource,
                         otherDataSource);
@@ -193,12 +193,12 @@ class CallersTransactionTests {
         assertThat(rowExists("sale where seat = ?", key)).isTrue();
     }
 
-    private String outcome(TransactionScenario place, Call call) {
+    private String outcome(TransactionScenario scenario, Call call) {
         String key = UUID.randomUUID().toString();
         AtomicBoolean isRefused = new AtomicBoolean();
         try {
             call.prepare(this, key);
-            place.call(
+            scenario.call(
                     () -> {
                         try {
                             call.run(this, key);
@@ -258,7 +258,7 @@ class CallersTransactionTests {
             }
         },
         /** The notification of a state change. */
-        NEWS {
+        NOTIFY {
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
                 STATE.run(test, key);
@@ -269,7 +269,7 @@ class CallersTransactionTests {
                 return test.notifiedKeys.contains(key);
             }
         },
-        TAKE {
+        ACQUIRE {
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
                 test.leases.acquire(request(key, 100));
@@ -283,7 +283,7 @@ class CallersTransactionTests {
         RENEW {
             @Override
             void prepare(CallersTransactionTests test, String key) throws Exception {
-                TAKE.run(test, key);
+                ACQUIRE.run(test, key);
             }
 
             @Override
@@ -300,7 +300,7 @@ class CallersTransactionTests {
         RELEASE {
             @Override
             void prepare(CallersTransactionTests test, String key) throws Exception {
-                TAKE.run(test, key);
+                ACQUIRE.run(test, key);
             }
 
             @Override
@@ -329,7 +329,7 @@ class CallersTransactionTests {
         SWEEP {
             @Override
             void prepare(CallersTransactionTests test, String key) throws Exception {
-                TAKE.run(test, key);
+                ACQUIRE.run(test, key);
                 test.externalJdbc.update(
                         "update " + test.locks.name() + " set lease_until = 0, token_base = 0 where lock_key = ?", key);
             }

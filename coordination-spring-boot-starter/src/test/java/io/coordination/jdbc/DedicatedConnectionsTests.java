@@ -184,11 +184,11 @@ class DedicatedConnectionsTests {
 
     @Test
     void oneOfThreeConnectionsIsReservedForRenewals() throws Exception {
-        List<Connection> all = new CopyOnWriteArrayList<>();
+        List<Connection> createdConnections = new CopyOnWriteArrayList<>();
         ConnectionPool pool = new ConnectionPool(
                 () -> {
                     Connection connection = RealDatabase.H2.unpooled().getConnection();
-                    all.add(connection);
+                    createdConnections.add(connection);
                     return connection;
                 },
                 Duration.ofMillis(50));
@@ -205,8 +205,8 @@ class DedicatedConnectionsTests {
                                     .isThrownBy(() -> pool.use(Purpose.RENEWAL, Duration.ZERO, fourth -> fourth)));
                 }));
 
-        assertThat(all).hasSize(3);
-        for (Connection connection : all) {
+        assertThat(createdConnections).hasSize(3);
+        for (Connection connection : createdConnections) {
             Awaitility.await().until(connection::isClosed);
         }
     }

@@ -98,22 +98,22 @@ class DurableMessagesTests {
             .build();
     private final List<CrossInstanceSynchronizer> instances = new ArrayList<>();
     private final List<String> handled = new CopyOnWriteArrayList<>();
-    private volatile CountDownLatch mayHandle = new CountDownLatch(0);
+    private volatile CountDownLatch handlerGate = new CountDownLatch(0);
     private final String application = UUID.randomUUID().toString();
-    private final DataSource data;
+    private final DataSource dataSource;
     private final JdbcTemplate jdbc;
     private final JdbcOutbox outbox;
 
     DurableMessagesTests(RealDatabase database) {
-        data = database.dataSource();
-        jdbc = new JdbcTemplate(data);
-        RealDatabase.run(data, OutboxTable.SCRIPT, sql -> sql);
-        outbox = new JdbcOutbox(data, new OutboxTable(OutboxTable.DEFAULT_NAME, application));
+        dataSource = database.dataSource();
+        jdbc = new JdbcTemplate(dataSource);
+        RealDatabase.run(dataSource, OutboxTable.SCRIPT, sql -> sql);
+        outbox = new JdbcOutbox(dataSource, new OutboxTable(OutboxTable.DEFAULT_NAME, application));
     }
 
     @AfterEach
     void close() {
-        mayHandle.countDown();
+        handlerGate.countDown();
         instances.forEach(CrossInstanceSynchronizer::close);
         locks.close();
         timer.close();
@@ -124,9 +124,9 @@ class DurableMessagesTests {
         CrossInstanceSynchronizer messages = instance("box-a");
         List<String> expected = EXPECTED.lines().toList();
         List<String> found = new ArrayList<>();
-        for (TransactionScenario place : TransactionScenario.values()) {
-            String name = place.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-            String outcome = outcome(messages, place);
+        for (TransactionScenario scenario : TransactionScenario.values()) {
+            String name = scenario.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            String outcome = outcome(messages, scenario);
             boolean isEither = expected.get(found.size()).endsWith("either") && !outcome.equals("never");
             found.add(String.format("%-36s%s", name, isEither ? "either" : outcome));
         }
@@ -134,25 +134,25 @@ class DurableMessagesTests {
         awaitEmptyOutbox();
     }
 
-    private String outcome(CrossInstanceSynchronizer messages, TransactionScenario place) {
+    private String outcome(CrossInstanceSynchronizer messages, TransactionScenario scenario) {
         AtomicReference<CompletableFuture<MessageId>> stage = new AtomicReference<>();
         try {
-            place.call(() -> stage.set(publish(messages, place.name())), data, otherDataSource());
+            scenario.call(() -> stage.set(publish(messages, scenario.name())), dataSource, otherDataSource());
         } catch (IllegalStateException refused) {
             assertThat(refused).hasMessageContaining("cannot be written into the outbox");
             return "refused";
         } catch (DataAccessException aborted) {
             // As on PostgreSQL after a failed statement
-            assertThat(place).isEqualTo(TransactionScenario.AFTER_FAILED_STATEMENT);
+            assertThat(scenario).isEqualTo(TransactionScenario.AFTER_FAILED_STATEMENT);
             return "refused";
         }
         try {
             stage.get().join();
-            assertThat(handled).contains(place.name());
+            assertThat(handled).contains(scenario.name());
             return "sent";
         } catch (CompletionException rolledBack) {
             assertThat(rolledBack).hasCauseInstanceOf(MessageRefusedException.class);
-            assertThat(handled).doesNotContain(place.name());
+            assertThat(handled).doesNotContain(scenario.name());
             return "never";
         }
     }
@@ -162,7 +162,7 @@ class DurableMessagesTests {
         CrossInstanceSynchronizer messages = instance("box-a");
         List<String> payloads =
                 IntStream.range(0, 100).mapToObj(number -> "message " + number).toList();
-        TransactionScenario.transaction(data)
+        TransactionScenario.transaction(dataSource)
                 .executeWithoutResult(status -> payloads.forEach(payload -> messages.tryPublish(TOPIC, payload)));
 
         messages.finish().toCompletableFuture().join();
@@ -176,10 +176,10 @@ class DurableMessagesTests {
     @Test
     void messagesAreOrderedByCommitNotByWrite() {
         CrossInstanceSynchronizer messages = instance("box-a");
-        TransactionTemplate inner = TransactionScenario.transaction(data);
+        TransactionTemplate inner = TransactionScenario.transaction(dataSource);
         inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 
-        CompletableFuture<MessageId> last = TransactionScenario.transaction(data)
+        CompletableFuture<MessageId> last = TransactionScenario.transaction(dataSource)
                 .execute(status -> {
                     CompletableFuture<MessageId> outer = publish(messages, "written first");
                     inner.executeWithoutResult(innerStatus -> publish(messages, "committed first"));
@@ -214,18 +214,18 @@ class DurableMessagesTests {
 
     @Test
     void runningInstanceSendsItsOwnMessages() {
-        mayHandle = new CountDownLatch(1);
+        handlerGate = new CountDownLatch(1);
         CrossInstanceSynchronizer first = instance("box-a");
         List<String> payloads =
                 IntStream.range(0, 100).mapToObj(number -> "message " + number).toList();
-        TransactionScenario.transaction(data)
+        TransactionScenario.transaction(dataSource)
                 .executeWithoutResult(status -> payloads.forEach(payload -> publish(first, payload)));
 
         Resource firstLock = Resource.of("coordination-outbox", "box-a/1");
         await().until(() -> locks.status(firstLock).map(LockStatus::held).isPresent());
         CrossInstanceSynchronizer second = instance("box-b", fastScanScheduler());
         await("the second instance tries to take over").until(() -> busy.contains(firstLock));
-        mayHandle.countDown();
+        handlerGate.countDown();
         publish(first, "end").join();
 
         assertThat(handled)
@@ -238,12 +238,12 @@ class DurableMessagesTests {
     @Test
     void rowsNumberedByTheirOwnerCannotBeClaimed() {
         ProcessId owner = new ProcessId("box-a", 1);
-        ProcessId other = new ProcessId("box-b", 1);
+        ProcessId otherInstance = new ProcessId("box-b", 1);
         List<Row> rows = List.of(outbox.add(owner, TOPIC, Body.of(new byte[0])));
         MessageId id = new MessageId(owner, 1);
 
         assertThat(outbox.claim(rows, owner, List.of(id))).hasSize(1);
-        assertThat(outbox.claim(rows, other, List.of(new MessageId(other, 1)))).isEmpty();
+        assertThat(outbox.claim(rows, otherInstance, List.of(new MessageId(otherInstance, 1)))).isEmpty();
         assertThat(outbox.claim(rows, owner, List.of(id)))
                 .as("a retry after an error")
                 .hasSize(1);
@@ -256,19 +256,19 @@ class DurableMessagesTests {
     @Test
     void lostClaimIsDetectedWithoutUpdateCounts() throws SQLException {
         String url;
-        try (Connection connection = data.getConnection()) {
+        try (Connection connection = dataSource.getConnection()) {
             url = connection.getMetaData().getURL();
         }
         DataSource bulkDataSource = url.startsWith("jdbc:mariadb")
                 ? new DriverManagerDataSource(url + (url.contains("?") ? "&" : "?") + "useBulkStmts=true", "root", "")
-                : data;
+                : dataSource;
         Outbox shared = new JdbcOutbox(bulkDataSource, new OutboxTable(OutboxTable.DEFAULT_NAME, application));
         ProcessId slow = new ProcessId("slow", 1);
-        ProcessId other = new ProcessId("other", 1);
+        ProcessId otherInstance = new ProcessId("other", 1);
         List<Row> rows =
                 List.of(shared.add(slow, TOPIC, Body.of(new byte[1])), shared.add(slow, TOPIC, Body.of(new byte[1])));
 
-        assertThat(shared.claim(rows, other, List.of(new MessageId(other, 1), new MessageId(other, 2))))
+        assertThat(shared.claim(rows, otherInstance, List.of(new MessageId(otherInstance, 1), new MessageId(otherInstance, 2))))
                 .hasSize(2);
         assertThat(shared.claim(rows, slow, List.of(new MessageId(slow, 1), new MessageId(slow, 2))))
                 .isEmpty();
@@ -343,7 +343,7 @@ class DurableMessagesTests {
 
     private void subscribe(CrossInstanceSynchronizer messages, String node) {
         messages.subscribe(Subscriber.of(TOPIC, String.class, message -> {
-                    mayHandle.await();
+                    handlerGate.await();
                     handled.add(message.payload());
                 })
                 .withOptions(SubscriberOptions.defaults().withInbox(inbox(node))));
@@ -359,7 +359,7 @@ class DurableMessagesTests {
 
     /** Returns the inbox of a node id that is unique to this test. */
     private JdbcInbox inbox(String node) {
-        return new JdbcInbox(data, new JdbcTransactionManager(data), node + " of " + application);
+        return new JdbcInbox(dataSource, new JdbcTransactionManager(dataSource), node + " of " + application);
     }
 
     private static DataSource otherDataSource() {

@@ -103,7 +103,7 @@ class DurableTopicsTests {
     }
 
     @Test
-    void messagesWithoutListenerAreKeptForTheRetention() {
+    void messagesWithoutListenerAreKeptForRetentionPeriod() {
         Instance job = shop.start("job");
         job.publish("too old");
         eventually(() -> assertThat(job.backlogs()).isEqualTo(Map.of("", 1L)));

@@ -76,7 +76,7 @@ class EncryptedWakeUpsTests {
         first.release(next);
         assertWoken(second);
 
-        assertRevealNothing(notifications(), 3);
+        assertNoNamesRevealed(notifications(), 3);
     }
 
     @Test
@@ -93,7 +93,7 @@ class EncryptedWakeUpsTests {
                 .until(() -> second.store.acquire(liveWaiter) instanceof AcquireAnswer.Granted);
 
         assertWoken(holder, first, second);
-        assertRevealNothing(notifications(), 3);
+        assertNoNamesRevealed(notifications(), 3);
     }
 
     @Test
@@ -109,7 +109,7 @@ class EncryptedWakeUpsTests {
                 .release(held.stream().map(LeaseStoreFixture::releaseOf).toList());
 
         assertThat(first.wakeUps()).containsExactlyInAnyOrderElementsOf(permits);
-        assertRevealNothing(notifications(), 4);
+        assertNoNamesRevealed(notifications(), 4);
     }
 
     @Test
@@ -125,7 +125,7 @@ class EncryptedWakeUpsTests {
     void guessedKeyCausesNoNotification() throws Exception {
         holder.acquire(ACCOUNT);
         LeaseRequest next = first.waitFor(ACCOUNT);
-        assertRevealNothing(notifications(), 1);
+        assertNoNamesRevealed(notifications(), 1);
 
         String guess = SharedWakeUps.text(SharedWakeUps.EVERYBODY, ACCOUNT);
         asGuest.queryForList("select pg_notify(?, ?)", PostgresWakeUps.CHANNEL, guess);
@@ -160,11 +160,11 @@ class EncryptedWakeUpsTests {
     }
 
     private void assertWoken(Instance... expected) {
-        assertThat(instances.stream().filter(each -> each.wakeUps().contains(ACCOUNT)))
+        assertThat(instances.stream().filter(element -> element.wakeUps().contains(ACCOUNT)))
                 .containsExactly(expected);
     }
 
-    private static void assertRevealNothing(List<String> notifications, int count) {
+    private static void assertNoNamesRevealed(List<String> notifications, int count) {
         assertThat(notifications).hasSize(count).doesNotHaveDuplicates().allSatisfy(text -> {
             assertThat(text).hasSize(380);
             assertThat(text + new String(Base64.getDecoder().decode(text), StandardCharsets.ISO_8859_1))
@@ -180,8 +180,8 @@ class EncryptedWakeUpsTests {
         String end = SharedWakeUps.text(SharedWakeUps.EVERYBODY, holder.sendMarker());
         List<String> texts = new ArrayList<>();
         while (!texts.contains(end)) {
-            for (PGNotification each : guest.unwrap(PGConnection.class).getNotifications(1_000)) {
-                texts.add(each.getParameter());
+            for (PGNotification element : guest.unwrap(PGConnection.class).getNotifications(1_000)) {
+                texts.add(element.getParameter());
             }
         }
         texts.removeIf(text -> text.startsWith("\nmarker\n"));
@@ -249,7 +249,7 @@ class EncryptedWakeUpsTests {
                     .pollInterval(Duration.ofMillis(5))
                     .until(() -> received.contains(end));
             List<Resource> wakeUps = received.stream()
-                    .filter(each -> !each.name().equals("marker"))
+                    .filter(element -> !element.name().equals("marker"))
                     .toList();
             received.clear();
             return wakeUps;

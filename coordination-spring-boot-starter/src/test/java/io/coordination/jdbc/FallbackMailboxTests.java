@@ -53,7 +53,7 @@ class FallbackMailboxTests {
             mailbox.send(List.of(new Packet(to.mailbox.address(), text)));
         }
 
-        List<String> polled() {
+        List<String> poll() {
             mailbox.poll();
             return received;
         }
@@ -110,7 +110,7 @@ class FallbackMailboxTests {
                 new Instance(FallbackMailbox.withoutListening(database, table, TIMEOUT, this::createTable));
         awaitListening(direct);
         awaitReceiving(behindPooler, false);
-        pooled.polled();
+        pooled.poll();
         List<String> texts = IntStream.range(0, 20).mapToObj(i -> "packet " + i).toList();
 
         for (List<Instance> pair : List.of(
@@ -123,7 +123,7 @@ class FallbackMailboxTests {
             Instance receiver = pair.get(1);
             receiver.received.clear();
             texts.forEach(text -> pair.get(0).send(receiver, text));
-            eventually(() -> assertThat(receiver.polled())
+            eventually(() -> assertThat(receiver.poll())
                     .filteredOn(text -> !text.equals("own"))
                     .isEqualTo(texts));
         }
@@ -139,7 +139,7 @@ class FallbackMailboxTests {
         current.send(legacy, "there");
         legacy.send(current, "back");
 
-        eventually(() -> assertThat(current.polled()).contains("back"));
+        eventually(() -> assertThat(current.poll()).contains("back"));
         eventually(() -> assertThat(legacy.received).contains("there"));
         assertThat(new JdbcTemplate(database)
                         .queryForObject("select to_regclass(?) is null", Boolean.class, table.name()))
@@ -151,7 +151,7 @@ class FallbackMailboxTests {
         Instance instance = new Instance(FallbackMailbox.withoutListening(database, table, TIMEOUT, () -> {}));
 
         assertThatIllegalStateException().isThrownBy(() -> instance.send(instance, "lost"));
-        assertThatIllegalStateException().isThrownBy(instance::polled);
+        assertThatIllegalStateException().isThrownBy(instance::poll);
 
         assertThat(output)
                 .containsOnlyOnce("Messages reach only instances with a direct link")
@@ -159,7 +159,7 @@ class FallbackMailboxTests {
                         "WARN.*PgBouncer.*" + table.name() + ".*R__coordination_tables.sql.*initialize-schema");
         createTable();
         instance.send(instance, "later");
-        assertThat(instance.polled()).containsExactly("later");
+        assertThat(instance.poll()).containsExactly("later");
     }
 
     @Test
@@ -183,7 +183,7 @@ class FallbackMailboxTests {
         }
         eventually(() -> {
             instance.send(instance, "in the table");
-            assertThat(instance.polled()).contains("in the table");
+            assertThat(instance.poll()).contains("in the table");
         });
 
         listening.setTargetDataSource(withNotifications());

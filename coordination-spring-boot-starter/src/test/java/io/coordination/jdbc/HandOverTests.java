@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 class HandOverTests {
 
     private static final Resource SEAT = Resource.of("sé:at€\uD83C\uDFAB", "1:2");
-    private static final String EVERYBODY = SharedWakeUps.text(SharedWakeUps.EVERYBODY, SEAT);
+    private static final String BROADCAST_WAKE_UP = SharedWakeUps.text(SharedWakeUps.EVERYBODY, SEAT);
 
     private final LeaseStoreFixture fixture;
     private final LeaseRequest holder = LeaseStoreFixture.request(SEAT, "holder");
@@ -89,7 +89,7 @@ class HandOverTests {
         Awaitility.await()
                 .pollInterval(Duration.ofMillis(50))
                 .until(() -> fixture.store.acquire(liveWaiters.get(0)) instanceof AcquireAnswer.Granted);
-        assertThat(fixture.wakeUps()).containsExactly(EVERYBODY);
+        assertThat(fixture.wakeUps()).containsExactly(BROADCAST_WAKE_UP);
         assertAllBusy(liveWaiters.subList(1, 5));
         fixture.wakeUps();
 
@@ -102,7 +102,7 @@ class HandOverTests {
 
         release(holder);
 
-        assertThat(fixture.wakeUps()).containsExactly(EVERYBODY);
+        assertThat(fixture.wakeUps()).containsExactly(BROADCAST_WAKE_UP);
         acquire(waiters.get(0));
         assertAllBusy(waiters.subList(1, 10));
         fixture.wakeUps();
@@ -128,9 +128,9 @@ class HandOverTests {
     }
 
     private AcquireAnswer.Granted acquire(LeaseRequest request) throws Exception {
-        AcquireAnswer answer = fixture.store.acquire(request);
-        assertThat(answer).isInstanceOf(AcquireAnswer.Granted.class);
-        return (AcquireAnswer.Granted) answer;
+        AcquireAnswer response = fixture.store.acquire(request);
+        assertThat(response).isInstanceOf(AcquireAnswer.Granted.class);
+        return (AcquireAnswer.Granted) response;
     }
 
     private void release(LeaseRequest request) throws Exception {

@@ -29,40 +29,40 @@ class InboxCleanupTests {
     private static final ProcessId PUBLISHER = new ProcessId("publisher", 17);
     private static final ProcessId TOPIC = new ProcessId("topic-1a2b", 1);
 
-    private final DataSource data;
+    private final DataSource dataSource;
     private final JdbcTemplate jdbc;
     private final String table = "swept_inbox_" + NUMBERS.incrementAndGet();
     private final Outbox outbox;
 
     InboxCleanupTests(RealDatabase database) {
-        data = database.dataSource();
-        jdbc = new JdbcTemplate(data);
+        dataSource = database.dataSource();
+        jdbc = new JdbcTemplate(dataSource);
         String outboxTable = table + "_outbox";
-        RealDatabase.run(data, InboxTable.SCRIPT, sql -> sql.replace(InboxTable.DEFAULT_NAME, table));
-        RealDatabase.run(data, OutboxTable.SCRIPT, sql -> sql.replace(OutboxTable.DEFAULT_NAME, outboxTable));
-        outbox = new JdbcOutbox(data, new OutboxTable(outboxTable, "shop"));
+        RealDatabase.run(dataSource, InboxTable.SCRIPT, sql -> sql.replace(InboxTable.DEFAULT_NAME, table));
+        RealDatabase.run(dataSource, OutboxTable.SCRIPT, sql -> sql.replace(OutboxTable.DEFAULT_NAME, outboxTable));
+        outbox = new JdbcOutbox(dataSource, new OutboxTable(outboxTable, "shop"));
     }
 
     @Test
     void rowsOfDepartedReceiverAreDeletedAfterSevenDays() throws Exception {
-        new Instance("old").linkedTo(PUBLISHER).handles(PUBLISHER, 1).handles(TOPIC, 1);
+        new Instance("old").linkedTo(PUBLISHER).handle(PUBLISHER, 1).handle(TOPIC, 1);
         Instance successor = new Instance("new");
 
-        successor.sweepsAfter(6);
+        successor.sweepAfterDays(6);
         assertThat(rows()).containsExactly("old publisher/17", "old topic-1a2b/1");
 
-        successor.sweepsAfter(2);
+        successor.sweepAfterDays(2);
         assertThat(jdbc.queryForList("select id from " + table)).isEmpty();
     }
 
     @Test
     void runningReceiverKeepsTopicRowButNotEndedProcessRow() throws Exception {
-        new Instance("a").linkedTo(PUBLISHER).handles(PUBLISHER, 1).handles(TOPIC, 1);
+        new Instance("a").linkedTo(PUBLISHER).handle(PUBLISHER, 1).handle(TOPIC, 1);
         Instance restarted = new Instance("a");
 
         for (int week = 0; week < 3; week++) {
-            restarted.sweepsAfter(8);
-            new Instance("unlinked").sweepsAfter(1);
+            restarted.sweepAfterDays(8);
+            new Instance("unlinked").sweepAfterDays(1);
         }
 
         assertThat(rows()).containsExactly("a topic-1a2b/1");
@@ -70,18 +70,18 @@ class InboxCleanupTests {
 
     @Test
     void lateReturningReceiverKeepsItsRows() throws Exception {
-        new Instance("a").handles(TOPIC, 1);
+        new Instance("a").handle(TOPIC, 1);
         advanceDays(30);
 
         new Instance("a").cleanup.keepOwnRows();
-        new Instance("b").sweepsAfter(0);
+        new Instance("b").sweepAfterDays(0);
 
         assertThat(rows()).containsExactly("a topic-1a2b/1");
     }
 
     @Test
     void rowOfRunningSenderIsKept() throws Exception {
-        new Instance("a").linkedTo(PUBLISHER).handles(PUBLISHER, 1).sweepsAfter(8);
+        new Instance("a").linkedTo(PUBLISHER).handle(PUBLISHER, 1).sweepAfterDays(8);
 
         assertThat(rows()).containsExactly("a publisher/17");
     }
@@ -91,65 +91,65 @@ class InboxCleanupTests {
         ProcessId durable = new ProcessId("publisher", 17 | 1L << 62);
         Outbox.Row message = outbox.add(PUBLISHER, "sales", Body.of(new byte[1]));
         outbox.claim(List.of(message), PUBLISHER, List.of(new MessageId(durable, 1)));
-        new Instance("old").linkedTo(PUBLISHER).handles(durable, 1);
+        new Instance("old").linkedTo(PUBLISHER).handle(durable, 1);
         Instance successor = new Instance("new");
 
         advanceDays(8);
         successor.cleanup.sweep(null);
-        successor.sweepsAfter(0);
+        successor.sweepAfterDays(0);
         assertThat(rows()).hasSize(1);
 
         outbox.remove(List.of(message.key()));
-        successor.sweepsAfter(8);
+        successor.sweepAfterDays(8);
         assertThat(rows()).isEmpty();
     }
 
     @Test
     void rowsOfOlderReleasesAndOtherClustersAreKept() throws Exception {
         handleAsOlderRelease("a", PUBLISHER, 1);
-        new Instance("a", "staging").handles(TOPIC, 1);
-        new Instance("a").handles(new ProcessId("topic-3c4d", 1), 1);
+        new Instance("a", "staging").handle(TOPIC, 1);
+        new Instance("a").handle(new ProcessId("topic-3c4d", 1), 1);
 
-        new Instance("b").sweepsAfter(100);
+        new Instance("b").sweepAfterDays(100);
 
         assertThat(rows()).containsExactly("a publisher/17", "a topic-1a2b/1");
     }
 
     @Test
     void downgradedInstanceKeepsItsRowsWhileLinked() throws Exception {
-        new Instance("a").linkedTo(PUBLISHER).handles(PUBLISHER, 1).handles(TOPIC, 1);
+        new Instance("a").linkedTo(PUBLISHER).handle(PUBLISHER, 1).handle(TOPIC, 1);
 
-        new Instance("b").linkedTo(new ProcessId("a", 2)).sweepsAfter(8);
+        new Instance("b").linkedTo(new ProcessId("a", 2)).sweepAfterDays(8);
         assertThat(rows()).containsExactly("a publisher/17", "a topic-1a2b/1");
 
-        new Instance("unlinked").sweepsAfter(1);
+        new Instance("unlinked").sweepAfterDays(1);
         assertThat(rows()).containsExactly("a topic-1a2b/1");
     }
 
     @Test
     void rowIsKeptWhileOlderReleaseUpdatesIt() throws Exception {
-        new Instance("a").linkedTo(PUBLISHER).handles(PUBLISHER, 1);
+        new Instance("a").linkedTo(PUBLISHER).handle(PUBLISHER, 1);
         Instance unlinked = new Instance("b");
 
         handleAsOlderRelease("a", PUBLISHER, 2);
-        unlinked.sweepsAfter(8);
+        unlinked.sweepAfterDays(8);
         assertThat(rows()).hasSize(1);
 
-        unlinked.sweepsAfter(8);
+        unlinked.sweepAfterDays(8);
         assertThat(rows()).isEmpty();
     }
 
     @Test
     void rowUsedDuringSweepIsKept() throws Exception {
         ProcessId other = new ProcessId("topic-3c4d", 1);
-        Instance returned = new Instance("a").handles(TOPIC, 1).handles(other, 1);
+        Instance returned = new Instance("a").handle(TOPIC, 1).handle(other, 1);
         advanceDays(8);
         LastUseRows uses = new LastUseRows(returned.inbox.numbers().get(0), "shop", "production");
         List<LastUseRows.LastUse> read = new ArrayList<>();
         uses.forEachOlderThan(Duration.ofDays(7), read::add);
 
         handleAsOlderRelease("a", TOPIC, 2);
-        new Instance("a").handles(other, 1);
+        new Instance("a").handle(other, 1);
         read.forEach(uses::delete);
 
         assertThat(read).hasSize(2);
@@ -158,11 +158,11 @@ class InboxCleanupTests {
 
     @Test
     void lastUseRowsAreHiddenAndDeletedWithTheirRow() throws Exception {
-        Instance instance = new Instance("a").handles(TOPIC, 1);
+        Instance instance = new Instance("a").handle(TOPIC, 1);
         assertThat(instance.inbox.senders()).containsExactly(TOPIC);
 
         instance.inbox.forget(TOPIC);
-        instance.sweepsAfter(8);
+        instance.sweepAfterDays(8);
 
         assertThat(jdbc.queryForList("select id from " + table)).isEmpty();
     }
@@ -171,24 +171,24 @@ class InboxCleanupTests {
     void sweepProcessesAllPages() throws Exception {
         Instance old = new Instance("old");
         for (int sender = 0; sender < 210; sender++) {
-            old.handles(new ProcessId("topic-1a2b", sender), 1);
+            old.handle(new ProcessId("topic-1a2b", sender), 1);
         }
 
-        new Instance("new").sweepsAfter(8);
+        new Instance("new").sweepAfterDays(8);
 
         assertThat(rows()).isEmpty();
     }
 
     @Test
     void runningHandlerBlocksNeitherSweepNorForget() throws Exception {
-        new Instance("old").handles(TOPIC, 1);
-        Instance busy = new Instance("new").handles(PUBLISHER, 1).handles(TOPIC, 1);
+        new Instance("old").handle(TOPIC, 1);
+        Instance busy = new Instance("new").handle(PUBLISHER, 1).handle(TOPIC, 1);
 
         busy.inbox.handleOnce(
                 "board",
                 new MessageId(TOPIC, 2),
                 () -> CompletableFuture.runAsync(() -> {
-                            busy.sweepsAfter(8);
+                            busy.sweepAfterDays(8);
                             busy.inbox.forget(PUBLISHER);
                         })
                         .get());
@@ -234,7 +234,7 @@ class InboxCleanupTests {
         }
 
         Instance(String node, String cluster) {
-            inbox = new JdbcInbox(data, new JdbcTransactionManager(data), node, new InboxTable(table));
+            inbox = new JdbcInbox(dataSource, new JdbcTransactionManager(dataSource), node, new InboxTable(table));
             cleanup = new InboxCleanup(inbox, "shop", cluster, new ProcessId(node, 1), () -> members);
         }
 
@@ -243,13 +243,13 @@ class InboxCleanupTests {
             return this;
         }
 
-        Instance handles(ProcessId sender, long number) throws Exception {
+        Instance handle(ProcessId sender, long number) throws Exception {
             inbox.handleOnce("board", new MessageId(sender, number), () -> {});
             cleanup.recordNewRows();
             return this;
         }
 
-        void sweepsAfter(int days) {
+        void sweepAfterDays(int days) {
             advanceDays(days);
             cleanup.sweep(outbox);
         }

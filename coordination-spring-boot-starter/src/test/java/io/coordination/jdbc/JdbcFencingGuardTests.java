@@ -122,21 +122,21 @@ class JdbcFencingGuardTests {
         for (int i = 0; i < 25; i++) {
             seats.add(Resource.of("rush", UUID.randomUUID().toString()));
         }
-        Phaser together = new Phaser(writers);
+        Phaser barrier = new Phaser(writers);
         List<Callable<Integer>> work = new ArrayList<>();
         for (int writer = 0; writer < writers; writer++) {
             List<Long> tokens = shuffled(writer, writers);
             work.add(() -> {
                 try {
                     int refused = 0;
-                    for (Resource each : seats) {
-                        together.arriveAndAwaitAdvance();
-                        refused += sellAll(each, tokens);
+                    for (Resource contestedSeat : seats) {
+                        barrier.arriveAndAwaitAdvance();
+                        refused += sellAll(contestedSeat, tokens);
                     }
                     return refused;
                 } finally {
                     // A writer that fails must not keep the others waiting
-                    together.arriveAndDeregister();
+                    barrier.arriveAndDeregister();
                 }
             });
         }
@@ -144,16 +144,16 @@ class JdbcFencingGuardTests {
         int refused = 0;
         ExecutorService threads = Executors.newFixedThreadPool(writers);
         try {
-            for (Future<Integer> done : threads.invokeAll(work)) {
-                refused += done.get();
+            for (Future<Integer> future : threads.invokeAll(work)) {
+                refused += future.get();
             }
         } finally {
             threads.shutdownNow();
         }
 
         assertThat(refused).isPositive();
-        for (Resource each : seats) {
-            assertThat(sales(each)).isSorted().last().isEqualTo(60L);
+        for (Resource contestedSeat : seats) {
+            assertThat(sales(contestedSeat)).isSorted().last().isEqualTo(60L);
         }
     }
 

@@ -145,19 +145,19 @@ class JdbcInboxTests {
     void concurrentProcessesHandleEachMessageOnce() throws Exception {
         int processes = 4;
         ExecutorService threads = Executors.newFixedThreadPool(processes);
-        List<Future<?>> done = new ArrayList<>();
+        List<Future<?>> futures = new ArrayList<>();
         try {
             for (int process = 0; process < processes; process++) {
                 JdbcInbox processInbox = inboxOf(node);
-                done.add(threads.submit(() -> {
+                futures.add(threads.submit(() -> {
                     for (long number = 1; number <= 50; number++) {
                         processInbox.handleOnce(BOARD, message(number), sale(number));
                     }
                     return null;
                 }));
             }
-            for (Future<?> each : done) {
-                each.get();
+            for (Future<?> future : futures) {
+                future.get();
             }
         } finally {
             threads.shutdownNow();

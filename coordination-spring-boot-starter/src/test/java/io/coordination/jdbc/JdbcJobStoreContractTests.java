@@ -43,7 +43,7 @@ class JdbcJobStoreContractTests extends JobStoreContract {
         RealDatabase.run(pool, JobTable.SCRIPT, sql -> sql.replace(JobTable.DEFAULT_NAME, table));
     }
 
-    private static List<Change> first(String state) {
+    private static List<Change> initialChange(String state) {
         return List.of(new Change(JOB.get(0), 0, new Row(1, state), state + "\n"));
     }
 
@@ -51,7 +51,7 @@ class JdbcJobStoreContractTests extends JobStoreContract {
     void applicationsSharingTableHaveSeparateJobs() {
         create("jobs_of_two");
         for (String application : List.of("shop", "bank's")) {
-            assertThat(store("jobs_of_two", application).replace(first(application)))
+            assertThat(store("jobs_of_two", application).replace(initialChange(application)))
                     .hasSize(1);
         }
         assertThat(store("jobs_of_two", "shop").read(JOB).rows()).isEqualTo(Map.of("invoices", new Row(1, "shop")));
@@ -65,14 +65,14 @@ class JdbcJobStoreContractTests extends JobStoreContract {
         JobStore store = store("late_jobs", "");
         assertUnusable(store);
         create("late_jobs");
-        assertThat(store.replace(first("first"))).hasSize(1);
+        assertThat(store.replace(initialChange("first"))).hasSize(1);
         new JdbcTemplate(pool).execute("drop table late_jobs");
         assertUnusable(store);
     }
 
     private static void assertUnusable(JobStore store) {
         List<Runnable> calls =
-                List.of(() -> store.read(JOB), () -> store.histories(JOB), () -> store.replace(first("first")));
+                List.of(() -> store.read(JOB), () -> store.histories(JOB), () -> store.replace(initialChange("first")));
         calls.forEach(call -> assertThatThrownBy(call::run)
                 .isInstanceOf(UnusableTableException.class)
                 .hasMessageContainingAll("late_jobs", "R__coordination_tables.sql"));

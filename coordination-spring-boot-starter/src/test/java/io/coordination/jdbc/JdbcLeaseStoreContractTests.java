@@ -14,6 +14,6 @@ class JdbcLeaseStoreContractTests extends LeaseStoreContract {
 
     @Override
     protected StoreUnderTest newStore() {
-        return StoppedClock.storeIn(database);
+        return StoppedClock.createStore(database);
     }
 }

@@ -14,6 +14,6 @@ class JdbcLockManagerContractTests extends LockManagerContract {
 
     @Override
     protected StoreUnderTest newStore() {
-        return StoppedClock.storeIn(database);
+        return StoppedClock.createStore(database);
     }
 }

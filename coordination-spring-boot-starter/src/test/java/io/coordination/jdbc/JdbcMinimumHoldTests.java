@@ -40,7 +40,7 @@ class JdbcMinimumHoldTests extends MinimumHoldCases {
 
     @Override
     protected StoreUnderTest newStore() {
-        return StoppedClock.storeIn(database, table);
+        return StoppedClock.createStore(database, table);
     }
 
     @Override

@@ -14,6 +14,6 @@ class JdbcPermitContractTests extends PermitContract {
 
     @Override
     protected StoreUnderTest newStore() {
-        return StoppedClock.storeIn(database);
+        return StoppedClock.createStore(database);
     }
 }

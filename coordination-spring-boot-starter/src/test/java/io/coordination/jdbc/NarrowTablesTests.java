@@ -48,7 +48,7 @@ class NarrowTablesTests {
     }
 
     @Test
-    void locksAreTaken() throws Exception {
+    void locksAreAcquired() throws Exception {
         JdbcLeaseStore store = new JdbcLeaseStore(data, new LockTable("narrow_lock"), Duration.ofSeconds(30), null);
         ProcessId self = new ProcessId("a", 1);
         for (Resource city : CITIES) {
@@ -74,7 +74,7 @@ class NarrowTablesTests {
     }
 
     @Test
-    void statesChange() throws Exception {
+    void sharedStatesAreStored() throws Exception {
         try (StateManagers managers = StateManagers.create()) {
             SharedStates states = new SharedStates(managers, new JdbcStateStore(data, new StateTable("narrow_state")));
             for (Resource city : CITIES) {

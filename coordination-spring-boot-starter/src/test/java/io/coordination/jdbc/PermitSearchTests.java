@@ -43,7 +43,7 @@ class PermitSearchTests {
         List<LeaseRequest> held = IntStream.range(0, LIMIT)
                 .mapToObj(number -> plain(FIRST.plus(number), "b"))
                 .toList();
-        assertThat(answers(held)).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
+        assertThat(acquireAll(held)).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
 
         for (int number : new int[] {0, 499, LIMIT - 1}) {
             assertThat(fixture.store.acquire(search(FIRST.plus(500)))).isEqualTo(new AcquireAnswer.NoFreePermit());
@@ -81,9 +81,9 @@ class PermitSearchTests {
 
     @Test
     void searchesInOneBatchGetDifferentPermits() throws Exception {
-        answers(List.of(plain(FIRST, "b"), plain(FIRST.plus(1), "b"), plain(FIRST.plus(2), "b")));
+        acquireAll(List.of(plain(FIRST, "b"), plain(FIRST.plus(1), "b"), plain(FIRST.plus(2), "b")));
 
-        List<AcquireAnswer> results = answers(List.of(
+        List<AcquireAnswer> results = acquireAll(List.of(
                 search(FIRST),
                 search(FIRST.plus(1)),
                 search(FIRST.plus(3)),
@@ -107,7 +107,7 @@ class PermitSearchTests {
         assertThat(fixture.store.renew(served)).isInstanceOf(RenewAnswer.Renewed.class);
     }
 
-    private List<AcquireAnswer> answers(List<LeaseRequest> requests) throws Exception {
+    private List<AcquireAnswer> acquireAll(List<LeaseRequest> requests) throws Exception {
         return fixture.batches.acquire(requests).stream()
                 .map(CompletableFuture::join)
                 .toList();

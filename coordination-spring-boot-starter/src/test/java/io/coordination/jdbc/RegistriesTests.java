@@ -37,7 +37,7 @@ class RegistriesTests {
     }
 
     /** Creates a registry on a table whose migration allows nulls and long text. */
-    private JdbcRegistry inDatabase(DataSource database) {
+    private JdbcRegistry jdbcRegistry(DataSource database) {
         RealDatabase.run(
                 database,
                 LockTable.SCRIPT,
@@ -47,7 +47,7 @@ class RegistriesTests {
         return new JdbcRegistry(database, new LockTable(name), "shop", Duration.ofSeconds(30));
     }
 
-    private RedisRegistry inRedis() {
+    private RedisRegistry redisRegistry() {
         return new RedisRegistry(RealRedis.connections(), name, "shop");
     }
 
@@ -66,7 +66,7 @@ class RegistriesTests {
     @ParameterizedTest
     @StoreSource
     void unreadableRowsAreSkipped(RealDatabase kind, CapturedOutput output) {
-        JdbcRegistry registry = inDatabase(kind.dataSource());
+        JdbcRegistry registry = jdbcRegistry(kind.dataSource());
         List<String> changes = List.of(
                 "next_owner = 'no number'",
                 "next_owner = 'node\nforged/1'",
@@ -95,7 +95,7 @@ class RegistriesTests {
                 "expiry", "1\n" + FAR_FUTURE + "x\nnode/1\ndetails",
                 "endless\nforged", "1\n" + "9".repeat(400) + "\nnode/1\ndetails",
                 "huge", "1\n" + FAR_FUTURE + "\nnode/1\n" + "x".repeat(1 << 20)));
-        assertSkippedWithOneWarning(inRedis(), output);
+        assertSkippedWithOneWarning(redisRegistry(), output);
     }
 
     @Test
@@ -103,12 +103,12 @@ class RegistriesTests {
         Map<String, String> fields = new HashMap<>();
         IntStream.range(1, 5_000).forEach(i -> fields.put(id(i), "1\n" + FAR_FUTURE + "\nleft/" + i + "\ndetails"));
         writeToRedis(fields);
-        assertBounded(inRedis(), output);
+        assertBounded(redisRegistry(), output);
     }
 
     @Test
     void runningProcessIsFoundAmongManyRows(CapturedOutput output) {
-        JdbcRegistry registry = inDatabase(RealDatabase.H2.dataSource());
+        JdbcRegistry registry = jdbcRegistry(RealDatabase.H2.dataSource());
         IntStream.range(1, 600).forEach(i -> registry.put(id(i), new ProcessId("left", i), "", Duration.ofDays(1)));
         assertBounded(registry, output);
     }
@@ -126,8 +126,8 @@ class RegistriesTests {
     @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
     void nodeIdHasOneClaimantUntilReleaseOrExpiry(String store) {
         NodeIdReservations reservations = store.equals("REDIS")
-                ? inRedis()
-                : inDatabase(RealDatabase.valueOf(store).dataSource());
+                ? redisRegistry()
+                : jdbcRegistry(RealDatabase.valueOf(store).dataSource());
         List<String> winners = IntStream.range(0, 8)
                 .parallel()
                 .mapToObj(i -> reservations.reserve("host", id(i), HOUR).claimant())

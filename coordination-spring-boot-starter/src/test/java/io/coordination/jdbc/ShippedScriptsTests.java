@@ -50,7 +50,7 @@ class ShippedScriptsTests {
         }
 
         Stream<Path> sources =
-                RELEASES.stream().flatMap(each -> each.addedScripts().stream()).map(CURRENT_SCRIPTS::resolve);
+                RELEASES.stream().flatMap(candidate -> candidate.addedScripts().stream()).map(CURRENT_SCRIPTS::resolve);
         assertThat(files(CURRENT_SCRIPTS))
                 .as("Each feature script must be listed in RELEASES")
                 .containsExactlyInAnyOrderElementsOf(
@@ -66,7 +66,7 @@ class ShippedScriptsTests {
         int count = RELEASES.stream().map(Release::name).toList().indexOf(release) + 1;
         String scripts = RELEASES.stream()
                 .limit(count)
-                .map(each -> statements(each, "h2"))
+                .map(candidate -> statements(candidate, "h2"))
                 .collect(Collectors.joining());
         try (FileSystem jar = jar(release)) {
             String released = files(jar.getPath(FOLDER)).stream()

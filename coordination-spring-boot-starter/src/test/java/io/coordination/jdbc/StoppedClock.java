@@ -21,11 +21,11 @@ final class StoppedClock {
 
     private StoppedClock() {}
 
-    static StoreUnderTest storeIn(RealDatabase database) {
-        return storeIn(database, newTable(database.dataSource()));
+    static StoreUnderTest createStore(RealDatabase database) {
+        return createStore(database, newTable(database.dataSource()));
     }
 
-    static StoreUnderTest storeIn(RealDatabase database, LockTable table) {
+    static StoreUnderTest createStore(RealDatabase database, LockTable table) {
         DataSource pool = database.dataSource();
         String clock = "clock_" + SEQUENCE.incrementAndGet();
         JdbcTemplate jdbc = new JdbcTemplate(pool);

@@ -39,7 +39,7 @@ class TableMailboxTests {
 
     private static TableMailbox mailbox(DataSource database, String digit) {
         return new TableMailbox(
-                new OwnConnections(database, Duration.ofSeconds(30)),
+                new AutoCommitRunner(database, Duration.ofSeconds(30)),
                 new MailboxTable(MailboxTable.DEFAULT_NAME),
                 digit.repeat(32),
                 "");

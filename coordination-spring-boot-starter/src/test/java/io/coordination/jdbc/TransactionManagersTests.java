@@ -124,7 +124,7 @@ class TransactionManagersTests {
     }
 
     @Test
-    void onceListenerCommitsWritesWithHandledRecord() {
+    void oncePerApplicationListenerCommitsAtomically() {
         List<String> orders = DurableInstances.orders(6, 2);
         try (DurableInstances shop = new DurableInstances(RealDatabase.H2, data, transaction.getTransactionManager())) {
             shop.sell(
@@ -142,7 +142,7 @@ class TransactionManagersTests {
     }
 
     @Test
-    void afterCommitGuardFailsAndStateAutoCommits() {
+    void guardFailsAndStateAutoCommitsAfterCommit() {
         transaction.executeWithoutResult(status ->
                 TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                     @Override

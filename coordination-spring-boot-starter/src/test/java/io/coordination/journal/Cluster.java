@@ -60,7 +60,7 @@ final class Cluster {
 
     static void closeAll() {
         for (Cluster cluster : RUNNING.values()) {
-            cluster.shared().forEach(Instance::close);
+            cluster.sharedInstances().forEach(Instance::close);
             cluster.pool.close();
         }
         RUNNING.clear();
@@ -90,7 +90,7 @@ final class Cluster {
         return third;
     }
 
-    private List<Instance> shared() {
+    private List<Instance> sharedInstances() {
         return third == null ? List.of(survivor, owner) : List.of(survivor, owner, third);
     }
 
@@ -100,7 +100,7 @@ final class Cluster {
             if (condition.call()) {
                 return true;
             }
-            shared().stream().filter(instance -> !instance.equals(owner)).forEach(Instance::pollNow);
+            sharedInstances().stream().filter(instance -> !instance.equals(owner)).forEach(Instance::pollNow);
             return false;
         });
     }
@@ -111,8 +111,8 @@ final class Cluster {
     }
 
     private boolean isAllClosed() {
-        shared().forEach(instance -> instance.durable.flush());
-        return shared().stream()
+        sharedInstances().forEach(instance -> instance.durable.flush());
+        return sharedInstances().stream()
                         .allMatch(instance -> instance.operations.operations().isEmpty())
                 && openRows() == 0;
     }
@@ -146,7 +146,7 @@ final class Cluster {
     void reset(Collection<CompletableFuture<?>> calls) {
         script.releaseAll();
         try {
-            shared().forEach(Instance::resume);
+            sharedInstances().forEach(Instance::resume);
             survivor.startScans();
             owner.startScans();
             if (third != null) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.coordination.journal.DurableOperationException.Reason;
-import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Script.RollbackCall;
 import io.coordination.journal.Shop.Order;
 import io.coordination.journal.Shop.Receipt;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ abstract class DeploymentCases extends Scenario {
         return instance.durable
                 .define(operationName, argumentType, Receipt.class)
                 .rollback((argument, context) ->
-                        script.undos.add(new Undo(instance.node, operationName, (Order) argument, context)));
+                        script.rollbacks.add(new RollbackCall(instance.node, operationName, (Order) argument, context)));
     }
 
     private Receipt call(Instance instance, DurableOperation<Order, Receipt> operation) throws InterruptedException {
@@ -55,7 +55,7 @@ abstract class DeploymentCases extends Scenario {
         define(survivor, "new-" + order.id(), Order.class).formerNames(name).register();
 
         assertThat(awaitRecovery())
-                .extracting(Undo::step, Undo::order)
+                .extracting(RollbackCall::step, RollbackCall::order)
                 .containsExactly(tuple("new-" + order.id(), order));
     }
 
@@ -71,7 +71,7 @@ abstract class DeploymentCases extends Scenario {
 
         third.startScans();
 
-        assertThat(awaitRecovery()).extracting(Undo::node, Undo::order).containsExactly(tuple("third", order));
+        assertThat(awaitRecovery()).extracting(RollbackCall::node, RollbackCall::order).containsExactly(tuple("third", order));
     }
 
     @Test
@@ -101,6 +101,6 @@ abstract class DeploymentCases extends Scenario {
                         .withId(order.id())));
 
         assertThat(script.count("survivor charges")).isZero();
-        assertThat(finalUndos()).isEmpty();
+        assertThat(finalRollbacks()).isEmpty();
     }
 }

@@ -17,7 +17,7 @@ class DurableOperationsTests {
     }
 
     @Nested
-    class Beginnings extends BeginningCases {}
+    class EarlyFaults extends EarlyFaultCases {}
 
     @Nested
     class Verdicts extends VerdictCases {}

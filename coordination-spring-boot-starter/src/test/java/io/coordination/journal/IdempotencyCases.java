@@ -24,7 +24,7 @@ abstract class IdempotencyCases extends Scenario {
 
         assertThat(owner.shop.charge(special)).isEqualTo(receipt);
         assertThat(survivor.shop.charge(special)).isEqualTo(receipt);
-        assertThat(finalUndos()).isEmpty();
+        assertThat(finalRollbacks()).isEmpty();
         assertThat(survivor.transaction().<Receipt>execute(status -> survivor.shop.charge(special)))
                 .isEqualTo(receipt);
         assertThat(tickets(order)).isOne();
@@ -57,7 +57,7 @@ abstract class IdempotencyCases extends Scenario {
         }
 
         first.finish();
-        assertThat(finalUndos()).isEmpty();
+        assertThat(finalRollbacks()).isEmpty();
         assertThat(tickets(order)).isOne();
     }
 
@@ -100,7 +100,7 @@ abstract class IdempotencyCases extends Scenario {
 
         assertFails(Reason.OTHER_ARGUMENTS, () -> owner.shop.chargeOrJoin(otherSeats));
         assertFails(Reason.OTHER_ARGUMENTS, () -> survivor.shop.chargeOrJoin(otherSeats));
-        assertThat(finalUndos()).isEmpty();
+        assertThat(finalRollbacks()).isEmpty();
         assertThat(tickets(order)).isOne();
     }
 
@@ -112,7 +112,7 @@ abstract class IdempotencyCases extends Scenario {
         Receipt receipt = survivor.shop.charge(otherSeats);
 
         assertThat(receipt.order()).isEqualTo(otherSeats);
-        assertThat(finalUndos())
+        assertThat(finalRollbacks())
                 .singleElement()
                 .satisfies(undo -> assertThat(undo.context().attemptId()).isNotEqualTo(receipt.attemptId()));
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.journal.DurableOperationException.Reason;
 import io.coordination.journal.Script.Gate;
-import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Script.RollbackCall;
 import io.coordination.journal.Shop.Order;
 import io.coordination.journal.Shop.Receipt;
 import io.coordination.lock.Lease;
@@ -85,7 +85,7 @@ abstract class LockCases extends Scenario {
         work(holder);
 
         assertRolledBackBeforeWork();
-        assertThat(undos(order).get(0).context().lease().resource()).isEqualTo(seat);
+        assertThat(rollbacks(order).get(0).context().lease().resource()).isEqualTo(seat);
     }
 
     @OnEachDatabase
@@ -130,7 +130,7 @@ abstract class LockCases extends Scenario {
         pauseAt("owner ships", Executors.callable(() -> owner.shop.saga(order)));
         script.once(
                 "survivor works",
-                () -> assertThat(undos(order)).extracting(Undo::step).containsExactly("ship", "locked", "saga"));
+                () -> assertThat(rollbacks(order)).extracting(RollbackCall::step).containsExactly("ship", "locked", "saga"));
 
         survivor.shop.work(order.seats());
     }
@@ -262,12 +262,12 @@ abstract class LockCases extends Scenario {
     void nextRedisLockHolderRollsBackOpenOperationFirst() {
         int redis = RealRedis.connections().getPort();
         try (Wire toRedis = new Wire(0, redis);
-                Instance dying = withRedis("dying", toRedis.port())) {
-            BlockedCall<Receipt> call = holdAt("dying charges", () -> dying.shop.chargeUnderLock(order));
+                Instance crashing = withRedis("dying", toRedis.port())) {
+            BlockedCall<Receipt> call = holdAt("dying charges", () -> crashing.shop.chargeUnderLock(order));
             survivor.stopScans();
             owner.stopScans();
             toRedis.silence(true, true);
-            dying.wire.silence(true, true);
+            crashing.wire.silence(true, true);
 
             try (Instance next = withRedis("next", redis)) {
                 next.stopScans();
@@ -275,7 +275,7 @@ abstract class LockCases extends Scenario {
                 assertThat(script.reached()).containsSubsequence("next refunds", "next works");
             } finally {
                 toRedis.heal();
-                dying.resume();
+                crashing.resume();
                 call.gate().open();
             }
             assertThatThrownBy(call::finish).isInstanceOfAny(DurableOperationException.class, LeaseLostException.class);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.journal.DurableOperationException.Reason;
 import io.coordination.journal.Script.Gate;
-import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Script.RollbackCall;
 import io.coordination.journal.Shop.Order;
 import io.coordination.journal.Shop.Receipt;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +26,7 @@ abstract class PausedOwnerCases extends Scenario {
         assertFails(Reason.ABORTED, call::finish);
 
         assertThat(tickets(order)).isZero();
-        assertThat(finalUndos()).extracting(undo -> undo.context().attemptId()).containsExactly(attemptId, attemptId);
+        assertThat(finalRollbacks()).extracting(rollback -> rollback.context().attemptId()).containsExactly(attemptId, attemptId);
     }
 
     @OnEachDatabase
@@ -39,7 +39,7 @@ abstract class PausedOwnerCases extends Scenario {
 
         assertFails(Reason.ABORTED, call::finish);
 
-        assertThat(finalUndos()).hasSize(2);
+        assertThat(finalRollbacks()).hasSize(2);
     }
 
     @Test
@@ -70,7 +70,7 @@ abstract class PausedOwnerCases extends Scenario {
         StuckOperation blocked = awaitStuck(stuck -> true);
         cluster.pollUntil(() -> cluster.openRows() == 1);
         assertThat(blocked.problem()).contains("still open");
-        assertThat(undos(other)).hasSize(1);
+        assertThat(rollbacks(other)).hasSize(1);
         owner.resume();
 
         assertThat(call.finish().node()).isEqualTo("owner");
@@ -103,7 +103,7 @@ abstract class PausedOwnerCases extends Scenario {
     void commitInFlightDuringTakeoverFails() {
         script.once("owner completes", owner::pauseUnnoticed);
         CompletableFuture<Receipt> call = async(() -> owner.shop.charge(order));
-        cluster.pollUntil(() -> !undos(order).isEmpty());
+        cluster.pollUntil(() -> !rollbacks(order).isEmpty());
 
         owner.resume();
 
@@ -120,7 +120,7 @@ abstract class PausedOwnerCases extends Scenario {
 
         assertFails(Reason.ABORTED, first::finish);
 
-        assertThat(finalUndos()).extracting(undo -> undo.context().attemptId()).containsExactly(undone, undone);
+        assertThat(finalRollbacks()).extracting(rollback -> rollback.context().attemptId()).containsExactly(undone, undone);
         assertThat(second.attemptId()).isNotEqualTo(undone);
         assertThat(owner.shop.charge(order)).isEqualTo(second);
     }
@@ -134,7 +134,7 @@ abstract class PausedOwnerCases extends Scenario {
 
         assertFails(Reason.ABORTED, first::finish);
 
-        assertThat(finalUndos()).hasSize(1);
+        assertThat(finalRollbacks()).hasSize(1);
         assertThat(owner.shop.pay(order)).isEqualTo(second);
     }
 
@@ -147,7 +147,7 @@ abstract class PausedOwnerCases extends Scenario {
         assertFails(Reason.ABORTED, saga::finish);
 
         assertThat(script.count("owner charges")).isZero();
-        assertThat(finalUndos()).extracting(Undo::step).doesNotContain("charge");
+        assertThat(finalRollbacks()).extracting(RollbackCall::step).doesNotContain("charge");
     }
 
     @OnEachDatabase
@@ -178,7 +178,7 @@ abstract class PausedOwnerCases extends Scenario {
 
         verdict.open();
 
-        assertThat(awaitRecovery()).extracting(Undo::step).containsExactly("charge", "reserve", "saga");
+        assertThat(awaitRecovery()).extracting(RollbackCall::step).containsExactly("charge", "reserve", "saga");
     }
 
     private BlockedCall<Object> pauseBetweenTwoSteps() {
@@ -202,7 +202,7 @@ abstract class PausedOwnerCases extends Scenario {
 
         verdict.open();
 
-        assertThat(finalUndos()).isEmpty();
+        assertThat(finalRollbacks()).isEmpty();
         assertThat(tickets(order)).isOne();
     }
 
@@ -236,6 +236,6 @@ abstract class PausedOwnerCases extends Scenario {
         assertFails(Reason.ABORTED, withoutTransaction::finish);
 
         assertThat(tickets(order)).isZero();
-        assertThat(finalUndos()).extracting(Undo::step).containsExactlyInAnyOrder("pay", "charge", "pay", "charge");
+        assertThat(finalRollbacks()).extracting(RollbackCall::step).containsExactlyInAnyOrder("pay", "charge", "pay", "charge");
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.coordination.journal.Script.Gate;
-import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Script.RollbackCall;
 import io.coordination.journal.Shop.Order;
 import io.coordination.journal.Shop.Receipt;
 import java.util.List;
@@ -33,7 +33,7 @@ abstract class RecoveryCases extends Scenario {
         awaitRecovery();
         Cluster.await(() -> third.operations.operations().isEmpty()
                 && survivor.operations.operations().isEmpty());
-        assertThat(undos(order)).hasSize(1);
+        assertThat(rollbacks(order)).hasSize(1);
     }
 
     @Test
@@ -53,8 +53,8 @@ abstract class RecoveryCases extends Scenario {
         mark.open();
 
         Cluster.await(() -> third.operations.operations().isEmpty());
-        assertThat(undos(order))
-                .extracting(Undo::node, Undo::step, undo -> undo.context().attempt())
+        assertThat(rollbacks(order))
+                .extracting(RollbackCall::node, RollbackCall::step, rollback -> rollback.context().attempt())
                 .containsExactly(
                         tuple("third", "reserve", 1), tuple("survivor", "reserve", 2), tuple("survivor", "saga", 2));
     }
@@ -72,7 +72,7 @@ abstract class RecoveryCases extends Scenario {
         owner.resume();
 
         assertThat(call.finish().node()).isEqualTo("owner");
-        assertThat(finalUndos()).isEmpty();
+        assertThat(finalRollbacks()).isEmpty();
     }
 
     @Test
@@ -89,11 +89,11 @@ abstract class RecoveryCases extends Scenario {
     void recoveryConcurrencyIsLimited() {
         int orphans = 4 * Instance.RECOVERY_CONCURRENCY;
         script.holdAll("owner charges");
-        Stream.generate(Scenario::newOrder).limit(orphans).forEach(each -> async(() -> owner.shop.pay(each)));
+        Stream.generate(Scenario::newOrder).limit(orphans).forEach(orphan -> async(() -> owner.shop.pay(orphan)));
         Cluster.await(() -> script.count("owner charges") == orphans);
         Gate refunds = script.holdAll("survivor refunds");
         owner.pause();
-        cluster.pollUntil(() -> script.undos.size() >= Instance.RECOVERY_CONCURRENCY);
+        cluster.pollUntil(() -> script.rollbacks.size() >= Instance.RECOVERY_CONCURRENCY);
 
         survivor.shop.charge(order);
         assertThat(survivor.operations.operations().stream()
@@ -102,7 +102,7 @@ abstract class RecoveryCases extends Scenario {
         refunds.open();
 
         awaitRecovery();
-        assertThat(script.undos).hasSize(orphans).extracting(Undo::order).doesNotHaveDuplicates();
+        assertThat(script.rollbacks).hasSize(orphans).extracting(RollbackCall::order).doesNotHaveDuplicates();
     }
 
     @Test
@@ -116,7 +116,7 @@ abstract class RecoveryCases extends Scenario {
         pauseAt("owner charges", () -> owner.shop.charge(order));
 
         assertThat(awaitRecovery()).hasSize(1);
-        assertThat(undos(credit)).isEmpty();
+        assertThat(rollbacks(credit)).isEmpty();
         assertThat(survivor.shop.pay(credit).node()).isEqualTo("third");
     }
 
@@ -135,8 +135,8 @@ abstract class RecoveryCases extends Scenario {
             assertThatThrownBy(rollback::finish).hasMessage("Failed on purpose");
             resultOf(closed);
 
-            assertThat(finalUndos()).isEmpty();
-            assertThat(undos(failing)).extracting(Undo::node).containsExactly("leaving");
+            assertThat(finalRollbacks()).isEmpty();
+            assertThat(rollbacks(failing)).extracting(RollbackCall::node).containsExactly("leaving");
         }
     }
 }

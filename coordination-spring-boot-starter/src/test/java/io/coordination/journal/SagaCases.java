@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Script.RollbackCall;
 import io.coordination.journal.Shop.Order;
 import io.coordination.journal.Shop.Receipt;
 import java.util.List;
@@ -47,11 +47,11 @@ abstract class SagaCases extends Scenario {
     }
 
     private void assertRolledBackInReverse(String root) {
-        List<Undo> undos = awaitRecovery();
-        assertThat(undos).hasSize(4);
-        Receipt receipt = new Receipt(order, "owner", undos.get(1).context().attemptId());
-        assertThat(undos)
-                .extracting(Undo::step, Undo::order, undo -> undo.context().result())
+        List<RollbackCall> rollbacks = awaitRecovery();
+        assertThat(rollbacks).hasSize(4);
+        Receipt receipt = new Receipt(order, "owner", rollbacks.get(1).context().attemptId());
+        assertThat(rollbacks)
+                .extracting(RollbackCall::step, RollbackCall::order, rollback -> rollback.context().result())
                 .containsExactly(
                         tuple("ship", parcel, null),
                         tuple("charge", order, receipt),
@@ -64,7 +64,7 @@ abstract class SagaCases extends Scenario {
         runThreeSteps();
         pauseAt("owner ships", Executors.callable(owner.shop::plainSaga));
 
-        assertThat(awaitRecovery()).extracting(Undo::step).containsExactly("ship", "charge", "reserve");
+        assertThat(awaitRecovery()).extracting(RollbackCall::step).containsExactly("ship", "charge", "reserve");
     }
 
     @Test
@@ -74,7 +74,7 @@ abstract class SagaCases extends Scenario {
 
         assertThatThrownBy(() -> owner.shop.saga(order)).hasMessage("Failed on purpose");
 
-        assertThat(finalUndos()).extracting(Undo::step).containsExactlyInAnyOrder("ship", "charge", "reserve", "saga");
+        assertThat(finalRollbacks()).extracting(RollbackCall::step).containsExactlyInAnyOrder("ship", "charge", "reserve", "saga");
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
     }
 
@@ -87,7 +87,7 @@ abstract class SagaCases extends Scenario {
         pauseAt("owner has undone a step", Executors.callable(() -> owner.shop.saga(order)));
 
         assertThat(awaitRecovery())
-                .extracting(Undo::node, Undo::step)
+                .extracting(RollbackCall::node, RollbackCall::step)
                 .containsExactly(
                         tuple("owner", "ship"),
                         tuple("survivor", "charge"),
@@ -118,7 +118,7 @@ abstract class SagaCases extends Scenario {
 
         assertThat(awaitStuck(stuck -> true).steps()).containsExactly("charge");
         cluster.endBackoffs();
-        assertThat(finalUndos()).extracting(Undo::step).containsExactly("charge", "charge");
+        assertThat(finalRollbacks()).extracting(RollbackCall::step).containsExactly("charge", "charge");
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
     }
 
@@ -137,7 +137,7 @@ abstract class SagaCases extends Scenario {
 
         pauseAt("owner has committed", Executors.callable(() -> owner.shop.sagaInTransaction(order)));
 
-        assertThat(awaitRecovery()).extracting(Undo::step).containsExactly("ship");
+        assertThat(awaitRecovery()).extracting(RollbackCall::step).containsExactly("ship");
         assertThat(tickets(order)).isOne();
     }
 
@@ -152,7 +152,7 @@ abstract class SagaCases extends Scenario {
         pauseAt("owner ships", Executors.callable(() -> owner.shop.sagaWithRetry(order)));
 
         assertThat(awaitRecovery())
-                .extracting(Undo::node, Undo::step)
+                .extracting(RollbackCall::node, RollbackCall::step)
                 .containsExactly(
                         tuple("owner", "charge"),
                         tuple("survivor", "ship"),
@@ -168,7 +168,7 @@ abstract class SagaCases extends Scenario {
 
         pauseAt("owner ships", Executors.callable(() -> owner.shop.saga(order)));
 
-        assertThat(awaitRecovery()).extracting(Undo::step).containsExactly("ship", "reserve", "saga");
+        assertThat(awaitRecovery()).extracting(RollbackCall::step).containsExactly("ship", "reserve", "saga");
         assertThat(survivor.shop.charge(order)).isEqualTo(receipt);
     }
 }

@@ -102,22 +102,22 @@ class Scenario {
         }
     }
 
-    final List<Script.Undo> undos(Order target) {
-        return script.undos.stream()
-                .filter(undo -> undo.order().id().equals(target.id()))
+    final List<Script.RollbackCall> rollbacks(Order target) {
+        return script.rollbacks.stream()
+                .filter(rollback -> rollback.order().id().equals(target.id()))
                 .toList();
     }
 
     /** Waits until the journal has no open operation, and returns the rollbacks that have run for the order. */
-    final List<Script.Undo> awaitRecovery() {
+    final List<Script.RollbackCall> awaitRecovery() {
         cluster.pollUntil(() -> cluster.openRows() == 0);
-        return undos(order);
+        return rollbacks(order);
     }
 
     /** Like {@link #awaitRecovery}, but also waits for the calls to end. */
-    final List<Script.Undo> finalUndos() {
+    final List<Script.RollbackCall> finalRollbacks() {
         cluster.awaitAllClosed();
-        return undos(order);
+        return rollbacks(order);
     }
 
     final StuckOperation awaitStuck(Predicate<StuckOperation> condition) {

@@ -23,7 +23,7 @@ final class Script {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** One execution of a rollback. */
-    record Undo(String node, String step, Shop.Order order, RollbackContext context) {}
+    record RollbackCall(String node, String step, Shop.Order order, RollbackContext context) {}
 
     /** Blocks threads until it is opened. Like a paused process, it ignores interrupts. */
     static final class Gate {
@@ -48,7 +48,7 @@ final class Script {
         }
     }
 
-    final List<Undo> undos = new CopyOnWriteArrayList<>();
+    final List<RollbackCall> rollbacks = new CopyOnWriteArrayList<>();
 
     private final Queue<String> reached = new ConcurrentLinkedQueue<>();
     private final Map<String, Runnable> once = new ConcurrentHashMap<>();
@@ -117,6 +117,6 @@ final class Script {
 
     void clearHistory() {
         reached.clear();
-        undos.clear();
+        rollbacks.clear();
     }
 }

@@ -136,7 +136,7 @@ class Shop {
 
     @Transactional
     public void refund(Order order, RollbackContext context) {
-        script.undos.add(new Script.Undo(node, context.name(), order, context));
+        script.rollbacks.add(new Script.RollbackCall(node, context.name(), order, context));
         script.reach(node + " refunds");
     }
 

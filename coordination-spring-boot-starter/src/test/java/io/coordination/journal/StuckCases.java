@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.journal.DurableOperationException.Reason;
-import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Script.RollbackCall;
 import io.coordination.journal.Shop.Order;
 import io.coordination.journal.Shop.Receipt;
 import java.time.Duration;
@@ -42,17 +42,17 @@ abstract class StuckCases extends Scenario {
         for (int hours = 1; hours <= 3; hours++) {
             int tries = hours;
             StuckOperation stuck = awaitStuck(
-                    each -> each.tries() == tries && !each.nextTryIn().isZero());
+                    operation -> operation.tries() == tries && !operation.nextTryIn().isZero());
             assertThat(stuck.nextTryIn()).isBetween(Duration.ofHours(hours).minusMinutes(10), Duration.ofHours(hours));
             assertFails(Reason.UNFINISHED, () -> survivor.shop.charge(order));
-            assertThat(undos(order)).hasSize(tries);
+            assertThat(rollbacks(order)).hasSize(tries);
             if (tries == 3) {
                 repairRollback();
             }
             cluster.endBackoffs();
         }
 
-        assertThat(finalUndos()).hasSize(4);
+        assertThat(finalRollbacks()).hasSize(4);
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
     }
 
@@ -64,7 +64,7 @@ abstract class StuckCases extends Scenario {
 
         assertThat(survivor.durable.retry(stuck.id())).isTrue();
 
-        assertThat(finalUndos()).hasSize(2);
+        assertThat(finalRollbacks()).hasSize(2);
         assertThat(survivor.durable.stuck(10)).isEmpty();
         assertThat(survivor.durable.retry(stuck.id())).isFalse();
     }
@@ -75,7 +75,7 @@ abstract class StuckCases extends Scenario {
 
         assertThat(survivor.durable.resolve(stuck.id())).isTrue();
 
-        assertThat(finalUndos()).hasSize(1);
+        assertThat(finalRollbacks()).hasSize(1);
         assertThat(survivor.durable.resolve(stuck.id())).isFalse();
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
     }
@@ -118,8 +118,8 @@ abstract class StuckCases extends Scenario {
         script.always("survivor before write", Script::fail);
         pauseAt("owner charges", () -> owner.shop.charge(order));
 
-        StuckOperation stuck = awaitStuck(each -> each.nextTryIn() == null);
-        assertThat(undos(order)).hasSize(stuck.tries()).hasSize(5);
+        StuckOperation stuck = awaitStuck(operation -> operation.nextTryIn() == null);
+        assertThat(rollbacks(order)).hasSize(stuck.tries()).hasSize(5);
         script.clear("survivor before write");
         survivor.durable.retry(stuck.id());
 
@@ -137,10 +137,10 @@ abstract class StuckCases extends Scenario {
 
         try (Instance started =
                 cluster.start("new", beans -> beans.registerBean(SmartInitializingSingleton.class, () -> last))) {
-            assertThat(awaitRecovery()).extracting(Undo::node).containsExactly("owner", started.node);
+            assertThat(awaitRecovery()).extracting(RollbackCall::node).containsExactly("owner", started.node);
         }
 
-        assertThat(undos(open)).extracting(Undo::node).containsExactly("new");
+        assertThat(rollbacks(open)).extracting(RollbackCall::node).containsExactly("new");
         assertThat(script.reached())
                 .filteredOn(Set.of("new is ready", "new before due")::contains)
                 .startsWith("new is ready");

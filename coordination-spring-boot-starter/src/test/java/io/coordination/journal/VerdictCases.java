@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.jdbc.StoreSource;
 import io.coordination.journal.Script.Gate;
-import io.coordination.journal.Script.Undo;
+import io.coordination.journal.Script.RollbackCall;
 import io.coordination.journal.Shop.Order;
 import io.coordination.journal.Shop.Receipt;
 import io.coordination.operation.OperationTimeoutException;
@@ -56,7 +56,7 @@ abstract class VerdictCases extends Scenario {
         assertThat(owner.shop.charge(order).node()).isEqualTo("owner");
 
         assertThat(script.count("owner has committed")).isZero();
-        assertThat(finalUndos()).isEmpty();
+        assertThat(finalRollbacks()).isEmpty();
         assertThat(tickets(order)).isOne();
     }
 
@@ -78,7 +78,7 @@ abstract class VerdictCases extends Scenario {
 
         assertThatThrownBy(() -> owner.shop.charge(order)).isInstanceOf(RuntimeException.class);
 
-        assertThat(finalUndos()).hasSize(1);
+        assertThat(finalRollbacks()).hasSize(1);
         assertThat(tickets(order)).isZero();
     }
 
@@ -90,7 +90,7 @@ abstract class VerdictCases extends Scenario {
             return owner.shop.charge(order);
         });
 
-        assertThat(finalUndos()).extracting(undo -> undo.context().result()).containsExactly(receipt);
+        assertThat(finalRollbacks()).extracting(rollback -> rollback.context().result()).containsExactly(receipt);
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
     }
 
@@ -105,8 +105,8 @@ abstract class VerdictCases extends Scenario {
             status.rollbackToSavepoint(savepoint);
         });
 
-        assertThat(finalUndos()).hasSize(1);
-        assertThat(undos(earlier)).isEmpty();
+        assertThat(finalRollbacks()).hasSize(1);
+        assertThat(rollbacks(earlier)).isEmpty();
         assertThat(survivor.shop.charge(earlier).node()).isEqualTo("owner");
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
     }
@@ -116,7 +116,7 @@ abstract class VerdictCases extends Scenario {
         use(database);
         Receipt receipt = chargeAfterSnapshot();
 
-        assertThat(finalUndos()).isEmpty();
+        assertThat(finalRollbacks()).isEmpty();
         assertThat(survivor.shop.charge(order)).isEqualTo(receipt);
     }
 
@@ -133,7 +133,7 @@ abstract class VerdictCases extends Scenario {
                 .isInstanceOfAny(DurableOperationException.class, ConcurrencyFailureException.class);
 
         assertThat(tickets(order)).isZero();
-        assertThat(finalUndos()).hasSize(2);
+        assertThat(finalRollbacks()).hasSize(2);
     }
 
     private Receipt chargeAfterSnapshot() {
@@ -156,7 +156,7 @@ abstract class VerdictCases extends Scenario {
     void verdictIsWrittenAfterForeignTransactionCommits(ForeignTransaction kind) {
         Receipt receipt = transaction(kind).execute(status -> owner.shop.pay(order));
 
-        assertThat(finalUndos()).isEmpty();
+        assertThat(finalRollbacks()).isEmpty();
         assertThat(survivor.shop.pay(order)).isEqualTo(receipt);
     }
 
@@ -221,7 +221,7 @@ abstract class VerdictCases extends Scenario {
         assertThat(first.isCompletedExceptionally()).isEqualTo(!wasInTime);
         assertThat(tickets(order)).isEqualTo(wasInTime ? 1 : 0);
         assertThat(tickets(late)).isZero();
-        assertThat(script.undos).hasSize(script.count("owner charges") - tickets(order));
+        assertThat(script.rollbacks).hasSize(script.count("owner charges") - tickets(order));
     }
 
     @Test
@@ -238,8 +238,8 @@ abstract class VerdictCases extends Scenario {
         owner.resume();
 
         assertThat(success.finish().node()).isEqualTo("owner");
-        assertThat(finalUndos()).extracting(Undo::node).containsExactly("owner");
-        assertThat(undos(succeeding)).isEmpty();
+        assertThat(finalRollbacks()).extracting(RollbackCall::node).containsExactly("owner");
+        assertThat(rollbacks(succeeding)).isEmpty();
     }
 
     @Test
@@ -248,7 +248,7 @@ abstract class VerdictCases extends Scenario {
 
         Receipt receipt = owner.shop.pay(order);
 
-        assertThat(finalUndos()).isEmpty();
+        assertThat(finalRollbacks()).isEmpty();
         assertThat(survivor.shop.pay(order)).isEqualTo(receipt);
     }
 }

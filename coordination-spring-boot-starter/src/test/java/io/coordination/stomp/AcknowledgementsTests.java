@@ -26,12 +26,12 @@ class AcknowledgementsTests {
             client.send(SUBSCRIBE_ALL).next();
             client.send("SUBSCRIBE\nid:1\ndestination:/coordination/other\nack:client\nreceipt:t\n\n\0")
                     .next();
-            TestEnd end = hub.nextEnd();
+            TestEndpoint end = hub.nextEnd();
             String beforeData = ackOf(client, end, new Frame.Ping(1));
-            String data = ackOf(client, end, TestEnd.message(1, "tell", "data"));
-            String otherSubscription = ackOf(client, end, TestEnd.message(0, "other", "control"));
-            String afterData = ackOf(client, end, TestEnd.message(0, "tell", "control"));
-            String laterData = ackOf(client, end, TestEnd.message(2, "tell", "data"));
+            String data = ackOf(client, end, TestEndpoint.message(1, "tell", "data"));
+            String otherSubscription = ackOf(client, end, TestEndpoint.message(0, "other", "control"));
+            String afterData = ackOf(client, end, TestEndpoint.message(0, "tell", "control"));
+            String laterData = ackOf(client, end, TestEndpoint.message(2, "tell", "data"));
             String afterLaterData = ackOf(client, end, new Frame.Ping(2));
 
             assertThat(acknowledged(client, end, beforeData, otherSubscription)).isEmpty();
@@ -48,8 +48,8 @@ class AcknowledgementsTests {
                     .next()
                     .headers()
                     .get("ack");
-            TestEnd end = hub.nextEnd();
-            String bundle = ackOf(client, end, TestEnd.message(1, "tell", "data"));
+            TestEndpoint end = hub.nextEnd();
+            String bundle = ackOf(client, end, TestEndpoint.message(1, "tell", "data"));
 
             assertThat(acknowledged(client, end, empty)).isEmpty();
             assertThat(acknowledged(client, end, bundle)).containsExactly(new Frame.Acknowledged(1));
@@ -60,13 +60,13 @@ class AcknowledgementsTests {
         }
     }
 
-    private static String ackOf(RawClient client, TestEnd end, Frame frame) {
+    private static String ackOf(RawClient client, TestEndpoint end, Frame frame) {
         end.send(frame);
         return client.next().headers().get("ack");
     }
 
     /** Acknowledges the given ids, and returns the frames that the link receives. */
-    private static List<Frame> acknowledged(RawClient client, TestEnd end, String... ids) {
+    private static List<Frame> acknowledged(RawClient client, TestEndpoint end, String... ids) {
         end.received.clear();
         for (String id : ids) {
             assertThat(client.send("ACK\nid:" + id + "\nreceipt:r\n\n\0").next().command())

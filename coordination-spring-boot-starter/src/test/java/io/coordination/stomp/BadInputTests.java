@@ -42,13 +42,13 @@ class BadInputTests {
     @AfterEach
     void assertHubStillServesAndLoggedNoStackTrace(CapturedOutput output) {
         hub.ends.clear();
-        TestEnd validClient = TestEnd.dialing();
+        TestEndpoint validClient = TestEndpoint.dialing();
         dialer.dial(hub.address(), validClient);
         validClient.pipe();
         validClient.send(new Frame.Hello(Greeting.of(Map.of())));
         validClient.next();
         assertThat(validClient.next()).isEqualTo(new Frame.Accepted());
-        validClient.send(TestEnd.message(1, "echo", "x"));
+        validClient.send(TestEndpoint.message(1, "echo", "x"));
         assertThat(validClient.next()).isEqualTo(new Frame.Acknowledged(1));
         dialer.close();
         hub.close();
@@ -125,9 +125,9 @@ class BadInputTests {
             while (!response.contains("ERROR\n")) {
                 response = client.next().content();
             }
-            TestEnd end = hub.nextEnd();
+            TestEndpoint end = hub.nextEnd();
             assertThat(end.nextViolation().cause()).isEqualTo(cause);
-            end.end();
+            end.closeReason();
         }
     }
 
@@ -165,8 +165,8 @@ class BadInputTests {
         try (RawClient client = RawClient.accepted(hub.endpoint())) {
             client.send("SEND\ndestination:/coordination/x\ncontent-length:100\n\nhalf");
         }
-        TestEnd end = hub.nextEnd();
-        assertThat(end.end()).startsWith("the connection broke");
+        TestEndpoint end = hub.nextEnd();
+        assertThat(end.closeReason()).startsWith("the connection broke");
         assertThat(end.violations).isEmpty();
     }
 
@@ -180,7 +180,7 @@ class BadInputTests {
                 OutputStream out = socket.getOutputStream();
                 out.write(garbage);
                 out.flush();
-                assertThat(hub.nextEnd().end()).startsWith("the other end violated the WebSocket protocol");
+                assertThat(hub.nextEnd().closeReason()).startsWith("the other end violated the WebSocket protocol");
             }
         }
     }
@@ -199,9 +199,9 @@ class BadInputTests {
         }
         assertIsFull();
 
-        TestEnd ended = hub.nextEnd();
+        TestEndpoint ended = hub.nextEnd();
         clients.remove(0).close();
-        ended.end();
+        ended.closeReason();
         ended.send(new Frame.Accepted());
 
         Awaitility.await().ignoreExceptions().until(() -> clients.add(RawClient.accepted(hub.endpoint())));
@@ -221,12 +221,12 @@ class BadInputTests {
     void clientThatReadsNoReceiptsIsDisconnected() throws Exception {
         try (StuckClient client = new StuckClient(hub.transport.port())) {
             String frames = ("SEND\ndestination:/coordination/x\nreceipt:" + "r".repeat(120) + "\n\n\0").repeat(300);
-            TestEnd end = hub.nextEnd();
+            TestEndpoint end = hub.nextEnd();
             while (end.violations.isEmpty()) {
                 client.send(frames);
             }
             assertThat(end.nextViolation().cause()).isEqualTo(Cause.TOO_MANY);
-            end.end();
+            end.closeReason();
         }
     }
 }

@@ -141,8 +141,8 @@ class BundleTests {
     void largestMessageIsNotBundled() {
         Frame longest = new Message(1, MESSAGES, Body.of(new byte[Body.LONGEST]));
 
-        assertThat(Bundle.end(List.of(longest, new Acknowledged(1)), 0)).isZero();
-        assertThat(Bundle.end(List.of(new Acknowledged(1), longest), 0)).isOne();
+        assertThat(Bundle.endIndex(List.of(longest, new Acknowledged(1)), 0)).isZero();
+        assertThat(Bundle.endIndex(List.of(new Acknowledged(1), longest), 0)).isOne();
     }
 
     @ParameterizedTest(name = "{0}: {1}")

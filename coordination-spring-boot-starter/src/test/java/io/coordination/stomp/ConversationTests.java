@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Connects both conversations without a socket, so that each receives what the other sends. */
 class ConversationTests {
 
-    private static final String NASTY = "a:b\\c%41+ \u00fc\u20ac\ud83d\ude00 &=\"';,/ \\n";
+    private static final String SPECIAL_CHARACTERS = "a:b\\c%41+ \u00fc\u20ac\ud83d\ude00 &=\"';,/ \\n";
 
     private final Conversation dialer = new DialerConversation("localhost");
     private final Conversation hub = new HubConversation();
@@ -57,7 +57,7 @@ class ConversationTests {
 
     @Test
     void greetingsAndProofsSurviveSpecialCharacters() {
-        Greeting greeting = Greeting.of(Map.of("node", NASTY, "we:ird \\n\u00fc", "x", "empty", "", NASTY, NASTY));
+        Greeting greeting = Greeting.of(Map.of("node", SPECIAL_CHARACTERS, "we:ird \\n\u00fc", "x", "empty", "", SPECIAL_CHARACTERS, SPECIAL_CHARACTERS));
         Frame hello = new Frame.Hello(greeting);
         Frame welcome = new Frame.Welcome(greeting, "abc+/A==");
         Frame proof = new Frame.Proof("zzz+/A==");
@@ -100,7 +100,7 @@ class ConversationTests {
             case 0 -> new Frame.Acknowledged(1 + random.nextInt(1_000_000));
             case 1 -> new Frame.Ping(random.nextLong());
             case 2 -> new Frame.Pong(random.nextLong(), random.nextLong());
-            case 3 -> new Frame.Refused("a:c\\d" + NASTY + random.nextInt());
+            case 3 -> new Frame.Refused("a:c\\d" + SPECIAL_CHARACTERS + random.nextInt());
             default -> {
                 byte[] body = new byte[random.nextInt(random.nextInt(20) == 0 ? Body.LONGEST + 1 : 200)];
                 random.nextBytes(body);
@@ -149,7 +149,7 @@ class ConversationTests {
     @ParameterizedTest
     @ValueSource(strings = {"ping", "pong", "proof", "refused"})
     void reservedDestinationNamesAreRejected(String name) {
-        assertThatThrownBy(() -> dialer.toStomp(TestEnd.message(0, name, "x")))
+        assertThatThrownBy(() -> dialer.toStomp(TestEndpoint.message(0, name, "x")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("reserved");
     }
@@ -251,8 +251,8 @@ class ConversationTests {
         atDialer.read(bytes("MESSAGE\ndestination:" + Bundle.DESTINATION + "\n\n\0"));
 
         assertThat(List.of(atHub.errors, atDialer.errors))
-                .allSatisfy(complaints ->
-                        assertThat(complaints).singleElement().asString().contains("A bundle must not"));
+                .allSatisfy(errors ->
+                        assertThat(errors).singleElement().asString().contains("A bundle must not"));
     }
 
     private static byte[] bytes(String text) {

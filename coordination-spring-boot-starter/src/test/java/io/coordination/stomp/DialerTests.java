@@ -42,17 +42,17 @@ class DialerTests {
         dialer.close();
     }
 
-    private TestEnd dial(URI address) {
-        TestEnd end = TestEnd.dialing();
+    private TestEndpoint dial(URI address) {
+        TestEndpoint end = TestEndpoint.dialing();
         dialer.dial(address, end);
         return end;
     }
 
-    private TestEnd accepted(TestHub hub) {
-        TestEnd end = dial(hub.address());
+    private TestEndpoint accepted(TestHub hub) {
+        TestEndpoint end = dial(hub.address());
         end.pipe();
         end.send(new Frame.Hello(Greeting.of(Map.of("node", "a"))));
-        assertThat(end.next()).isEqualTo(new Frame.Welcome(TestEnd.HUB, ""));
+        assertThat(end.next()).isEqualTo(new Frame.Welcome(TestEndpoint.HUB, ""));
         assertThat(end.next()).isEqualTo(new Frame.Accepted());
         return end;
     }
@@ -60,8 +60,8 @@ class DialerTests {
     @Test
     void allFrameKindsArriveIntactAndInOrderBothWays() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd local = accepted(hub);
-            TestEnd remote = hub.nextEnd();
+            TestEndpoint local = accepted(hub);
+            TestEndpoint remote = hub.nextEnd();
             remote.next();
             remote.next();
             Random random = new Random(11);
@@ -83,7 +83,7 @@ class DialerTests {
     /**
      * The test hub automatically replies to pings and data. Those replies are recognized by their content, and skipped.
      */
-    private static Frame nextIgnoringAutoReplies(TestEnd end) {
+    private static Frame nextIgnoringAutoReplies(TestEndpoint end) {
         while (true) {
             Frame next = end.next();
             boolean isAutoReply = next instanceof Frame.Pong pong && pong.wallMicros() == 7
@@ -124,16 +124,16 @@ class DialerTests {
                 new PendingConnections((cause, reason, remote) -> {}),
                 loop);
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd unresolved = TestEnd.dialing();
+            TestEndpoint unresolved = TestEndpoint.dialing();
             for (int i = 0; i < 4; i++) {
                 slow.dial(URI.create("ws://box-" + i + ":8090"), unresolved);
             }
-            TestEnd local = TestEnd.dialing();
+            TestEndpoint local = TestEndpoint.dialing();
             slow.dial(hub.address(), local);
 
             assertThat(local.pipe().remote()).isEqualTo(hub.endpoint().toString());
             dnsResponds.countDown();
-            assertThat(unresolved.end()).contains("there is no host named box-");
+            assertThat(unresolved.closeReason()).contains("there is no host named box-");
         } finally {
             slow.close();
             loop.close();
@@ -143,7 +143,7 @@ class DialerTests {
     @Test
     void bothEndsKnowTheRemoteAddress() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd local = accepted(hub);
+            TestEndpoint local = accepted(hub);
             assertThat(local.pipe().remote()).isEqualTo(hub.endpoint().toString());
             assertThat(hub.nextEnd().pipe().remote()).startsWith("127.0.0.1:");
             assertThat(local.pipe().isMutuallyAuthenticated()).isFalse();
@@ -153,18 +153,18 @@ class DialerTests {
     @Test
     void closeIsReportedOnceToBothEnds() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd local = accepted(hub);
-            TestEnd remote = hub.nextEnd();
+            TestEndpoint local = accepted(hub);
+            TestEndpoint remote = hub.nextEnd();
             local.pipe().close();
             local.pipe().close();
-            assertThat(local.end()).isEqualTo("closed locally");
-            assertThat(remote.end()).isEqualTo("the other end closed it");
+            assertThat(local.closeReason()).isEqualTo("closed locally");
+            assertThat(remote.closeReason()).isEqualTo("the other end closed it");
 
-            TestEnd second = accepted(hub);
-            TestEnd secondRemote = hub.nextEnd();
+            TestEndpoint second = accepted(hub);
+            TestEndpoint secondRemote = hub.nextEnd();
             secondRemote.pipe().close();
-            assertThat(secondRemote.end()).isEqualTo("closed locally");
-            assertThat(second.end()).isEqualTo("the other end closed it");
+            assertThat(secondRemote.closeReason()).isEqualTo("closed locally");
+            assertThat(second.closeReason()).isEqualTo("the other end closed it");
 
             assertThat(List.of(local, remote, second, secondRemote))
                     .allSatisfy(end -> assertThat(end.callbacksAfterClose).hasValue(0));
@@ -174,72 +174,72 @@ class DialerTests {
     @Test
     void framesWrittenBeforeCloseArrive() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd local = accepted(hub);
-            TestEnd remote = hub.nextEnd();
+            TestEndpoint local = accepted(hub);
+            TestEndpoint remote = hub.nextEnd();
             remote.next();
             remote.next();
-            local.pipe().write(List.of(TestEnd.message(0, "d", "final message"), new Frame.Refused("enough")), () -> {});
+            local.pipe().write(List.of(TestEndpoint.message(0, "d", "final message"), new Frame.Refused("enough")), () -> {});
             local.pipe().close();
-            assertThat(remote.next()).isEqualTo(TestEnd.message(0, "d", "final message"));
+            assertThat(remote.next()).isEqualTo(TestEndpoint.message(0, "d", "final message"));
             assertThat(remote.next()).isEqualTo(new Frame.Refused("enough"));
-            remote.end();
+            remote.closeReason();
         }
     }
 
     @Test
     void interruptedThreadCanStillWrite() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd local = accepted(hub);
-            TestEnd remote = hub.nextEnd();
+            TestEndpoint local = accepted(hub);
+            TestEndpoint remote = hub.nextEnd();
             remote.next();
             remote.next();
             Thread.currentThread().interrupt();
-            local.send(TestEnd.message(0, "d", "from an interrupted thread"));
+            local.send(TestEndpoint.message(0, "d", "from an interrupted thread"));
             assertThat(Thread.interrupted()).isTrue();
-            assertThat(remote.next()).isEqualTo(TestEnd.message(0, "d", "from an interrupted thread"));
-            local.send(TestEnd.message(0, "d", "and after it"));
-            assertThat(remote.next()).isEqualTo(TestEnd.message(0, "d", "and after it"));
+            assertThat(remote.next()).isEqualTo(TestEndpoint.message(0, "d", "from an interrupted thread"));
+            local.send(TestEndpoint.message(0, "d", "and after it"));
+            assertThat(remote.next()).isEqualTo(TestEndpoint.message(0, "d", "and after it"));
         }
     }
 
     @Test
     void invalidFrameClosesPipeWithReasonAtBothEnds() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd local = accepted(hub);
+            TestEndpoint local = accepted(hub);
             local.pipe().write(List.of(new Frame.Accepted()), () -> {});
-            assertThat(local.end()).contains("must not send Accepted");
-            assertThat(hub.nextEnd().end()).contains("must not send Accepted");
+            assertThat(local.closeReason()).contains("must not send Accepted");
+            assertThat(hub.nextEnd().closeReason()).contains("must not send Accepted");
         }
     }
 
     @Test
     void closingTransportClosesAllPipesAndIsIdempotent() {
         TestHub hub = TestHub.trusting();
-        TestEnd local = accepted(hub);
-        TestEnd remote = hub.nextEnd();
+        TestEndpoint local = accepted(hub);
+        TestEndpoint remote = hub.nextEnd();
         hub.close();
         hub.close();
-        assertThat(remote.end.isDone()).isTrue();
-        local.end();
-        assertThat(dial(hub.endpoint()).end()).contains("nothing is listening at");
+        assertThat(remote.closeReason.isDone()).isTrue();
+        local.closeReason();
+        assertThat(dial(hub.endpoint()).closeReason()).contains("nothing is listening at");
     }
 
     @Test
     void closingDialerTransportClosesItsPipes() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd local = accepted(hub);
+            TestEndpoint local = accepted(hub);
             dialer.close();
-            assertThat(local.end()).isEqualTo("closed locally");
-            assertThat(hub.nextEnd().end()).isEqualTo("the other end closed it");
-            assertThat(dial(hub.address()).end()).contains("transport is closed");
+            assertThat(local.closeReason()).isEqualTo("closed locally");
+            assertThat(hub.nextEnd().closeReason()).isEqualTo("the other end closed it");
+            assertThat(dial(hub.address()).closeReason()).contains("transport is closed");
         }
     }
 
     @Test
     void customPathIsPreserved() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd end = dial(hub.address().resolve("/elsewhere"));
-            assertThat(end.end())
+            TestEndpoint end = dial(hub.address().resolve("/elsewhere"));
+            assertThat(end.closeReason())
                     .contains("/elsewhere responded with 404: there is no hub at this address")
                     .contains("coordination.peers.port");
             assertThat(Dialer.target(URI.create("ws://h:1"))).hasToString("ws://h:1/coordination");
@@ -254,17 +254,17 @@ class DialerTests {
         try (ServerSocket taken = new ServerSocket(0)) {
             freePort = taken.getLocalPort();
         }
-        assertThat(dial(URI.create("ws://localhost:" + freePort)).end())
+        assertThat(dial(URI.create("ws://localhost:" + freePort)).closeReason())
                 .contains("nothing is listening at ws://localhost:" + freePort)
                 .contains("check that the instance is running");
-        assertThat(dial(URI.create("ws://no-such-host.invalid:7000")).end())
+        assertThat(dial(URI.create("ws://no-such-host.invalid:7000")).closeReason())
                 .contains("there is no host named no-such-host.invalid");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"http://localhost:1", "localhost:7000", "ws:///x", "ws://under_score:70000000", "x"})
     void invalidAddressIsExplained(String address) {
-        assertThat(dial(URI.create(address)).end()).contains("it must have the form ws://host:port");
+        assertThat(dial(URI.create(address)).closeReason()).contains("it must have the form ws://host:port");
     }
 
     @ParameterizedTest
@@ -279,12 +279,12 @@ class DialerTests {
             """)
     void responseFromNonHubIsExplained(String statusLine, String expectedMessage) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            TestEnd end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
+            TestEndpoint end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
             try (Socket socket = server.accept();
                     OutputStream out = socket.getOutputStream()) {
                 out.write((statusLine + "\r\nContent-Length: 0\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
                 out.flush();
-                assertThat(end.end()).contains(expectedMessage).contains("localhost:" + server.getLocalPort());
+                assertThat(end.closeReason()).contains(expectedMessage).contains("localhost:" + server.getLocalPort());
                 assertThat(end.callbackCount).hasValue(1);
             }
         }
@@ -293,7 +293,7 @@ class DialerTests {
     @Test
     void webSocketWithoutStompIsExplained() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            TestEnd end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
+            TestEndpoint end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
             try (Socket socket = server.accept()) {
                 BufferedReader in =
                         new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
@@ -304,10 +304,10 @@ class DialerTests {
                         .substring("Sec-WebSocket-Key: ".length());
                 byte[] digest = MessageDigest.getInstance("SHA-1")
                         .digest((key + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11").getBytes(StandardCharsets.US_ASCII));
-                String answer = "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+                String response = "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
                         + "Sec-WebSocket-Accept: " + Base64.getEncoder().encodeToString(digest) + "\r\n\r\n";
-                socket.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
-                assertThat(end.end()).contains("is a WebSocket endpoint, but does not support STOMP 1.2");
+                socket.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
+                assertThat(end.closeReason()).contains("is a WebSocket endpoint, but does not support STOMP 1.2");
                 assertThat(end.callbackCount).hasValue(1);
             }
         }
@@ -318,8 +318,8 @@ class DialerTests {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread closer = new Thread(() -> hangUp(server));
             closer.start();
-            TestEnd end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
-            assertThat(end.end()).contains("did not respond like a hub");
+            TestEndpoint end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
+            assertThat(end.closeReason()).contains("did not respond like a hub");
         }
     }
 
@@ -337,9 +337,9 @@ class DialerTests {
     @Test
     void unresponsiveServerTimesOut() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            TestEnd end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
+            TestEndpoint end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
             try (Socket silent = server.accept()) {
-                assertThat(end.end()).contains("did not respond within 5 s");
+                assertThat(end.closeReason()).contains("did not respond within 5 s");
                 silent.setSoTimeout(20_000);
                 assertThat(silent.getInputStream().readAllBytes())
                         .as("all data received before the dialer closed the socket")
@@ -356,7 +356,7 @@ class DialerTests {
             try (StompTransport transport = new StompTransport(
                     new StompTransport.Settings(port, InetAddress.getLoopbackAddress(), null),
                     (cause, reason, remote) -> {})) {
-                transport.listen(TestEnd::silent);
+                transport.listen(TestEndpoint::silent);
             }
         }
     }
@@ -367,7 +367,7 @@ class DialerTests {
                 StompTransport transport = new StompTransport(
                         new StompTransport.Settings(taken.getLocalPort(), InetAddress.getLoopbackAddress(), null),
                         (cause, reason, remote) -> {})) {
-            assertThatThrownBy(() -> transport.listen(TestEnd::silent))
+            assertThatThrownBy(() -> transport.listen(TestEndpoint::silent))
                     .isInstanceOf(LinkException.class)
                     .hasMessageContaining("port " + taken.getLocalPort())
                     .hasMessageContaining("coordination.peers.port");

@@ -57,7 +57,7 @@ class DiscoveryMemoryBoundTests {
         String largestAllowed = TlsMemoryBoundTests.hello(TlsMemoryBoundTests.AUTHORITIES, "00023000", 730);
         String tooLarge = TlsMemoryBoundTests.hello(TlsMemoryBoundTests.AUTHORITIES, "00023000", 1_900);
 
-        try (CappedHub instance = new CappedHub(32, DiscoveredHub.class)) {
+        try (SmallHeapHub instance = new SmallHeapHub(32, DiscoveredHub.class)) {
             assertThat(BareClient.responseTo(instance.port, directHandshake(largestAllowed)))
                     .contains("/coordination/tls")
                     .doesNotContain("ERROR");
@@ -83,7 +83,7 @@ class DiscoveryMemoryBoundTests {
      * Each pipe starts a handshake, followed by a message that never ends. Together they send more data than the heap
      * can hold.
      */
-    private static long retainedAfterPackets(CappedHub instance, String hello) throws IOException {
+    private static long retainedAfterPackets(SmallHeapHub instance, String hello) throws IOException {
         byte[] first = FrameBytes.write(List.of(
                 new Frame.Hello(Greeting.of(GREETING)),
                 new Frame.Message(0, new Destination("tls"), Body.of(hello.getBytes(ISO_8859_1)))));
@@ -127,7 +127,7 @@ class DiscoveryMemoryBoundTests {
                     Runnable::run);
             discovery.channel().start();
             discovery.register().join();
-            CappedHub.serve(transport.port(), store.receiver);
+            SmallHeapHub.serve(transport.port(), store.receiver);
         }
 
         @Override

@@ -46,7 +46,7 @@ class FuzzTests {
     private static final String PROVE = "SEND\ndestination:/coordination/proof\nreceipt:proof\n\n\0"
             + "SUBSCRIBE\nid:s\ndestination:/coordination/*\nack:client\n\n\0";
 
-    private final List<byte[]> corpus = NastyFrames.all();
+    private final List<byte[]> corpus = NastyFrames.loadAll();
     private final Map<String, Integer> eventCounts = new TreeMap<>();
 
     /** Reads input, and records all resulting events. */
@@ -175,7 +175,7 @@ class FuzzTests {
         try (SocketLoop loop = new SocketLoop()) {
             RefusalListener ignored = (cause, reason, remote) -> {};
             InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-            Hub hub = new Hub(address, () -> null, TestEnd::silent, ignored, new PendingConnections(ignored), loop);
+            Hub hub = new Hub(address, () -> null, TestEndpoint::silent, ignored, new PendingConnections(ignored), loop);
             for (int round = 0; round < INPUTS / 2_000; round++) {
                 List<BareClient> clients = new ArrayList<>();
                 for (int i = 1; i < Limits.PENDING_CONNECTIONS; i++) {
@@ -203,12 +203,12 @@ class FuzzTests {
     }
 
     private static List<Long> sizesOfConnections(Hub hub, SocketLoop loop) {
-        ReachableObjects all = ReachableObjects.from(hub);
-        assertThat(all.all(ByteBuffer.class))
+        ReachableObjects reachable = ReachableObjects.from(hub);
+        assertThat(reachable.all(ByteBuffer.class))
                 .filteredOn(ByteBuffer::isDirect)
                 .as("the loop's buffer")
                 .hasSize(1);
-        return all.all(Connection.class).stream()
+        return reachable.all(Connection.class).stream()
                 .map(connection -> ReachableObjects.from(connection, hub, loop).bytes())
                 .toList();
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Verifies each server requirement of STOMP 1.2 over a real WebSocket. */
 class HubConformanceTests {
 
-    private static final String ALL = "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:s\n\n\0";
+    private static final String SUBSCRIBE_ALL = "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:s\n\n\0";
 
     private static TestHub hub;
 
@@ -89,7 +89,7 @@ class HubConformanceTests {
     @Test
     void receiptIsSentForEachFrameThatRequestsOne() {
         try (RawClient client = RawClient.accepted(hub.endpoint())) {
-            assertThat(client.send(ALL).next()).isEqualTo(new ReceivedMessage("RECEIPT\nreceipt-id:s\n\n\0", false));
+            assertThat(client.send(SUBSCRIBE_ALL).next()).isEqualTo(new ReceivedMessage("RECEIPT\nreceipt-id:s\n\n\0", false));
             client.send("SEND\ndestination:/coordination/tell\nreceipt:a-1\n\nhello\0");
             assertThat(client.next().headers()).containsEntry("receipt-id", "a-1");
             client.send("ACK\nid:1\nreceipt:a-2\n\n\0");
@@ -100,7 +100,7 @@ class HubConformanceTests {
             assertThat(client.next().headers()).containsEntry("receipt-id", "a-4");
             assertThat(client.closeCode()).isEqualTo(1000);
         }
-        assertThat(hub.nextEnd().end()).isEqualTo("the other end disconnected");
+        assertThat(hub.nextEnd().closeReason()).isEqualTo("the other end disconnected");
     }
 
     @Test
@@ -108,19 +108,19 @@ class HubConformanceTests {
         try (RawClient client = RawClient.accepted(hub.endpoint())) {
             client.send("SEND\ndestination:/coordination/tell\ncoordination-number:41\nreceipt:41\n\nhello\0");
             assertThat(client.next().content()).isEqualTo("RECEIPT\nreceipt-id:41\n\n\0");
-            TestEnd end = hub.nextEnd();
+            TestEndpoint end = hub.nextEnd();
             end.next();
             end.next();
-            assertThat(end.next()).isEqualTo(TestEnd.message(41, "tell", "hello"));
+            assertThat(end.next()).isEqualTo(TestEndpoint.message(41, "tell", "hello"));
         }
     }
 
     @Test
     void messagesCarrySubscriptionAndAckHeaders() {
         try (RawClient client = RawClient.accepted(hub.endpoint())) {
-            client.send(ALL).next();
-            TestEnd end = hub.nextEnd();
-            end.send(TestEnd.message(5, "tell", "hello"), TestEnd.message(0, "tell", "control"), new Frame.Ping(9));
+            client.send(SUBSCRIBE_ALL).next();
+            TestEndpoint end = hub.nextEnd();
+            end.send(TestEndpoint.message(5, "tell", "hello"), TestEndpoint.message(0, "tell", "control"), new Frame.Ping(9));
             String content = client.next().content();
             assertThat(content)
                     .isEqualTo("MESSAGE\ndestination:/coordination/tell\ncoordination-number:5\nsubscription:0\n"
@@ -137,13 +137,13 @@ class HubConformanceTests {
     @Test
     void specificSubscriptionTakesPrecedenceOverWildcard() {
         try (RawClient client = RawClient.accepted(hub.endpoint())) {
-            client.send(ALL).next();
+            client.send(SUBSCRIBE_ALL).next();
             client.send("SUBSCRIBE\nid:one\ndestination:/coordination/tell\nack:client\nreceipt:t\n\n\0")
                     .next();
-            TestEnd end = hub.nextEnd();
-            end.send(TestEnd.message(0, "tell", "x"));
+            TestEndpoint end = hub.nextEnd();
+            end.send(TestEndpoint.message(0, "tell", "x"));
             assertThat(client.next().headers()).containsEntry("subscription", "one");
-            end.send(TestEnd.message(0, "other", "x"));
+            end.send(TestEndpoint.message(0, "other", "x"));
             assertThat(client.next().headers()).containsEntry("subscription", "0");
         }
     }
@@ -151,13 +151,13 @@ class HubConformanceTests {
     @Test
     void withoutSubscriptionControlIsDroppedAndDataFails() {
         try (RawClient client = RawClient.accepted(hub.endpoint())) {
-            TestEnd end = hub.nextEnd();
-            end.send(TestEnd.message(0, "tell", "control"));
-            end.send(TestEnd.message(1, "tell", "data"));
+            TestEndpoint end = hub.nextEnd();
+            end.send(TestEndpoint.message(0, "tell", "control"));
+            end.send(TestEndpoint.message(1, "tell", "data"));
             ReceivedMessage response = client.next();
             assertThat(response.command()).isEqualTo("ERROR");
             assertThat(response.body()).contains("/coordination/tell").contains("Subscribe to /coordination/*");
-            assertThat(end.end()).contains("has not subscribed");
+            assertThat(end.closeReason()).contains("has not subscribed");
         }
     }
 
@@ -208,15 +208,15 @@ class HubConformanceTests {
             })
     void invalidFrameGetsErrorAndClosesLink(String frame) {
         try (RawClient client = RawClient.accepted(hub.endpoint())) {
-            client.send(ALL).next();
+            client.send(SUBSCRIBE_ALL).next();
             ReceivedMessage response = client.send(frame).next();
             assertThat(response.command()).isEqualTo("ERROR");
             assertThat(response.headers().get("message")).isNotEmpty();
             assertThat(response.body()).isNotEmpty();
             assertThat(client.closeCode()).isEqualTo(1000);
-            TestEnd end = hub.nextEnd();
+            TestEndpoint end = hub.nextEnd();
             assertThat(end.nextViolation().cause()).isIn(Cause.MALFORMED, Cause.TOO_LARGE);
-            end.end();
+            end.closeReason();
             assertThat(end.callbacksAfterClose).hasValue(0);
         }
     }
@@ -249,7 +249,7 @@ class HubConformanceTests {
     @Test
     void frameBeforeConnectIsRejected() {
         try (RawClient client = new RawClient(hub.endpoint())) {
-            assertThat(client.send(ALL).next().headers().get("message")).contains("before CONNECT");
+            assertThat(client.send(SUBSCRIBE_ALL).next().headers().get("message")).contains("before CONNECT");
         }
     }
 
@@ -260,9 +260,9 @@ class HubConformanceTests {
                     + "SUBSCRIBE\nid:5\ndestination:/topic/prices\nack:client\n\n\0"
                     + "SEND\ndestination:/coordination/tell\nreceipt:still\n\nx\0");
             assertThat(client.next().headers()).containsEntry("receipt-id", "still");
-            TestEnd end = hub.nextEnd();
+            TestEndpoint end = hub.nextEnd();
             assertThat(List.of(end.nextViolation(), end.nextViolation(), end.nextViolation()))
-                    .allSatisfy(complaint -> assertThat(complaint.cause()).isEqualTo(Cause.DESTINATION));
+                    .allSatisfy(violation -> assertThat(violation.cause()).isEqualTo(Cause.DESTINATION));
         }
     }
 
@@ -283,17 +283,17 @@ class HubConformanceTests {
     @Test
     void bodyEndsAtContentLengthOrFirstNul() {
         try (RawClient client = RawClient.accepted(hub.endpoint())) {
-            TestEnd end = hub.nextEnd();
+            TestEndpoint end = hub.nextEnd();
             end.next();
             end.next();
             client.send("SEND\ndestination:/coordination/tell\ncontent-length:5\n\na\0b\0\n\0"
                     + "SEND\ndestination:/coordination/tell\n\nab\0\n\n"
                     + "SEND\ndestination:/coordination/tell\ncontent-length:0\n\n\0"
                     + "SEND\ndestination:/coordination/tell\ncontent-length:1\ncontent-length:9\n\nz\0");
-            assertThat(end.next()).isEqualTo(TestEnd.message(0, "tell", "a\0b\0\n"));
-            assertThat(end.next()).isEqualTo(TestEnd.message(0, "tell", "ab"));
-            assertThat(end.next()).isEqualTo(TestEnd.message(0, "tell", ""));
-            assertThat(end.next()).isEqualTo(TestEnd.message(0, "tell", "z"));
+            assertThat(end.next()).isEqualTo(TestEndpoint.message(0, "tell", "a\0b\0\n"));
+            assertThat(end.next()).isEqualTo(TestEndpoint.message(0, "tell", "ab"));
+            assertThat(end.next()).isEqualTo(TestEndpoint.message(0, "tell", ""));
+            assertThat(end.next()).isEqualTo(TestEndpoint.message(0, "tell", "z"));
         }
     }
 
@@ -335,7 +335,7 @@ class HubConformanceTests {
                     .isTrue();
             client.sendText("SEND\ndestination:/coordination/proof\nreceipt:p\u00e9\n\n\0");
             assertThat(client.next()).isEqualTo(new ReceivedMessage("RECEIPT\nreceipt-id:p\u00e9\n\n\0", true));
-            client.sendText(ALL).next();
+            client.sendText(SUBSCRIBE_ALL).next();
             client.sendText("SEND\ndestination:/coordination/echo\n\n\u00fcber\0");
             ReceivedMessage message = client.next();
             assertThat(message.text()).isFalse();
@@ -353,7 +353,7 @@ class HubConformanceTests {
         String connect = "CONNECT\naccept-version:1.2\nhost:x\nheart-beat:10,1\n\n\0";
         RecordingListener listener = new RecordingListener(new HubConversation());
         listener.read(connect.getBytes(StandardCharsets.UTF_8));
-        assertThat(listener.beats).containsExactly(Limits.MIN_HEART_BEAT);
+        assertThat(listener.heartbeatIntervals).containsExactly(Limits.MIN_HEART_BEAT);
 
         try (RawClient client = new RawClient(hub.endpoint())) {
             assertThat(client.send(connect).next().headers())

@@ -79,13 +79,13 @@ class HubSideEffectTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"before", "after"})
-    void applicationCanSetUrlStreamHandlerFactory(String when) throws Exception {
+    void applicationCanSetUrlStreamHandlerFactory(String order) throws Exception {
         Process application = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
                         UrlHandlers.class.getName(),
-                        when)
+                        order)
                 .inheritIO()
                 .start();
         assertThat(application.waitFor()).isZero();
@@ -113,16 +113,16 @@ class HubSideEffectTests {
     void pipeClosesEvenIfRemoteEndDoesNotRead() throws Exception {
         try (TestHub hub = TestHub.trusting();
                 StuckClient stuck = new StuckClient(hub.transport.port())) {
-            TestEnd end = hub.nextEnd();
+            TestEndpoint end = hub.nextEnd();
             end.next();
             end.next();
             for (int i = 0; i < 400; i++) {
                 end.send(new Frame.Message(0, new Destination("d"), Body.of(new byte[Body.LONGEST])));
             }
             end.pipe().close();
-            assertThat(end.end()).isEqualTo("closed locally");
-            assertThat(stuck.readToTheEnd()).isLessThan(400L * Body.LONGEST);
-            TestEnd other = TestEnd.dialing();
+            assertThat(end.closeReason()).isEqualTo("closed locally");
+            assertThat(stuck.readToEnd()).isLessThan(400L * Body.LONGEST);
+            TestEndpoint other = TestEndpoint.dialing();
             hub.transport.dial(hub.address(), other);
             other.pipe();
             other.send(new Frame.Hello(Greeting.of(Map.of())));

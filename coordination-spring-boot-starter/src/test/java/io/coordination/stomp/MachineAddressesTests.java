@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MachineAddressesTests {
     private static MachineAddresses machine(String addresses) throws UnknownHostException {
-        List<InetAddress> all = new ArrayList<>();
+        List<InetAddress> parsed = new ArrayList<>();
         for (String literal : addresses.split(" ")) {
-            all.add(InetAddress.getByName(literal));
+            parsed.add(InetAddress.getByName(literal));
         }
-        return MachineAddresses.of(all);
+        return MachineAddresses.of(parsed);
     }
 
     @ParameterizedTest

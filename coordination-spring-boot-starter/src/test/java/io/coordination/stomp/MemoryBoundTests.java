@@ -48,7 +48,7 @@ class MemoryBoundTests {
         String unfinished = "SEND\na:" + "b".repeat(8_000) + "\ncontent-length:8192\n\n" + "c".repeat(8_000);
         String parameters = repeated(1_200, i -> ";" + Integer.toString(i, 36) + "=1");
 
-        try (CappedHub hub = new CappedHub(16)) {
+        try (SmallHeapHub hub = new SmallHeapHub(16)) {
             assertThat(BareClient.responseTo(hub.port, UPGRADE + message(greeting + subscriptions + unfinished)))
                     .contains("CONNECTED", "RECEIPT")
                     .doesNotContain("ERROR");
@@ -80,7 +80,7 @@ class MemoryBoundTests {
      * Sends each input on many connections that close immediately, and then on as many open connections as the hub
      * accepts.
      */
-    static void check(CappedHub hub, long limit, String kind, IntFunction<String> input) throws IOException {
+    static void check(SmallHeapHub hub, long limit, String kind, IntFunction<String> input) throws IOException {
         for (int i = 0; i < 2 * Limits.PENDING_CONNECTIONS; i++) {
             BareClient.responseTo(hub.port, input.apply(i));
         }

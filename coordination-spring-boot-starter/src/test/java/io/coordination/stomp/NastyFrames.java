@@ -12,7 +12,7 @@ final class NastyFrames {
 
     private NastyFrames() {}
 
-    static List<byte[]> all() {
+    static List<byte[]> loadAll() {
         try (InputStream in = NastyFrames.class.getResourceAsStream("nasty-frames.txt")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()

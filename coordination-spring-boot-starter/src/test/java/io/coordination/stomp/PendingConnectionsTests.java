@@ -41,13 +41,13 @@ class PendingConnectionsTests {
         }
     }
 
-    private TestEnd dial(StompTransport from, URI address) {
-        TestEnd end = TestEnd.dialing();
+    private TestEndpoint dial(StompTransport from, URI address) {
+        TestEndpoint end = TestEndpoint.dialing();
         from.dial(address, end);
         return end;
     }
 
-    private static void link(TestEnd end) {
+    private static void link(TestEndpoint end) {
         end.pipe();
         end.send(new Frame.Hello(Greeting.of(Map.of())));
         end.next();
@@ -56,7 +56,7 @@ class PendingConnectionsTests {
 
     @Test
     void newConnectionEvictsTheOldestPendingOneNotALink() throws IOException {
-        TestEnd linked = dial(dialer, hub.address());
+        TestEndpoint linked = dial(dialer, hub.address());
         link(linked);
         hub.nextEnd();
         connect(Limits.PENDING_CONNECTIONS, UPGRADE);
@@ -66,12 +66,12 @@ class PendingConnectionsTests {
         link(dial(dialer, hub.address()));
 
         assertThat(clients.get(0).readToEnd()).startsWith("HTTP/1.1 101 ");
-        assertThat(hub.ends.stream().filter(end -> end.end.isDone()).map(TestEnd::end))
+        assertThat(hub.ends.stream().filter(end -> end.closeReason.isDone()).map(TestEndpoint::closeReason))
                 .singleElement()
                 .asString()
                 .contains("more than 64 connections are waiting for authentication");
         assertThat(hub.refused).containsOnly(Cause.TOO_MANY);
-        linked.send(TestEnd.message(1, "tell", "x"));
+        linked.send(TestEndpoint.message(1, "tell", "x"));
         assertThat(linked.next()).isEqualTo(new Frame.Acknowledged(1));
     }
 
@@ -96,12 +96,12 @@ class PendingConnectionsTests {
     @Test
     void dialsToAnUnresponsiveServerAreAlsoBounded() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 100, InetAddress.getLoopbackAddress())) {
-            List<TestEnd> ends = Stream.generate(
+            List<TestEndpoint> ends = Stream.generate(
                             () -> dial(hub.transport, URI.create("ws://localhost:" + silent.getLocalPort())))
                     .limit(Limits.PENDING_CONNECTIONS + 1)
                     .toList();
 
-            Awaitility.await().until(() -> ends.stream().anyMatch(end -> end.end.isDone()));
+            Awaitility.await().until(() -> ends.stream().anyMatch(end -> end.closeReason.isDone()));
             assertThat(hub.refused).containsExactly(Cause.TOO_MANY);
         }
     }
@@ -124,9 +124,9 @@ class PendingConnectionsTests {
         for (String input : List.of(BareClient.frame(0x89, "x".repeat(100)), BareClient.message("\n".repeat(100)))) {
             connect(1, UPGRADE + input.repeat(Limits.TOTAL_BYTES_BEFORE_ACCEPTANCE / 100));
 
-            TestEnd end = hub.nextEnd();
+            TestEndpoint end = hub.nextEnd();
             assertThat(end.nextViolation().cause()).isEqualTo(Cause.TOO_LARGE);
-            assertThat(end.end()).contains("before the link was accepted");
+            assertThat(end.closeReason()).contains("before the link was accepted");
         }
     }
 
@@ -140,7 +140,7 @@ class PendingConnectionsTests {
                                 + "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\n\n\0" + send.repeat(4)
                                 + "SEND\ndestination:/coordination/proof\nreceipt:proof\n\n\0"));
 
-        TestEnd end = hub.nextEnd();
+        TestEndpoint end = hub.nextEnd();
         assertThat(Stream.generate(end::next).limit(6)).endsWith(new Frame.Proof(""));
         assertThat(end.violations).isEmpty();
     }

@@ -13,7 +13,7 @@ final class RecordingListener implements Conversation.Listener {
     final List<Frame> frames = new ArrayList<>();
     final List<StompFrame> replies = new ArrayList<>();
     final List<String> errors = new ArrayList<>();
-    final List<Duration> beats = new ArrayList<>();
+    final List<Duration> heartbeatIntervals = new ArrayList<>();
     private final FrameReader reader;
 
     RecordingListener(Conversation conversation) {
@@ -41,7 +41,7 @@ final class RecordingListener implements Conversation.Listener {
 
     @Override
     public void startHeartbeats(Duration interval) {
-        beats.add(interval);
+        heartbeatIntervals.add(interval);
     }
 
     @Override

@@ -135,7 +135,7 @@ class SpringClientTests {
         session.send(data, new byte[] {1});
         ReceivedFrame echoed = handler.next();
         assertThat(echoed.headers().getFirst("ack")).isEqualTo("1");
-        TestEnd end = hub.nextEnd();
+        TestEndpoint end = hub.nextEnd();
         end.next();
         end.next();
         end.next();
@@ -160,6 +160,6 @@ class SpringClientTests {
     @Test
     void clientDisconnects() {
         session.disconnect();
-        assertThat(hub.nextEnd().end()).isEqualTo("the other end disconnected");
+        assertThat(hub.nextEnd().closeReason()).isEqualTo("the other end disconnected");
     }
 }

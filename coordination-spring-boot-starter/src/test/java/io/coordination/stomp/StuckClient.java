@@ -54,7 +54,7 @@ final class StuckClient implements AutoCloseable {
     }
 
     /** Reads until the hub has closed the socket, and returns the number of bytes. */
-    long readToTheEnd() throws IOException {
+    long readToEnd() throws IOException {
         socket.setSoTimeout(20_000);
         return socket.getInputStream().transferTo(OutputStream.nullOutputStream());
     }

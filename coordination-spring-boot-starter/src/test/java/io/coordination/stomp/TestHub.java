@@ -13,29 +13,29 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.springframework.boot.ssl.SslBundle;
 
-/** A real hub on the loopback interface that attaches a {@link TestEnd} to each pipe. */
+/** A real hub on the loopback interface that attaches a {@link TestEndpoint} to each pipe. */
 final class TestHub implements AutoCloseable {
 
     final Queue<Cause> refused = new ConcurrentLinkedQueue<>();
-    final BlockingQueue<TestEnd> ends = new LinkedBlockingQueue<>();
+    final BlockingQueue<TestEndpoint> ends = new LinkedBlockingQueue<>();
     final StompTransport transport;
 
     private final boolean secure;
 
-    TestHub(Supplier<TestEnd> endFactory, SslBundle tls) {
+    TestHub(Supplier<TestEndpoint> endFactory, SslBundle tls) {
         this.secure = tls != null;
         this.transport = new StompTransport(
                 new StompTransport.Settings(0, InetAddress.getLoopbackAddress(), tls),
                 (cause, reason, remote) -> refused.add(cause));
         transport.listen(() -> {
-            TestEnd end = endFactory.get();
+            TestEndpoint end = endFactory.get();
             ends.add(end);
             return end;
         });
     }
 
     static TestHub trusting() {
-        return new TestHub(TestEnd::trusting, null);
+        return new TestHub(TestEndpoint::trusting, null);
     }
 
     URI address() {
@@ -47,9 +47,9 @@ final class TestHub implements AutoCloseable {
     }
 
     /** Returns the end of the next accepted pipe. */
-    TestEnd nextEnd() {
+    TestEndpoint nextEnd() {
         try {
-            TestEnd end = ends.poll(20, TimeUnit.SECONDS);
+            TestEndpoint end = ends.poll(20, TimeUnit.SECONDS);
             assertThat(end).as("an accepted pipe at the hub").isNotNull();
             return end;
         } catch (InterruptedException e) {

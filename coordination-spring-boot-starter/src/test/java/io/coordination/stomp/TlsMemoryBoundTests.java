@@ -51,7 +51,7 @@ class TlsMemoryBoundTests {
         String fewAuthorities = hello(AUTHORITIES, "00023000", 900);
         String keyShares = hello(KEY_SHARES, "0100000100", 6_000);
 
-        try (CappedHub hub = new CappedHub(32, keyFile.toString())) {
+        try (SmallHeapHub hub = new SmallHeapHub(32, keyFile.toString())) {
             assertThat(BareClient.responseTo(hub.port, hello))
                     .as("a ServerHello")
                     .startsWith("\26");
@@ -73,13 +73,13 @@ class TlsMemoryBoundTests {
     void oversizedHandshakesAreClosedWithoutBlockingLinks() throws Exception {
         String large = hello(AUTHORITIES, "00023000", 7_500);
         List<BareClient> clients = new ArrayList<>();
-        try (TestHub hub = new TestHub(TestEnd::trusting, bundle)) {
+        try (TestHub hub = new TestHub(TestEndpoint::trusting, bundle)) {
             for (int i = 0; i <= Limits.TLS_HANDSHAKE_BYTES / large.length(); i++) {
                 clients.add(new BareClient(hub.transport.port(), large));
             }
             Awaitility.await().until(() -> hub.refused.contains(Cause.TOO_LARGE));
 
-            TestEnd end = TestEnd.dialing();
+            TestEndpoint end = TestEndpoint.dialing();
             hub.transport.dial(hub.address(), end);
             assertThat(end.pipe().isMutuallyAuthenticated()).isTrue();
         } finally {

@@ -34,7 +34,7 @@ class TlsTests {
         Certificates certificates = new Certificates(folder);
         firstKey = certificates.key("one");
         secondKey = certificates.key("two");
-        hub = new TestHub(TestEnd::trusting, Certificates.bundle(firstKey, Certificates.trusting(secondKey)));
+        hub = new TestHub(TestEndpoint::trusting, Certificates.bundle(firstKey, Certificates.trusting(secondKey)));
     }
 
     @AfterAll
@@ -48,9 +48,9 @@ class TlsTests {
 
     private static String failure(SslBundle bundle, URI address) {
         try (StompTransport dialer = transport(bundle)) {
-            TestEnd end = TestEnd.dialing();
+            TestEndpoint end = TestEndpoint.dialing();
             dialer.dial(address, end);
-            return end.end();
+            return end.closeReason();
         }
     }
 
@@ -58,7 +58,7 @@ class TlsTests {
     void matchingCertificatesAuthenticateBothEnds() throws Exception {
         try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.trusting(firstKey)))) {
             hub.ends.clear();
-            TestEnd end = TestEnd.dialing();
+            TestEndpoint end = TestEndpoint.dialing();
             dialer.dial(hub.address(), end);
             assertThat(end.pipe().isMutuallyAuthenticated()).isTrue();
             end.send(new Frame.Hello(Greeting.of(Map.of())));
@@ -99,9 +99,9 @@ class TlsTests {
     @Test
     void renewedCertificatesAreUsedForNewLinksAtBothEnds() throws Exception {
         try (TestHub renewing = new TestHub(
-                        TestEnd::trusting, Certificates.bundle(firstKey, Certificates.trusting(secondKey)));
+                        TestEndpoint::trusting, Certificates.bundle(firstKey, Certificates.trusting(secondKey)));
                 StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.trusting(firstKey)))) {
-            TestEnd before = TestEnd.dialing();
+            TestEndpoint before = TestEndpoint.dialing();
             dialer.dial(renewing.address(), before);
             before.send(new Frame.Hello(Greeting.of(Map.of())));
             before.next();
@@ -112,7 +112,7 @@ class TlsTests {
                     .contains("trusts the other's certificate");
             dialer.renew(Certificates.bundle(firstKey, Certificates.trusting(secondKey)));
 
-            TestEnd after = TestEnd.dialing();
+            TestEndpoint after = TestEndpoint.dialing();
             dialer.dial(renewing.address(), after);
             assertThat(after.pipe().isMutuallyAuthenticated()).isTrue();
             Frame echo = new Frame.Message(0, new Destination("echo"), Body.of(new byte[1]));
@@ -148,13 +148,13 @@ class TlsTests {
     void largeBurstIsDeliveredCompletely() throws Exception {
         try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.trusting(firstKey)))) {
             hub.ends.clear();
-            TestEnd end = TestEnd.dialing();
+            TestEndpoint end = TestEndpoint.dialing();
             dialer.dial(hub.address(), end);
             end.pipe();
             end.send(new Frame.Hello(Greeting.of(Map.of())));
             end.next();
             assertThat(end.next()).isEqualTo(new Frame.Accepted());
-            TestEnd hubEnd = hub.nextEnd();
+            TestEndpoint hubEnd = hub.nextEnd();
             hubEnd.next();
             hubEnd.next();
             for (int i = 0; i < 300; i++) {
@@ -178,7 +178,7 @@ class TlsTests {
                     .contains("the TLS connection to")
                     .contains("that the port uses TLS");
             try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.trusting(firstKey)))) {
-                TestEnd end = TestEnd.dialing();
+                TestEndpoint end = TestEndpoint.dialing();
                 dialer.dial(plain.address(), end);
                 assertThat(end.pipe().isMutuallyAuthenticated()).isFalse();
             }

@@ -121,22 +121,22 @@ class UpgradeTests {
             v12.stomp           | v12.stomp, chat                                    | does not support STOMP
             """)
     void dialerRejectsAnInvalidResponse(String part, String replacement, String expectedMessage) throws Exception {
-        TestEnd end = dialAndRespond(part, replacement);
-        assertThat(end.end()).contains(expectedMessage);
+        TestEndpoint end = dialAndRespond(part, replacement);
+        assertThat(end.closeReason()).contains(expectedMessage);
         assertThat(end.pipe).isNotDone();
     }
 
     @Test
     void dialerAcceptsTheTomcatResponseOfRelease01() throws Exception {
-        TestEnd end = dialAndRespond(
+        TestEndpoint end = dialAndRespond(
                 "Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade",
                 "\r\nUpgrade: websocket\r\nConnection: upgrade\r\nDate: Sat, 26 Dec 2026 16:00:00 GMT");
         assertThat(end.pipe()).isNotNull();
     }
 
-    private TestEnd dialAndRespond(String part, String replacement) throws Exception {
+    private TestEndpoint dialAndRespond(String part, String replacement) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            TestEnd end = TestEnd.silent();
+            TestEndpoint end = TestEndpoint.silent();
             hub.transport.dial(URI.create("ws://localhost:" + server.getLocalPort()), end);
             try (Socket socket = server.accept()) {
                 HttpHead.Reader reader = new HttpHead.Reader();

@@ -59,7 +59,7 @@ public abstract class LeaseStoreContract {
     void leaseStartsNoLaterThanRequestWasSent() {
         LeaseRequest request = request(Resource.of("seat", "counts"), ticket(A), LEASE);
         AcquireAnswer.Granted granted =
-                granted(this.<AcquireAnswer>reply(r -> fixture.store().acquire(request, r)));
+                granted(this.<AcquireAnswer>reply(callback -> fixture.store().acquire(request, callback)));
         assertThat(granted.countsFrom().nanos())
                 .isLessThanOrEqualTo(request.sentAt().nanos());
     }
@@ -333,16 +333,16 @@ public abstract class LeaseStoreContract {
 
     private AcquireAnswer acquire(Resource resource, Ticket ticket, Duration lease) {
         LeaseRequest request = request(resource, ticket, lease);
-        return reply(r -> fixture.store().acquire(request, r));
+        return reply(callback -> fixture.store().acquire(request, callback));
     }
 
     private RenewAnswer renew(Resource resource, Ticket ticket, Duration lease) {
         LeaseRequest request = request(resource, ticket, lease);
-        return reply(r -> fixture.store().renew(request, r));
+        return reply(callback -> fixture.store().renew(request, callback));
     }
 
     private void release(Resource resource, Ticket ticket) {
-        assertThat(this.<ReleaseAnswer>reply(r -> fixture.store().release(resource, ticket, r)))
+        assertThat(this.<ReleaseAnswer>reply(callback -> fixture.store().release(resource, ticket, callback)))
                 .isInstanceOf(ReleaseAnswer.Released.class);
     }
 

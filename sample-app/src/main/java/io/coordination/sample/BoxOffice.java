@@ -28,7 +28,7 @@ public class BoxOffice {
         var options = new SimpleCommandLinePropertySource(args);
         String box = options.getProperty("box");
         if (options.containsProperty("copy")) {
-            startCopy(args);
+            startOnFirstFreePort(args);
         } else if (box != null) {
             start(box, List.of("one-instance"), args);
         } else {
@@ -46,9 +46,9 @@ public class BoxOffice {
         return new InstanceThreadGroup(box).call(() -> application.run(args));
     }
 
-    private static void startCopy(String... args) throws InterruptedException {
+    private static void startOnFirstFreePort(String... args) throws InterruptedException {
         String box = BOXES.stream()
-                .filter(each -> isFree(FIRST_PORT + BOXES.indexOf(each)))
+                .filter(candidate -> isFree(FIRST_PORT + BOXES.indexOf(candidate)))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalStateException("The ports 8080 to 8082 are in use. Stop one of the instances."));

@@ -118,7 +118,7 @@ public final class BrowsersSuite {
                     inbound.send(MessageBuilder.createMessage(new byte[0], headers.getMessageHeaders()));
                 }
                 TimeUnit.SECONDS.sleep(2);
-                row.add(Spread.number((double) Heap.grownSince(before, brokers) / HEAP_SESSIONS));
+                row.add(Spread.number((double) Heap.growthSince(before, brokers) / HEAP_SESSIONS));
             }
             return row;
         }

@@ -81,7 +81,7 @@ public final class Footprint {
             }
         }
         assert names == locks.size();
-        return Heap.grownSince(before, locks);
+        return Heap.growthSince(before, locks);
     }
 
     private static long idleInManager() throws InterruptedException {
@@ -91,7 +91,7 @@ public final class Footprint {
             for (int i = 0; i < IDLE; i++) {
                 manager.acquire(name(i), LockOptions.defaults()).close();
             }
-            return Heap.grownSince(before, manager);
+            return Heap.growthSince(before, manager);
         }
     }
 
@@ -101,7 +101,7 @@ public final class Footprint {
         for (int i = 0; i < HELD; i++) {
             locks.computeIfAbsent(name(i), name -> new ReentrantLock()).lock();
         }
-        return Heap.grownSince(before, locks);
+        return Heap.growthSince(before, locks);
     }
 
     private static long heldInManager() throws InterruptedException {
@@ -113,7 +113,7 @@ public final class Footprint {
             for (int i = 0; i < HELD; i++) {
                 leases.add(manager.acquire(name(i), LockOptions.defaults()));
             }
-            long growth = Heap.grownSince(before, manager);
+            long growth = Heap.growthSince(before, manager);
             leases.forEach(Lease::close);
             return growth;
         }
@@ -131,7 +131,7 @@ public final class Footprint {
             for (int i = 0; i < HELD; i++) {
                 waiters.add(manager.acquireAsync(resource, longWait));
             }
-            long growth = Heap.grownSince(before, waiters);
+            long growth = Heap.growthSince(before, waiters);
             waiters.forEach(waiter -> waiter.cancel(false));
             held.close();
             return growth;
@@ -145,16 +145,16 @@ public final class Footprint {
                 .transition(Door.OPENED, Door.CLOSED, transition -> transition.on(Door.CLOSED))
                 .build();
         StateManagers managers = StateManagers.create();
-        List<AtomicStateManager<Door, Door>> all = new ArrayList<>(MACHINES);
+        List<AtomicStateManager<Door, Door>> machines = new ArrayList<>(MACHINES);
         long before = Heap.used();
         for (int i = 0; i < MACHINES; i++) {
             AtomicStateManager<Door, Door> machine = managers.start(door);
             for (int j = 0; j < transitions; j++) {
                 machine.fire(j % 2 == 0 ? Door.OPENED : Door.CLOSED).orThrow();
             }
-            all.add(machine);
+            machines.add(machine);
         }
-        return Heap.grownSince(before, all);
+        return Heap.growthSince(before, machines);
     }
 
     /** Serves as both the state and the event type of a door. */

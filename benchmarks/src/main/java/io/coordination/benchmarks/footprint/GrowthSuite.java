@@ -50,13 +50,13 @@ public final class GrowthSuite {
                 + " All items are created, their heap usage is measured, and then they are released."
                 + " Locks are local to this JVM unless a store is named.");
         curve("Held names", 1_000, GrowthSuite::names);
-        curve("Waiters for one name, granted", 100, size -> waiters(size, all -> {}));
+        curve("Waiters for one name, granted", 100, size -> waiters(size, waiters -> {}));
         curve(
                 "Waiters for one name, cancelled in reverse order",
                 100,
-                size -> waiters(size, all -> {
-                    Collections.reverse(all);
-                    all.forEach(waiter -> waiter.cancel(false));
+                size -> waiters(size, waiters -> {
+                    Collections.reverse(waiters);
+                    waiters.forEach(waiter -> waiter.cancel(false));
                 }));
         try (var app = new SpringApplicationBuilder(Seats.class)
                 .web(WebApplicationType.NONE)
@@ -111,18 +111,18 @@ public final class GrowthSuite {
     private static Cost waiters(int size, Consumer<List<CompletableFuture<Lease>>> beforeRelease) throws Exception {
         try (var locks = DistributedLockManager.inThisJvm()) {
             Lease held = locks.acquire(SEAT);
-            List<CompletableFuture<Lease>> all = new ArrayList<>();
+            List<CompletableFuture<Lease>> waiters = new ArrayList<>();
             return Cost.of(
                     size,
                     () -> {
                         for (int i = 0; i < size; i++) {
-                            all.add(locks.acquireAsync(SEAT, LockOptions.defaults()));
+                            waiters.add(locks.acquireAsync(SEAT, LockOptions.defaults()));
                         }
                     },
                     () -> {
-                        beforeRelease.accept(all);
+                        beforeRelease.accept(waiters);
                         held.close();
-                        all.stream()
+                        waiters.stream()
                                 .filter(waiter -> !waiter.isCancelled())
                                 .forEach(waiter -> waiter.join().close());
                     });

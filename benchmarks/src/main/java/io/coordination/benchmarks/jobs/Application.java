@@ -42,7 +42,7 @@ class Application {
     /** The starter hooks into scheduling only if the application has a job at startup. */
     @Bean
     Job yearlyJob() {
-        return new Job("yearly", new Runs());
+        return new Job("yearly", new RunCounter());
     }
 
     void setSchedulerThreads(int threads) {
@@ -50,7 +50,7 @@ class Application {
     }
 
     /** Lets Spring initialize each job bean as it would at startup. */
-    void addStarterJobs(List<String> names, String cron, Runs runs) {
+    void addStarterJobs(List<String> names, String cron, RunCounter runs) {
         AutowireCapableBeanFactory beans = context.getAutowireCapableBeanFactory();
         properties.put(Job.CRON_PROPERTY, cron);
         for (String name : names) {
@@ -64,7 +64,7 @@ class Application {
     /**
      * Uses the executor behind ShedLock's annotation, because the annotation cannot take the lock name from its bean.
      */
-    void addShedLockJobs(List<String> names, String cron, Duration lockAtLeastFor, Runs runs) {
+    void addShedLockJobs(List<String> names, String cron, Duration lockAtLeastFor, RunCounter runs) {
         LockingTaskExecutor executor = new DefaultLockingTaskExecutor(shedLockProvider());
         for (String name : names) {
             Runnable job = () -> runs.add(name);

@@ -28,8 +28,8 @@ final class CallCounter implements Tap {
         this.store = store;
     }
 
-    Calls total() {
-        return new Calls(roundTrips.sum(), statements.sum(), jobRowStatements.sum());
+    CallCounts total() {
+        return new CallCounts(roundTrips.sum(), statements.sum(), jobRowStatements.sum());
     }
 
     @Override

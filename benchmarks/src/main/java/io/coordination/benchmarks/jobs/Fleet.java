@@ -20,11 +20,11 @@ final class Fleet implements AutoCloseable {
      *
      * @param millis the time from the tick until every job has run
      */
-    record Result(int runs, int jobs, long millis, Calls calls) {}
+    record Result(int runs, int jobs, long millis, CallCounts calls) {}
 
     private final Instances instances = new Instances();
     private final List<Application> applications = new ArrayList<>();
-    private final Runs runs = new Runs();
+    private final RunCounter runs = new RunCounter();
     private final CallCounter counter;
 
     Fleet(Servers servers, Store store, int size) throws IOException {
@@ -71,23 +71,23 @@ final class Fleet implements AutoCloseable {
         long length = period.toMillis();
         long tick = (System.currentTimeMillis() / length + 1) * length;
         sleepUntil(tick - LEAD_TIME.toMillis());
-        Runs.Tick unused = runs.take();
+        RunCounter.Tick unused = runs.take();
         List<Result> results = new ArrayList<>();
         for (; results.size() < ticks; tick += length) {
-            Calls before = counter.total();
+            CallCounts before = counter.total();
             sleepUntil(tick + length - LEAD_TIME.toMillis());
-            Runs.Tick done = runs.take();
+            RunCounter.Tick done = runs.take();
             results.add(new Result(
                     done.runs(),
                     done.jobs(),
-                    done.lastFirstRun() - tick,
+                    done.allJobsRanAt() - tick,
                     counter.total().since(before)));
         }
         return results;
     }
 
-    Calls callsDuring(Duration time) throws InterruptedException {
-        Calls before = counter.total();
+    CallCounts callsDuring(Duration time) throws InterruptedException {
+        CallCounts before = counter.total();
         Thread.sleep(time.toMillis());
         return counter.total().since(before);
     }

@@ -10,9 +10,9 @@ public class Job {
     static final String YEARLY = "0 0 0 1 1 *";
 
     private final String name;
-    private final Runs runs;
+    private final RunCounter runs;
 
-    Job(String name, Runs runs) {
+    Job(String name, RunCounter runs) {
         this.name = name;
         this.runs = runs;
     }

@@ -119,9 +119,9 @@ public final class JobsSuite {
 
     private List<String> measureIdle(Fleet fleet, Store store) throws InterruptedException {
         fleet.scheduleYearly(0);
-        Calls withoutJobs = idleCalls(fleet);
+        CallCounts withoutJobs = idleCalls(fleet);
         fleet.scheduleYearly(jobs);
-        Calls withJobs = idleCalls(fleet);
+        CallCounts withJobs = idleCalls(fleet);
         return List.of(
                 store.label(),
                 Long.toString(withJobs.roundTrips()),
@@ -130,8 +130,8 @@ public final class JobsSuite {
     }
 
     /** Starts counting once the calls caused by changing the jobs have stopped. */
-    private static Calls idleCalls(Fleet fleet) throws InterruptedException {
-        Calls settling;
+    private static CallCounts idleCalls(Fleet fleet) throws InterruptedException {
+        CallCounts settling;
         do {
             settling = fleet.callsDuring(Duration.ofMillis(500));
         } while (settling.jobRowStatements() > 0);

@@ -30,24 +30,24 @@ final class Shipping {
         jdbc.execute("create table if not exists orders (id bigint primary key, address varchar(100) not null)");
     }
 
-    void use(Handler handler) {
+    void setHandler(Handler handler) {
         this.handler = handler;
     }
 
     void ship(Order order) {
-        called();
+        recordCall();
         handler.run(jdbc, order);
-        AfterCommit.run(this::committed);
+        AfterCommit.run(this::recordCommit);
     }
 
-    private synchronized void called() {
+    private synchronized void recordCall() {
         latestCall = System.nanoTime();
         if (calls++ == 0) {
             firstCall = latestCall;
         }
     }
 
-    private synchronized void committed() {
+    private synchronized void recordCommit() {
         latestCommit = System.nanoTime();
         if (++shipped == awaited) {
             notifyAll();

@@ -52,7 +52,7 @@ final class Shop {
      */
     double handleBacklog(Handler handler, int orders, LongUnaryOperator keyOfOrder)
             throws InterruptedException, ExecutionException {
-        shipping.use(handler);
+        shipping.setHandler(handler);
         int share = orders / publishers;
         Phaser written = new Phaser(publishers);
         AtomicLong start = new AtomicLong(Long.MAX_VALUE);
@@ -72,7 +72,7 @@ final class Shop {
 
     /** Publishes each order in its own transaction, without pausing. */
     Rates publishAndHandle(Handler handler, int orders) throws InterruptedException, ExecutionException {
-        shipping.use(handler);
+        shipping.setHandler(handler);
         AtomicInteger remaining = new AtomicInteger(orders);
         long start = System.nanoTime();
         runOnAllPublishers(() -> {
@@ -87,7 +87,7 @@ final class Shop {
 
     /** {@return the nanoseconds from the start of one order's commit to the call of its handler} */
     long latency() throws InterruptedException {
-        shipping.use(Handler.INSERT);
+        shipping.setHandler(Handler.INSERT);
         long commit = sell();
         return shipping.await(lastId.get()).latestCall() - commit;
     }

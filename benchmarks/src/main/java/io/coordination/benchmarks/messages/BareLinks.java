@@ -20,10 +20,10 @@ final class BareLinks implements Group {
     private final List<Channel> channels = new ArrayList<>();
 
     BareLinks(Links links, MessageListener listener) {
-        for (Links.Endpoint end : links.endpoints()) {
+        for (Links.Endpoint endpoint : links.endpoints()) {
             int member = channels.size();
-            end.channel().receive(LOAD, (from, body) -> listener.received(member, ByteBuffer.wrap(body.bytes())));
-            channels.add(end.channel());
+            endpoint.channel().receive(LOAD, (from, body) -> listener.received(member, ByteBuffer.wrap(body.bytes())));
+            channels.add(endpoint.channel());
         }
     }
 

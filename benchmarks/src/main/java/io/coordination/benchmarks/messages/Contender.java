@@ -2,10 +2,10 @@ package io.coordination.benchmarks.messages;
 
 /** The implementations that are compared. */
 enum Contender {
-    LIMIT("bare links, without ordering across senders (baseline)"),
+    BASELINE("bare links, without ordering across senders (baseline)"),
     CAUSAL("**causal order**"),
     JGROUPS("JGroups over TCP, ordered per sender"),
-    COPIES("**causal order between discovered instances, encrypted**"),
+    CAUSAL_ENCRYPTED("**causal order between discovered instances, encrypted**"),
     JGROUPS_TLS("JGroups over TLS, ordered per sender");
 
     private final String label;

@@ -20,7 +20,7 @@ final class Contest implements Closeable {
     private final int members;
     private final List<Links> links = new ArrayList<>();
     private final Map<Contender, Group> groups = new EnumMap<>(Contender.class);
-    private final Map<Contender, Arrivals> arrivals = new EnumMap<>(Contender.class);
+    private final Map<Contender, ReceiptTracker> receipts = new EnumMap<>(Contender.class);
 
     private Contest(int members) {
         this.members = members;
@@ -30,9 +30,9 @@ final class Contest implements Closeable {
     static Contest plain(int members) throws Exception {
         Contest contest = new Contest(members);
         Links listed = Links.listed(members);
-        contest.groups.put(Contender.LIMIT, new BareLinks(listed, contest.arrivals(Contender.LIMIT)));
+        contest.groups.put(Contender.BASELINE, new BareLinks(listed, contest.receipts(Contender.BASELINE)));
         contest.startCausalOrder(Contender.CAUSAL, listed);
-        contest.groups.put(Contender.JGROUPS, new JGroups(members, Map.of(), contest.arrivals(Contender.JGROUPS)));
+        contest.groups.put(Contender.JGROUPS, new JGroups(members, Map.of(), contest.receipts(Contender.JGROUPS)));
         return contest;
     }
 
@@ -40,19 +40,19 @@ final class Contest implements Closeable {
     static Contest encrypted(int members) throws Exception {
         Contest contest = new Contest(members);
         Links listed = Links.listed(members);
-        contest.groups.put(Contender.LIMIT, new BareLinks(listed, contest.arrivals(Contender.LIMIT)));
+        contest.groups.put(Contender.BASELINE, new BareLinks(listed, contest.receipts(Contender.BASELINE)));
         contest.open(listed);
-        contest.startCausalOrder(Contender.COPIES, Links.discovered(members));
+        contest.startCausalOrder(Contender.CAUSAL_ENCRYPTED, Links.discovered(members));
         try (JGroupsTls tls = new JGroupsTls()) {
             contest.groups.put(
                     Contender.JGROUPS_TLS,
-                    new JGroups(members, tls.properties(), contest.arrivals(Contender.JGROUPS_TLS)));
+                    new JGroups(members, tls.properties(), contest.receipts(Contender.JGROUPS_TLS)));
         }
         return contest;
     }
 
     private void startCausalOrder(Contender contender, Links unopened) throws InterruptedException {
-        CausalOrder causal = new CausalOrder(unopened, arrivals(contender));
+        CausalGroup causal = new CausalGroup(unopened, receipts(contender));
         groups.put(contender, causal);
         open(unopened);
         causal.start();
@@ -63,8 +63,8 @@ final class Contest implements Closeable {
         unopened.open();
     }
 
-    private Arrivals arrivals(Contender contender) {
-        return arrivals.computeIfAbsent(contender, key -> new Arrivals(members));
+    private ReceiptTracker receipts(Contender contender) {
+        return receipts.computeIfAbsent(contender, key -> new ReceiptTracker(members));
     }
 
     /** Runs the contenders without recording results. */
@@ -78,15 +78,15 @@ final class Contest implements Closeable {
 
     /** Returns the result of each contender in each round, for messages of the given size. */
     Map<Contender, List<Trial>> run(int bytes, int rounds, Duration iteration) throws Exception {
-        Map<Contender, List<Trial>> all = new EnumMap<>(Contender.class);
+        Map<Contender, List<Trial>> trials = new EnumMap<>(Contender.class);
         for (int round = 0; round < rounds; round++) {
             for (Contender contender : groups.keySet()) {
                 Trial trial = trial(contender, bytes, iteration.multipliedBy(MEASURED_ITERATIONS));
-                all.computeIfAbsent(contender, key -> new ArrayList<>()).add(trial);
+                trials.computeIfAbsent(contender, key -> new ArrayList<>()).add(trial);
                 System.out.println(members + " members, " + bytes + " bytes: " + contender + " " + trial);
             }
         }
-        return all;
+        return trials;
     }
 
     private Trial trial(Contender contender, int bytes, Duration duration) throws Exception {
@@ -94,8 +94,8 @@ final class Contest implements Closeable {
         if (group == null) {
             throw new IllegalStateException(contender + " was not started.");
         }
-        double perSecond = new Flood(group, arrivals(contender), bytes).run(duration);
-        return Trial.of(perSecond, SteadyLoad.run(group, arrivals(contender), bytes, SteadyLoad.PER_SECOND, duration));
+        double perSecond = new FloodLoad(group, receipts(contender), bytes).run(duration);
+        return Trial.of(perSecond, SteadyLoad.run(group, receipts(contender), bytes, SteadyLoad.PER_SECOND, duration));
     }
 
     /** Runs a trial in which one member publishes at the given rate. */
@@ -104,7 +104,7 @@ final class Contest implements Closeable {
                 perSecond,
                 SteadyLoad.run(
                         Objects.requireNonNull(groups.get(contender)),
-                        arrivals(contender),
+                        receipts(contender),
                         bytes,
                         perSecond,
                         duration));

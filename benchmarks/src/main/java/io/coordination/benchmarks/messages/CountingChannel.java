@@ -20,24 +20,24 @@ import java.util.function.IntConsumer;
 final class CountingChannel implements Channel {
 
     private final ProcessId self;
-    private final Map<String, CountingChannel> all;
+    private final Map<String, CountingChannel> channels;
     private final IntConsumer counter;
     private final Map<Destination, Receiver> receivers = new ConcurrentHashMap<>();
 
-    private CountingChannel(ProcessId self, Map<String, CountingChannel> all, IntConsumer counter) {
+    private CountingChannel(ProcessId self, Map<String, CountingChannel> channels, IntConsumer counter) {
         this.self = self;
-        this.all = all;
+        this.channels = channels;
         this.counter = counter;
     }
 
     /** Creates fully linked channels. */
     static List<CountingChannel> of(int members, IntConsumer counter) {
-        Map<String, CountingChannel> all = new ConcurrentSkipListMap<>();
+        Map<String, CountingChannel> channels = new ConcurrentSkipListMap<>();
         for (int i = 0; i < members; i++) {
             ProcessId self = new ProcessId(Links.node(i), System.currentTimeMillis());
-            all.put(self.nodeId(), new CountingChannel(self, all, counter));
+            channels.put(self.nodeId(), new CountingChannel(self, channels, counter));
         }
-        return List.copyOf(all.values());
+        return List.copyOf(channels.values());
     }
 
     ProcessId self() {
@@ -46,7 +46,7 @@ final class CountingChannel implements Channel {
 
     @Override
     public boolean send(String node, Lane lane, Destination destination, Body body) {
-        CountingChannel other = all.get(node);
+        CountingChannel other = channels.get(node);
         Receiver receiver = other == null ? null : other.receivers.get(destination);
         if (receiver == null) {
             return false;
@@ -73,7 +73,7 @@ final class CountingChannel implements Channel {
 
     @Override
     public List<Member> members() {
-        return all.values().stream()
+        return channels.values().stream()
                 .filter(other -> other != this)
                 .map(other -> new Member(other.self.nodeId(), other.self, MemberState.UP, null, null, null, null, null))
                 .toList();

@@ -4,7 +4,7 @@ import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.Page;
-import io.coordination.benchmarks.report.Selected;
+import io.coordination.benchmarks.report.EnumVariables;
 import io.coordination.benchmarks.report.Spread;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,9 +21,9 @@ import org.jgroups.JChannel;
  */
 public final class MessagesSuite {
 
-    private static final int FEW = 3;
-    private static final int MANY = 8;
-    private static final List<Integer> BYTES = List.of(100, 4 << 10);
+    private static final int SMALL_GROUP = 3;
+    private static final int LARGE_GROUP = 8;
+    private static final List<Integer> PAYLOAD_SIZES = List.of(100, 4 << 10);
     private static final List<Integer> MEMBERS_IN_MEMORY = List.of(3, 8, 32);
 
     private static final List<Integer> GROWTH_MEMBER_COUNTS = List.of(3, 8, 20, 50);
@@ -61,60 +61,60 @@ public final class MessagesSuite {
     }
 
     private static Set<Part> parts(Map<String, String> environment) {
-        return Selected.of(environment, "MESSAGES", Part.class);
+        return EnumVariables.parse(environment, "MESSAGES", Part.class);
     }
 
     public Page run() throws Exception {
         LogSilencer.silence();
         page.list(notes());
         if (parts.contains(Part.THREE)) {
-            plain(FEW, FIRST_WARM_UP);
+            measurePlain(SMALL_GROUP, FIRST_WARM_UP);
         }
         if (parts.contains(Part.EIGHT)) {
-            plain(MANY, parts.contains(Part.THREE) ? WARM_UP : FIRST_WARM_UP);
+            measurePlain(LARGE_GROUP, parts.contains(Part.THREE) ? WARM_UP : FIRST_WARM_UP);
         }
         if (parts.contains(Part.MEMORY)) {
             overhead();
             growth();
         }
         if (parts.contains(Part.ENCRYPTED)) {
-            encrypted();
+            measureEncrypted();
         }
         goals.addTo(page);
         return page;
     }
 
-    private void plain(int members, int firstWarmUp) throws Exception {
+    private void measurePlain(int members, int firstWarmUp) throws Exception {
         try (Contest contest = Contest.plain(members)) {
-            for (int bytes : BYTES) {
+            for (int bytes : PAYLOAD_SIZES) {
                 String setting = setting(members, bytes);
                 Map<Contender, List<Trial>> trials = measure(contest, bytes, firstWarmUp);
                 page.table(setting, COLUMNS, rows(trials, Contender.JGROUPS));
                 goals.atLeast(
                         "throughput relative to bare links, " + setting,
                         0.7,
-                        ratio(trials, Contender.CAUSAL, Contender.LIMIT, Trial::perSecond));
+                        ratio(trials, Contender.CAUSAL, Contender.BASELINE, Trial::perSecond));
                 goals.atMost(
                         "median latency relative to bare links, " + setting,
                         1.25,
-                        ratio(trials, Contender.CAUSAL, Contender.LIMIT, Trial::median));
-                if (members == FEW) {
+                        ratio(trials, Contender.CAUSAL, Contender.BASELINE, Trial::median));
+                if (members == SMALL_GROUP) {
                     addJGroupsGoals(trials, Contender.CAUSAL, Contender.JGROUPS, bytes, setting);
                 }
             }
-            if (members == FEW) {
-                load(contest);
+            if (members == SMALL_GROUP) {
+                measureUnderLoad(contest);
             }
         }
     }
 
-    private void encrypted() throws Exception {
-        try (Contest contest = Contest.encrypted(FEW)) {
-            for (int bytes : BYTES) {
-                String setting = setting(FEW, bytes) + ", encrypted";
+    private void measureEncrypted() throws Exception {
+        try (Contest contest = Contest.encrypted(SMALL_GROUP)) {
+            for (int bytes : PAYLOAD_SIZES) {
+                String setting = setting(SMALL_GROUP, bytes) + ", encrypted";
                 Map<Contender, List<Trial>> trials = measure(contest, bytes, FIRST_WARM_UP);
                 page.table(setting, COLUMNS, rows(trials, Contender.JGROUPS_TLS));
-                addJGroupsGoals(trials, Contender.COPIES, Contender.JGROUPS_TLS, bytes, setting);
+                addJGroupsGoals(trials, Contender.CAUSAL_ENCRYPTED, Contender.JGROUPS_TLS, bytes, setting);
             }
         }
         page.list(
@@ -131,7 +131,7 @@ public final class MessagesSuite {
     }
 
     private Map<Contender, List<Trial>> measure(Contest contest, int bytes, int firstWarmUp) throws Exception {
-        contest.warmUp(bytes, bytes == BYTES.get(0) ? firstWarmUp : WARM_UP, iteration);
+        contest.warmUp(bytes, bytes == PAYLOAD_SIZES.get(0) ? firstWarmUp : WARM_UP, iteration);
         return contest.run(bytes, rounds, iteration);
     }
 
@@ -139,7 +139,7 @@ public final class MessagesSuite {
             Map<Contender, List<Trial>> trials, Contender subject, Contender jgroups, int bytes, String setting) {
         goals.atLeast(
                 "throughput relative to JGroups, " + setting,
-                bytes == BYTES.get(0) ? 0.5 : 0.7,
+                bytes == PAYLOAD_SIZES.get(0) ? 0.5 : 0.7,
                 ratio(trials, subject, jgroups, Trial::perSecond));
         goals.atMost(
                 "median latency relative to JGroups, " + setting, 1.2, ratio(trials, subject, jgroups, Trial::median));
@@ -153,7 +153,7 @@ public final class MessagesSuite {
         return List.of(
                 "JGroups " + Machine.version(JChannel.class)
                         + ". All members run in one JVM, and all traffic uses the loopback interface.",
-                "Messages per second: each member publishes to all others, with at most " + Flood.WINDOW
+                "Messages per second: each member publishes to all others, with at most " + FloodLoad.WINDOW
                         + " messages in flight to the slowest receiver."
                         + " The figure is the total received by all members.",
                 "Latency: a single member publishes " + SteadyLoad.PER_SECOND
@@ -177,11 +177,11 @@ public final class MessagesSuite {
         trials.forEach((contender, contenderTrials) -> rows.add(List.of(
                 contender.label(),
                 Spread.of(values(contenderTrials, Trial::perSecond)).format(),
-                ratio(trials, contender, Contender.LIMIT, Trial::perSecond).format(),
+                ratio(trials, contender, Contender.BASELINE, Trial::perSecond).format(),
                 ratio(trials, contender, jgroups, Trial::perSecond).format(),
                 Spread.of(values(contenderTrials, Trial::median)).format(),
                 Spread.number(Spread.of(values(contenderTrials, Trial::p99)).median()),
-                ratio(trials, contender, Contender.LIMIT, Trial::median).format(),
+                ratio(trials, contender, Contender.BASELINE, Trial::median).format(),
                 ratio(trials, contender, jgroups, Trial::median).format())));
         return rows;
     }
@@ -211,12 +211,12 @@ public final class MessagesSuite {
                 Spread.of(List.of(perMessage.get(last) - perMessage.get(0))));
     }
 
-    private void load(Contest contest) throws Exception {
+    private void measureUnderLoad(Contest contest) throws Exception {
         List<List<String>> rows = new ArrayList<>();
         for (int rate : List.of(SteadyLoad.PER_SECOND, 10 * SteadyLoad.PER_SECOND, 100 * SteadyLoad.PER_SECOND)) {
             List<String> row = new ArrayList<>(List.of(Spread.number(rate) + " per second"));
             for (Contender contender : List.of(Contender.CAUSAL, Contender.JGROUPS)) {
-                Trial trial = contest.atRate(contender, BYTES.get(0), rate, iteration.multipliedBy(2));
+                Trial trial = contest.atRate(contender, PAYLOAD_SIZES.get(0), rate, iteration.multipliedBy(2));
                 row.add(Spread.number(trial.median()));
                 row.add(Spread.number(trial.p99()));
             }
@@ -231,7 +231,7 @@ public final class MessagesSuite {
     private void growth() throws Exception {
         List<List<String>> rows = new ArrayList<>();
         for (int members : GROWTH_MEMBER_COUNTS) {
-            Growth growth = Growth.of(members, iteration);
+            ScalingCost growth = ScalingCost.of(members, iteration);
             rows.add(List.of(members + " members", Spread.number(growth.micros()), Spread.number(growth.bytes())));
         }
         page.table(
@@ -242,17 +242,17 @@ public final class MessagesSuite {
 
     /** Computes the ratio for each round. */
     private static Spread ratio(
-            Map<Contender, List<Trial>> all,
+            Map<Contender, List<Trial>> trials,
             Contender numerator,
             Contender denominator,
             ToDoubleFunction<Trial> value) {
         return Spread.ofPairs(
-                values(Objects.requireNonNull(all.get(numerator)), value),
-                values(Objects.requireNonNull(all.get(denominator)), value),
+                values(Objects.requireNonNull(trials.get(numerator)), value),
+                values(Objects.requireNonNull(trials.get(denominator)), value),
                 (value1, value2) -> value1 / value2);
     }
 
-    private static List<Double> values(List<Trial> all, ToDoubleFunction<Trial> value) {
-        return all.stream().mapToDouble(value).boxed().toList();
+    private static List<Double> values(List<Trial> trials, ToDoubleFunction<Trial> value) {
+        return trials.stream().mapToDouble(value).boxed().toList();
     }
 }

@@ -26,17 +26,17 @@ record Overhead(double perMessage, double perReport) {
         Sum messages = new Sum();
         Sum reports = new Sum();
         AtomicLong handled = new AtomicLong();
-        List<CrossInstanceSynchronizer> all = new ArrayList<>();
+        List<CrossInstanceSynchronizer> synchronizers = new ArrayList<>();
         for (CountingChannel channel :
                 CountingChannel.of(members, bytes -> (bytes < PAYLOAD ? reports : messages).add(bytes))) {
-            CrossInstanceSynchronizer member = new SynchronizerBuilder(channel.self(), CausalOrder.BYTES)
+            CrossInstanceSynchronizer member = new SynchronizerBuilder(channel.self(), CausalGroup.BYTES)
                     .channel(channel)
                     .build();
-            member.subscribe(Subscriber.of(CausalOrder.TOPIC, byte[].class, message -> handled.incrementAndGet()));
-            all.add(member);
+            member.subscribe(Subscriber.of(CausalGroup.TOPIC, byte[].class, message -> handled.incrementAndGet()));
+            synchronizers.add(member);
         }
         try {
-            CausalOrder.start(all);
+            CausalGroup.start(synchronizers);
             // Skip the first message of the two publishers, which follows the messages of all other members and lists
             // them
             int warmUpMessages = members + 2;
@@ -46,13 +46,13 @@ record Overhead(double perMessage, double perReport) {
                     reports.clear();
                 }
                 int publisher = i < members ? i : i % 2;
-                var unused = all.get(publisher).publish(CausalOrder.TOPIC, new byte[PAYLOAD], CausalOrder.LONG_WAIT);
+                var unused = synchronizers.get(publisher).publish(CausalGroup.TOPIC, new byte[PAYLOAD], CausalGroup.LONG_WAIT);
                 long expected = (i + 1L) * members;
                 Await.until(() -> handled.get() == expected, "all members have handled the message");
             }
             return new Overhead(messages.mean() - PAYLOAD, reports.mean());
         } finally {
-            all.forEach(CrossInstanceSynchronizer::close);
+            synchronizers.forEach(CrossInstanceSynchronizer::close);
         }
     }
 

@@ -15,19 +15,19 @@ final class SteadyLoad {
     private SteadyLoad() {}
 
     /** Returns the latencies from the publish call until the message is handled, for all other members. */
-    static List<Latencies> run(Group group, Arrivals arrivals, int bytes, int perSecond, Duration duration)
+    static List<Latencies> run(Group group, ReceiptTracker receipts, int bytes, int perSecond, Duration duration)
             throws Exception {
-        long published = arrivals.receivedByAll(0);
+        long published = receipts.receivedByAll(0);
         long start = System.nanoTime();
         for (long due = 0; due < duration.toNanos(); due += TimeUnit.SECONDS.toNanos(1) / perSecond) {
             for (long now = System.nanoTime(); now - start < due; now = System.nanoTime()) {
                 LockSupport.parkNanos(due - (now - start));
             }
-            group.publish(0, Arrivals.message(0, bytes, System.nanoTime()));
+            group.publish(0, ReceiptTracker.message(0, bytes, System.nanoTime()));
             published++;
         }
         long expected = published;
-        Await.until(() -> arrivals.receivedByAll(0) == expected, "all messages have arrived");
-        return arrivals.takeLatencies();
+        Await.until(() -> receipts.receivedByAll(0) == expected, "all messages have arrived");
+        return receipts.takeLatencies();
     }
 }

@@ -32,19 +32,19 @@ public final class WaitingMessages {
                     .withWindow(2 * count)
                     .withUnhandledBytes(BUFFER_BYTES)
                     .withBufferedBytes(BUFFER_BYTES);
-            for (Links.Endpoint end : links.endpoints()) {
-                members.add(new SynchronizerBuilder(end.self(), CausalOrder.BYTES)
-                        .channel(end.channel())
-                        .timeSource(end.time())
-                        .scheduler(end.timer())
+            for (Links.Endpoint endpoint : links.endpoints()) {
+                members.add(new SynchronizerBuilder(endpoint.self(), CausalGroup.BYTES)
+                        .channel(endpoint.channel())
+                        .timeSource(endpoint.time())
+                        .scheduler(endpoint.timer())
                         .settings(settings)
                         .build());
             }
             CrossInstanceSynchronizer sender = members.get(0);
             CrossInstanceSynchronizer receiver = members.get(1);
-            receiver.subscribe(Subscriber.of(CausalOrder.TOPIC, byte[].class, message -> measured.await()));
+            receiver.subscribe(Subscriber.of(CausalGroup.TOPIC, byte[].class, message -> measured.await()));
             links.open();
-            CausalOrder.start(members);
+            CausalGroup.start(members);
             awaitAll(sender, Guarantee.DELIVERED);
             return Cost.of(
                     count,
@@ -64,12 +64,12 @@ public final class WaitingMessages {
 
     private static void publish(CrossInstanceSynchronizer sender, int count) {
         for (int i = 0; i < count; i++) {
-            var unused = sender.publish(CausalOrder.TOPIC, new byte[PAYLOAD], CausalOrder.LONG_WAIT);
+            var unused = sender.publish(CausalGroup.TOPIC, new byte[PAYLOAD], CausalGroup.LONG_WAIT);
         }
     }
 
     private static void awaitAll(CrossInstanceSynchronizer sender, Guarantee guarantee) {
-        sender.publish(CausalOrder.TOPIC, new byte[0], CausalOrder.LONG_WAIT.withGuarantee(guarantee))
+        sender.publish(CausalGroup.TOPIC, new byte[0], CausalGroup.LONG_WAIT.withGuarantee(guarantee))
                 .toCompletableFuture()
                 .join();
     }

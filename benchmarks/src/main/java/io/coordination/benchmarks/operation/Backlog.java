@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
  */
 final class Backlog {
 
-    static final List<Integer> QUEUED = List.of(0, 1_000, 100_000, 1_000_000);
+    static final List<Integer> QUEUE_LENGTHS = List.of(0, 1_000, 100_000, 1_000_000);
 
     /** The number of operations that are timed at each queue length. */
     private static final int SAMPLE_SIZE = 1_000;
@@ -32,24 +32,24 @@ final class Backlog {
     private Backlog() {}
 
     /** The cost at one queue length, in nanoseconds. */
-    record Cost(double submitting, double taking) {}
+    record Cost(double enqueueNanos, double dequeueNanos) {}
 
     /** The only argument is whether to measure the baseline. Prints the median of several passes. */
     public static void main(String[] arguments) throws InterruptedException {
         boolean isBaseline = Boolean.parseBoolean(arguments[0]);
-        Map<Integer, List<Cost>> all = new TreeMap<>();
+        Map<Integer, List<Cost>> costsByLength = new TreeMap<>();
         for (int pass = 0; pass < WARM_UP + PASSES; pass++) {
-            try (PriorityQueueing queue = isBaseline ? new PriorityPool(2 * TOTAL) : Operations.withMeters(2 * TOTAL)) {
+            try (PrioritizedQueue queue = isBaseline ? new PriorityPool(2 * TOTAL) : Operations.withMeters(2 * TOTAL)) {
                 Map<Integer, Cost> costs = new Backlog().measure(queue);
                 if (pass >= WARM_UP) {
-                    costs.forEach((queued, cost) -> all.computeIfAbsent(queued, key -> new ArrayList<>())
+                    costs.forEach((queued, cost) -> costsByLength.computeIfAbsent(queued, key -> new ArrayList<>())
                             .add(cost));
                 }
             }
         }
-        all.forEach((queued, costs) -> System.out.println("queued=" + queued + ","
-                + Spread.of(costs.stream().map(Cost::submitting).toList()).median() + ","
-                + Spread.of(costs.stream().map(Cost::taking).toList()).median()));
+        costsByLength.forEach((queued, costs) -> System.out.println("queued=" + queued + ","
+                + Spread.of(costs.stream().map(Cost::enqueueNanos).toList()).median() + ","
+                + Spread.of(costs.stream().map(Cost::dequeueNanos).toList()).median()));
     }
 
     /** Parses the output into costs by queue length. */
@@ -60,33 +60,33 @@ final class Backlog {
             costs.put(
                     Integer.valueOf(values[0]), new Cost(Double.parseDouble(values[1]), Double.parseDouble(values[2])));
         });
-        if (!costs.keySet().containsAll(QUEUED)) {
+        if (!costs.keySet().containsAll(QUEUE_LENGTHS)) {
             throw new IllegalStateException(
-                    "Expected results for " + QUEUED + ", but found only " + costs.keySet() + " in:\n" + output);
+                    "Expected results for " + QUEUE_LENGTHS + ", but found only " + costs.keySet() + " in:\n" + output);
         }
         return costs;
     }
 
     /** Submits on the calling thread, and then releases the body that holds the turn. */
-    private Map<Integer, Cost> measure(PriorityQueueing queue) throws InterruptedException {
+    private Map<Integer, Cost> measure(PrioritizedQueue queue) throws InterruptedException {
         Gate gate = Gate.closed(queue);
-        Map<Integer, Double> submitting = new TreeMap<>();
+        Map<Integer, Double> enqueueNanos = new TreeMap<>();
         int submitted = 0;
-        for (int queued : QUEUED) {
+        for (int queued : QUEUE_LENGTHS) {
             submit(queue, submitted, queued);
             long start = System.nanoTime();
             submit(queue, queued, queued + SAMPLE_SIZE);
-            submitting.put(queued, (double) (System.nanoTime() - start) / SAMPLE_SIZE);
+            enqueueNanos.put(queued, (double) (System.nanoTime() - start) / SAMPLE_SIZE);
             submitted = queued + SAMPLE_SIZE;
         }
         gate.open();
         drained.await();
         Map<Integer, Cost> costs = new TreeMap<>();
-        submitting.forEach((queued, nanos) -> costs.put(queued, new Cost(nanos, taking(queued))));
+        enqueueNanos.forEach((queued, nanos) -> costs.put(queued, new Cost(nanos, dequeueNanos(queued))));
         return costs;
     }
 
-    private void submit(PriorityQueueing queue, int from, int to) {
+    private void submit(PrioritizedQueue queue, int from, int to) {
         for (int number = from; number < to; number++) {
             if (queue.submit(PRIORITIES[number % PRIORITIES.length], this::take).isDone()) {
                 throw new IllegalStateException("Operations must not run while the turn is held.");
@@ -106,7 +106,7 @@ final class Backlog {
         return true;
     }
 
-    private double taking(int queued) {
+    private double dequeueNanos(int queued) {
         return (double) (dequeuedAt[queued / SAMPLE_SIZE] - dequeuedAt[queued / SAMPLE_SIZE + 1]) / SAMPLE_SIZE;
     }
 }

@@ -21,8 +21,8 @@ final class BacklogTables {
      */
     private static final List<String> HEAP = List.of("-Xms3g", "-Xmx3g");
 
-    private static final int FEW = 1_000;
-    private static final int MANY = 1_000_000;
+    private static final int SHORT_QUEUE = 1_000;
+    private static final int LONG_QUEUE = 1_000_000;
 
     private final List<Map<Integer, Cost>> pool = new ArrayList<>();
     private final List<Map<Integer, Cost>> operations = new ArrayList<>();
@@ -37,8 +37,8 @@ final class BacklogTables {
     }
 
     void addTo(Page page, Goals goals) {
-        table(page, "Time to enqueue one more, with mixed priorities, in nanoseconds", Cost::submitting);
-        table(page, "Time to dequeue and run the next one, with an empty body, in nanoseconds", Cost::taking);
+        addTable(page, "Time to enqueue one more, with mixed priorities, in nanoseconds", Cost::enqueueNanos);
+        addTable(page, "Time to dequeue and run the next one, with an empty body, in nanoseconds", Cost::dequeueNanos);
         page.paragraph("Each runs in its own JVM with 3 GiB of heap, with meters."
                 + " The only turn is held while the queue grows, and then the queue drains."
                 + " Values are the median of five samples of 1,000 at each length.");
@@ -47,14 +47,14 @@ final class BacklogTables {
                 "enqueue cost at length 1,000,000 relative to length 1,000 (logarithmic growth)",
                 2,
                 Spread.ofPairs(
-                        values(operations, MANY, Cost::submitting),
-                        values(operations, FEW, Cost::submitting),
-                        (many, few) -> many / few));
+                        values(operations, LONG_QUEUE, Cost::enqueueNanos),
+                        values(operations, SHORT_QUEUE, Cost::enqueueNanos),
+                        (longQueueCost, shortQueueCost) -> longQueueCost / shortQueueCost));
     }
 
-    private void table(Page page, String heading, ToDoubleFunction<Cost> value) {
+    private void addTable(Page page, String heading, ToDoubleFunction<Cost> value) {
         List<List<String>> rows = new ArrayList<>();
-        for (int queued : Backlog.QUEUED) {
+        for (int queued : Backlog.QUEUE_LENGTHS) {
             List<Double> baseline = values(pool, queued, value);
             List<Double> measured = values(operations, queued, value);
             rows.add(List.of(
@@ -67,8 +67,8 @@ final class BacklogTables {
         page.table(heading, List.of("", "pool (reference)", "**operations**", "relative to the reference"), rows);
     }
 
-    private static List<Double> values(List<Map<Integer, Cost>> all, int queued, ToDoubleFunction<Cost> value) {
-        return all.stream()
+    private static List<Double> values(List<Map<Integer, Cost>> roundCosts, int queued, ToDoubleFunction<Cost> value) {
+        return roundCosts.stream()
                 .map(costs -> value.applyAsDouble(Objects.requireNonNull(costs.get(queued))))
                 .toList();
     }

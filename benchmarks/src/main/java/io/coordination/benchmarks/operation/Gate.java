@@ -13,7 +13,7 @@ final class Gate {
     private Gate() {}
 
     /** Creates a closed gate, and returns once it holds the turn. */
-    static Gate closed(PriorityQueueing queue) throws InterruptedException {
+    static Gate closed(PrioritizedQueue queue) throws InterruptedException {
         Gate gate = new Gate();
         Future<?> holder = queue.submit(Priority.CRITICAL, gate::pass);
         gate.entered.await();

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /**
  * An operation executor that runs one operation at a time. Creates a new operation for each body, as applications do.
  */
-final class Operations implements PriorityQueueing {
+final class Operations implements PrioritizedQueue {
 
     private static final String NAME = "benchmark";
 

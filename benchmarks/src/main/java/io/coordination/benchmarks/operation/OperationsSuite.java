@@ -19,16 +19,16 @@ public final class OperationsSuite {
 
     private static final List<Integer> THREADS = List.of(1, 8, 64);
 
-    private static final Subject SUBMITTED = submit("operations", "**`submit`**, with meters");
+    private static final Subject METERED_SUBMIT = submit("operations", "**`submit`**, with meters");
 
-    private static final List<Subject> SUBMITTING = List.of(
+    private static final List<Subject> SUBMIT_SUBJECTS = List.of(
             submit("priorityPool", "single-threaded `ThreadPoolExecutor` with a `PriorityBlockingQueue` (reference)"),
-            SUBMITTED,
+            METERED_SUBMIT,
             submit("operationsWithoutMeters", "**`submit`**, without meters"),
             submit("resilience4j", "Resilience4j, `ThreadPoolBulkhead` and `TimeLimiter`"),
             submit("failsafe", "Failsafe, `Bulkhead` and `Timeout`"));
 
-    private static final List<Subject> EXECUTING = List.of(
+    private static final List<Subject> EXECUTE_SUBJECTS = List.of(
             execute("fairSemaphore", "`Semaphore`, fair (reference)"),
             execute("operations", "**`execute`**, with meters"),
             execute("operationsWithoutMeters", "**`execute`**, without meters"),
@@ -52,31 +52,31 @@ public final class OperationsSuite {
             goals.atLeast(
                     "throughput relative to the pool, empty body, " + submitters(threads),
                     0.25,
-                    submitting("Submit and await, empty body", Body.NOTHING, threads)
-                            .throughput(SUBMITTED));
+                    compareSubmit("Submit and await, empty body", Body.NOTHING, threads)
+                            .throughput(METERED_SUBMIT));
         }
         for (int threads : THREADS) {
             goals.atLeast(
                     "throughput relative to the pool, body parked for 1 ms, " + submitters(threads),
                     0.95,
-                    submitting("Submit and await, body parked for 1 ms", Body.PARKED, threads)
-                            .throughput(SUBMITTED));
+                    compareSubmit("Submit and await, body parked for 1 ms", Body.PARKED, threads)
+                            .throughput(METERED_SUBMIT));
         }
-        submitting("Submit and await, body busy for 1 ms", Body.BUSY, 8);
+        compareSubmit("Submit and await, body busy for 1 ms", Body.BUSY, 8);
         for (int threads : THREADS) {
             String label = "On the calling thread, empty body, " + (threads == 1 ? "1 thread" : threads + " threads");
-            comparison.addTo(page, EXECUTING, new Setting(label, threads, Map.of()));
+            comparison.addTo(page, EXECUTE_SUBJECTS, new Setting(label, threads, Map.of()));
         }
         new BacklogTables(rounds).addTo(page, goals);
-        WeightTables.addTo(page);
+        FootprintTables.addTo(page);
         goals.addTo(page);
         return page;
     }
 
-    private ComparisonResult submitting(String label, Body body, int threads) throws RunnerException {
+    private ComparisonResult compareSubmit(String label, Body body, int threads) throws RunnerException {
         return comparison.addTo(
                 page,
-                SUBMITTING,
+                SUBMIT_SUBJECTS,
                 new Setting(label + ", " + submitters(threads), threads, Map.of("body", body.name())));
     }
 

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * The baseline: a single-threaded JDK pool with a priority queue, made stable by sequence numbers and bounded by a
  * semaphore.
  */
-final class PriorityPool implements PriorityQueueing {
+final class PriorityPool implements PrioritizedQueue {
 
     private final Semaphore freeSlots;
     private final AtomicLong sequence = new AtomicLong();

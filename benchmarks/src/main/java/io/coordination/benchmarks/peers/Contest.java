@@ -30,7 +30,7 @@ final class Contest implements Closeable {
 
     private final int rounds;
     private final Duration iteration;
-    private final Map<Contestant, Locks> subjects = new LinkedHashMap<>();
+    private final Map<Contestant, Locks> locksByContestant = new LinkedHashMap<>();
     private final Map<Contestant, List<Client>> clients = new HashMap<>();
 
     /** Starts all contestants. */
@@ -39,7 +39,7 @@ final class Contest implements Closeable {
         this.iteration = iteration;
         for (Contestant contestant : Contestant.values()) {
             Locks locks = contestant.start();
-            subjects.put(contestant, locks);
+            locksByContestant.put(contestant, locks);
             List<Client> contestantClients = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) {
                 contestantClients.add(locks.client(i % Locks.INSTANCES));
@@ -49,19 +49,19 @@ final class Contest implements Closeable {
     }
 
     /** Returns each contestant's trial for each round. */
-    Map<Contestant, List<Trial>> load(int clientCount, int names) throws Exception {
+    Map<Contestant, List<Trial>> measureLoad(int clientCount, int nameCount) throws Exception {
         for (int i = 0; i < WARM_UP_ITERATIONS; i++) {
-            for (Contestant contestant : subjects.keySet()) {
-                new Load(clientsOf(contestant).subList(0, clientCount), names).run(iteration);
+            for (Contestant contestant : locksByContestant.keySet()) {
+                new Load(clientsOf(contestant).subList(0, clientCount), nameCount).run(iteration);
             }
         }
         Map<Contestant, List<Trial>> results = new LinkedHashMap<>();
         for (int round = 0; round < rounds; round++) {
-            for (Contestant contestant : subjects.keySet()) {
+            for (Contestant contestant : locksByContestant.keySet()) {
                 Trial trial =
-                        new Load(clientsOf(contestant).subList(0, clientCount), names).run(iteration.multipliedBy(3));
+                        new Load(clientsOf(contestant).subList(0, clientCount), nameCount).run(iteration.multipliedBy(3));
                 results.computeIfAbsent(contestant, key -> new ArrayList<>()).add(trial);
-                System.out.println(clientCount + " clients, " + names + " names: " + contestant + " " + trial);
+                System.out.println(clientCount + " clients, " + nameCount + " names: " + contestant + " " + trial);
             }
         }
         return results;
@@ -71,10 +71,10 @@ final class Contest implements Closeable {
      * Returns each contestant's handover latencies between two instances for each round. For the baseline, it measures
      * a round trip after the same pause.
      */
-    Map<Contestant, List<Latencies>> handOver() throws Exception {
+    Map<Contestant, List<Latencies>> measureHandOver() throws Exception {
         Map<Contestant, List<Latencies>> results = new LinkedHashMap<>();
         for (int round = 0; round <= rounds; round++) {
-            for (Contestant contestant : subjects.keySet()) {
+            for (Contestant contestant : locksByContestant.keySet()) {
                 List<Client> pair = clientsOf(contestant).subList(0, 2);
                 Latencies latencies = contestant == Contestant.LIMIT
                         ? HandOver.measureBaseline(pair.get(0), TURNS)
@@ -94,7 +94,7 @@ final class Contest implements Closeable {
 
     @Override
     public void close() throws IOException {
-        for (Locks locks : subjects.values()) {
+        for (Locks locks : locksByContestant.values()) {
             locks.close();
         }
     }

@@ -33,7 +33,7 @@ final class CountingRelay {
     }
 
     /** Starts a relay for the given port and returns the port to dial instead. */
-    static int inFrontOf(int port, AtomicLong bytes) {
+    static int startFor(int port, AtomicLong bytes) {
         try {
             CountingRelay relay = new CountingRelay(port, bytes);
             relay.threads.execute(relay::accept);
@@ -46,8 +46,8 @@ final class CountingRelay {
     private void accept() {
         while (true) {
             try {
-                Socket from = server.accept();
-                threads.execute(() -> connect(from));
+                Socket source = server.accept();
+                threads.execute(() -> connect(source));
             } catch (IOException e) {
                 System.err.println("A relay stopped accepting connections: " + e);
                 return;
@@ -56,15 +56,15 @@ final class CountingRelay {
     }
 
     /** If the target is not listening yet, the connection is closed and the dialer retries. */
-    private void connect(Socket from) {
+    private void connect(Socket source) {
         try {
             Socket target = new Socket(InetAddress.getLoopbackAddress(), targetPort);
-            from.setTcpNoDelay(true);
+            source.setTcpNoDelay(true);
             target.setTcpNoDelay(true);
-            threads.execute(() -> copy(from, target));
-            threads.execute(() -> copy(target, from));
+            threads.execute(() -> copy(source, target));
+            threads.execute(() -> copy(target, source));
         } catch (IOException notListening) {
-            close(from);
+            close(source);
         }
     }
 
@@ -76,9 +76,9 @@ final class CountingRelay {
         }
     }
 
-    private void copy(Socket from, Socket target) {
+    private void copy(Socket source, Socket target) {
         byte[] buffer = new byte[64 << 10];
-        try (InputStream in = from.getInputStream();
+        try (InputStream in = source.getInputStream();
                 OutputStream out = target.getOutputStream()) {
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                 bytes.addAndGet(read);

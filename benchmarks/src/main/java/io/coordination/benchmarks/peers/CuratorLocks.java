@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CuratorLocks implements Locks {
 
-    private final ZooKeepers ensemble = new ZooKeepers(ZooKeepers.DEFAULT_TICK);
+    private final ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(ZooKeeperEnsemble.DEFAULT_TICK);
     private final List<CuratorFramework> instances = new ArrayList<>();
 
     CuratorLocks() throws Exception {

@@ -57,7 +57,7 @@ public final class FailoverSuite {
         double roundTrip = roundTripMillis();
         Map<Contestant, List<Double>> killed = new EnumMap<>(Contestant.class);
         Map<Contestant, List<Double>> steppedDown = new EnumMap<>(Contestant.class);
-        try (ZooKeepers zooKeepers = new ZooKeepers((int) ElectionProcess.LEASE.toMillis() / 4);
+        try (ZooKeeperEnsemble zooKeepers = new ZooKeeperEnsemble((int) ElectionProcess.LEASE.toMillis() / 4);
                 Redis redis = new Redis()) {
             for (Contestant contestant : Contestant.values()) {
                 String address = switch (contestant) {
@@ -149,7 +149,7 @@ public final class FailoverSuite {
             }
         }
 
-        List<Double> measure(int rounds, boolean kills) throws IOException, InterruptedException {
+        List<Double> measure(int rounds, boolean shouldKill) throws IOException, InterruptedException {
             List<Double> millis = new ArrayList<>();
             long since = Long.MIN_VALUE;
             for (int round = 0; round < rounds; round++) {
@@ -160,7 +160,7 @@ public final class FailoverSuite {
                 ChildProcess currentLeader = leader();
                 int number = processes.indexOf(currentLeader);
                 long startedAt = System.nanoTime();
-                if (kills) {
+                if (shouldKill) {
                     currentLeader.kill();
                 } else {
                     currentLeader.sendLine();
@@ -169,7 +169,7 @@ public final class FailoverSuite {
                 Await.until(() -> leader().lastPrintedAt("LEADS") > startedAt, "another process leads");
                 since = startedAt;
                 long end = leader().lastPrintedAt("LEADS");
-                millis.add((end - (kills ? startedAt : currentLeader.lastPrintedAt("STOPS"))) / NANOS_PER_MILLI);
+                millis.add((end - (shouldKill ? startedAt : currentLeader.lastPrintedAt("STOPS"))) / NANOS_PER_MILLI);
                 currentLeader.close();
                 processes.add(number, start(number, false));
             }

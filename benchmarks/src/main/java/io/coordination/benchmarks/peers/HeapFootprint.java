@@ -32,7 +32,7 @@ final class HeapFootprint {
             hold(voters, "before").forEach(Lease::close);
             long before = Heap.used();
             List<Lease> leases = hold(voters, "seat");
-            double bytesPerLease = (double) Heap.grownSince(before, leases) / LEASES;
+            double bytesPerLease = (double) Heap.growthSince(before, leases) / LEASES;
             leases.forEach(Lease::close);
             assert manager.locks().isEmpty();
             return bytesPerLease;
@@ -71,7 +71,7 @@ final class HeapFootprint {
             long before = Heap.used();
             workers.subList(0, LINKS).forEach(PeerChannel::start);
             Await.until(() -> hub.counts().opened() == LINKS + 1, "all links are up");
-            return (double) Heap.grownSince(before, workers) / LINKS;
+            return (double) Heap.growthSince(before, workers) / LINKS;
         } finally {
             workers.forEach(PeerChannel::close);
             hub.close();

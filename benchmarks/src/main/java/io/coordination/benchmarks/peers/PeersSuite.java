@@ -46,10 +46,10 @@ public final class PeersSuite {
         Page page = new Page("Locks between instances");
         page.list(notes());
         try (Contest contest = new Contest(rounds, iteration)) {
-            Map<Contestant, List<Trial>> uncontended = contest.load(1, 1);
-            Map<Contestant, List<Trial>> contended = contest.load(ALL_CLIENTS, 1);
-            Map<Contestant, List<Trial>> spread = contest.load(ALL_CLIENTS, MANY_NAMES);
-            Map<Contestant, List<Latencies>> handOver = contest.handOver();
+            Map<Contestant, List<Trial>> uncontended = contest.measureLoad(1, 1);
+            Map<Contestant, List<Trial>> contended = contest.measureLoad(ALL_CLIENTS, 1);
+            Map<Contestant, List<Trial>> spread = contest.measureLoad(ALL_CLIENTS, MANY_NAMES);
+            Map<Contestant, List<Latencies>> handOver = contest.measureHandOver();
             page.table("One client, one name", COLUMNS, rows(uncontended));
             page.table("8 clients of 3 instances, one name", COLUMNS, rows(contended));
             page.table("8 clients of 3 instances, 1,000 names", COLUMNS, rows(spread));
@@ -68,7 +68,7 @@ public final class PeersSuite {
                     .atMost("hand-over, in round trips", 2, inRoundTrips(handOver, Contestant.LEASE))
                     .addTo(page);
         }
-        traffic(page);
+        addTrafficTable(page);
         page.table(
                 "Heap bytes, summed over all instances",
                 List.of("", "bytes"),
@@ -131,7 +131,7 @@ public final class PeersSuite {
         return rows;
     }
 
-    private void traffic(Page page) throws Exception {
+    private void addTrafficTable(Page page) throws Exception {
         List<Traffic.Totals> sums = new Traffic(iteration.multipliedBy(60)).measure();
         List<String> labels = List.of(
                 "per minute without any lock", "one client, per lock", "8 clients contending for one name, per lock");

@@ -44,7 +44,7 @@ final class Traffic {
      */
     List<Totals> measure() throws Exception {
         Voters voters =
-                new Voters(inner -> new CountingTransport(inner, counts), port -> CountingRelay.inFrontOf(port, bytes));
+                new Voters(inner -> new CountingTransport(inner, counts), port -> CountingRelay.startFor(port, bytes));
         try {
             TimeUnit.SECONDS.sleep(1);
             long start = System.nanoTime();

@@ -14,11 +14,11 @@ enum Contender {
         this.label = label;
     }
 
-    boolean isOurs() {
+    boolean usesStarter() {
         return this == DURABLE || this == DURABLE_ID;
     }
 
-    boolean isPeer() {
+    boolean isCompetitor() {
         return this == DBOS || this == DB_SCHEDULER;
     }
 }

@@ -29,7 +29,7 @@ final class DbosSales implements Seller, DisposableBean {
     private final Checkout checkout;
     private final JdbcTemplate jdbc;
 
-    DbosSales(Sales sales, PeerPool pool) {
+    DbosSales(Sales sales, CompetitorPool pool) {
         dbos = new DBOS(DBOSConfig.defaults("shop").withDataSource(pool.dataSource()));
         checkout = dbos.registerProxy(Checkout.class, new CheckoutWorkflow(dbos, sales));
         jdbc = new JdbcTemplate(pool.dataSource());

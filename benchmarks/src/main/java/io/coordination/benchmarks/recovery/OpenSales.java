@@ -10,9 +10,9 @@ import org.springframework.transaction.annotation.Transactional;
 class OpenSales {
 
     private final Ledger ledger;
-    private final Rollbacks rollbacks;
+    private final RollbackRecorder rollbacks;
 
-    OpenSales(Ledger ledger, Rollbacks rollbacks) {
+    OpenSales(Ledger ledger, RollbackRecorder rollbacks) {
         this.ledger = ledger;
         this.rollbacks = rollbacks;
     }

@@ -6,7 +6,7 @@ import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.Page;
-import io.coordination.benchmarks.report.Selected;
+import io.coordination.benchmarks.report.EnumVariables;
 import io.coordination.benchmarks.stores.Schedule;
 import io.coordination.benchmarks.stores.Servers;
 import io.coordination.benchmarks.stores.Store;
@@ -48,11 +48,11 @@ public final class RecoverySuite {
     }
 
     private static Set<Part> parts(Map<String, String> environment) {
-        return Selected.of(environment, "RECOVERY", Part.class);
+        return EnumVariables.parse(environment, "RECOVERY", Part.class);
     }
 
     private static Set<Contender> contenders(Map<String, String> environment) {
-        Set<Contender> contenders = Selected.of(environment, "CONTENDERS", Contender.class);
+        Set<Contender> contenders = EnumVariables.parse(environment, "CONTENDERS", Contender.class);
         // Always included, because each table shows ratios to it
         contenders.add(Contender.PLAIN);
         return contenders;
@@ -63,7 +63,7 @@ public final class RecoverySuite {
         describe();
         try (Servers servers = new Servers()) {
             measureRates(new Throughput(servers, schedule, page, goals));
-            Crashes crashes = new Crashes(servers, page);
+            CrashBenchmark crashes = new CrashBenchmark(servers, page);
             if (parts.contains(Part.TAKEOVER)) {
                 crashes.measureTakeover(schedule.rounds(), goals);
             }

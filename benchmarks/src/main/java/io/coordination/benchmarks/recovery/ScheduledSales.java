@@ -23,7 +23,7 @@ final class ScheduledSales implements Seller, DisposableBean {
     private final Map<Long, CompletableFuture<Receipt>> waiting = new ConcurrentHashMap<>();
     private final DbScheduler<Order> scheduler;
 
-    ScheduledSales(Ledger ledger, DataSource application, PeerPool pool, TransactionTemplate transaction) {
+    ScheduledSales(Ledger ledger, DataSource application, CompetitorPool pool, TransactionTemplate transaction) {
         DataSource connections = new TransactionAwareDataSourceProxy(application) {
             @Override
             public Connection getConnection() throws SQLException {

@@ -31,7 +31,7 @@ final class Shop implements AutoCloseable {
 
     private final Instance instance;
     private final Ledger ledger;
-    private final Commits commits;
+    private final CommitCounter commits;
     private final AtomicLong lastId = new AtomicLong();
     private final Map<Contender, Long> sales = new EnumMap<>(Contender.class);
     private long charges;
@@ -42,17 +42,17 @@ final class Shop implements AutoCloseable {
         properties.add("spring.datasource.hikari.maximum-pool-size=" + poolSize);
         properties.add("coordination.operations.concurrency=" + CONCURRENCY);
         List<Class<?>> beans = new ArrayList<>(List.of(Ledger.class, Sales.class));
-        boolean hasPeers = contenders.stream().anyMatch(Contender::isPeer);
-        if (hasPeers) {
-            beans.addAll(List.of(PeerPool.class, DbosSales.class, ScheduledSales.class));
+        boolean hasCompetitors = contenders.stream().anyMatch(Contender::isCompetitor);
+        if (hasCompetitors) {
+            beans.addAll(List.of(CompetitorPool.class, DbosSales.class, ScheduledSales.class));
         }
         instance = new Instance(properties, beans.toArray(Class<?>[]::new));
         ledger = instance.bean(Ledger.class);
         ledger.create(MAXIMUM_THREADS);
-        commits = new Commits(store, instance.bean(JdbcTemplate.class));
+        commits = new CommitCounter(store, instance.bean(JdbcTemplate.class));
         awaitFull(instance.bean(HikariDataSource.class));
-        if (hasPeers) {
-            awaitFull(instance.bean(PeerPool.class).dataSource());
+        if (hasCompetitors) {
+            awaitFull(instance.bean(CompetitorPool.class).dataSource());
         }
     }
 
@@ -73,7 +73,7 @@ final class Shop implements AutoCloseable {
         });
         long commitsBefore = commits.count();
         Trial trial = load.run(length);
-        if (contender.isOurs()) {
+        if (contender.usesStarter()) {
             Thread.sleep(CLEANUP_MILLIS);
         }
         double commitsPerSale = (double) (commits.count() - commitsBefore) / trial.succeeded();

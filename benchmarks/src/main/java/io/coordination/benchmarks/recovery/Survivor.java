@@ -58,7 +58,7 @@ final class Survivor implements AutoCloseable {
     }
 
     Recovery awaitRecovery() throws InterruptedException {
-        Rollbacks.Times times = instance.bean(Rollbacks.class).await(openOperations);
+        RollbackRecorder.Times times = instance.bean(RollbackRecorder.class).await(openOperations);
         refunded += openOperations;
         ledger.verifyRefunds(refunded);
         return new Recovery(

@@ -51,7 +51,7 @@ final class Throughput {
             throws Exception {
         Set<Contender> contenders = EnumSet.copyOf(selected);
         // DBOS runs on PostgreSQL only
-        contenders.removeIf(contender -> contender.isPeer() && store != Store.POSTGRESQL);
+        contenders.removeIf(contender -> contender.isCompetitor() && store != Store.POSTGRESQL);
         try (Shop shop = new Shop(servers, store, poolSize, contenders)) {
             for (Contender contender : contenders) {
                 warmUp(shop, contender, bodies);
@@ -101,13 +101,13 @@ final class Throughput {
             rows.add(row);
         });
         page.table(title, COLUMNS, rows);
-        contenders.stream().filter(Contender::isOurs).forEach(contender -> addGoals(title, contender, trials, threads));
+        contenders.stream().filter(Contender::usesStarter).forEach(contender -> addGoals(title, contender, trials, threads));
     }
 
     private void addGoals(String title, Contender contender, Map<Contender, Trials> trials, int threads) {
         String prefix = title + ", " + contender.label.replace("**", "") + ": ratio to ";
         for (Contender other : trials.keySet()) {
-            if (other.isPeer()) {
+            if (other.isCompetitor()) {
                 goals.atLeast(prefix + other.label, 1, Trials.ratio(trials, contender, other));
             } else if (other == Contender.PLAIN && threads > 1) {
                 goals.atLeast(prefix + other.label, 0.7, Trials.ratio(trials, contender, other));

@@ -53,6 +53,6 @@ final class Victim {
 
     /** Starts an instance of the application that victims and survivors run. */
     static Instance start(List<String> properties) {
-        return new Instance(properties, Ledger.class, Rollbacks.class, OpenSales.class);
+        return new Instance(properties, Ledger.class, RollbackRecorder.class, OpenSales.class);
     }
 }

@@ -23,16 +23,16 @@ public final class ComparisonResult {
     /** Returns a subject's throughput as a fraction of its reference's throughput. Higher is better. */
     public Spread throughput(Subject subject) {
         return Spread.ofPairs(
-                of(reference(subject)).nanos,
-                of(subject).nanos,
+                measurementsOf(reference(subject)).nanos,
+                measurementsOf(subject).nanos,
                 (referenceNanos, subjectNanos) -> referenceNanos / subjectNanos);
     }
 
     List<List<String>> rows() {
         List<List<String>> rows = new ArrayList<>();
         for (Subject subject : subjects) {
-            Measurements measurements = of(subject);
-            Measurements reference = of(reference(subject));
+            Measurements measurements = measurementsOf(subject);
+            Measurements reference = measurementsOf(reference(subject));
             rows.add(List.of(
                     subject.label(),
                     Spread.of(measurements.nanos).format(),
@@ -51,7 +51,7 @@ public final class ComparisonResult {
         return rows;
     }
 
-    private Measurements of(Subject subject) {
+    private Measurements measurementsOf(Subject subject) {
         return Objects.requireNonNull(measured.get(subject), () -> subject + " was not measured");
     }
 

@@ -12,7 +12,7 @@ public record Cost(double micros, double bytes) {
     public static Cost of(int items, Work fill, Work drain) throws Exception {
         long before = Heap.used();
         long nanos = time(fill);
-        long bytes = Heap.grownSince(before, drain);
+        long bytes = Heap.growthSince(before, drain);
         return new Cost((nanos + time(drain)) / 1e3 / items, (double) bytes / items);
     }
 

@@ -20,11 +20,11 @@ public final class Heap {
     }
 
     /** Returns the heap growth, measured while the given object is still reachable. */
-    public static long grownSince(long before, Object retained) {
-        long grown = used() - before;
+    public static long growthSince(long before, Object retained) {
+        long growth = used() - before;
         if (retained.hashCode() == 0) {
             System.out.println("The object was read to keep it from being garbage collected.");
         }
-        return grown;
+        return growth;
     }
 }

@@ -80,6 +80,6 @@ public final class StateSuite {
         for (int i = 0; i < count; i++) {
             instances.add(factory.call());
         }
-        return Spread.number((double) Heap.grownSince(before, instances) / count);
+        return Spread.number((double) Heap.growthSince(before, instances) / count);
     }
 }

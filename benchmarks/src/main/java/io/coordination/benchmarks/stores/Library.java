@@ -41,7 +41,7 @@ enum Library {
         return keys.contains(keyPattern);
     }
 
-    Locker lockerIn(Instance instance) {
+    Locker createLocker(Instance instance) {
         return factory.apply(instance);
     }
 

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.stores;
 
-import io.coordination.benchmarks.report.Selected;
+import io.coordination.benchmarks.report.EnumVariables;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +18,7 @@ public final class Selection {
 
     public static Selection of(Map<String, String> environment) {
         return new Selection(
-                Selected.of(environment, "PARTS", Part.class), Selected.of(environment, "STORES", Store.class));
+                EnumVariables.parse(environment, "PARTS", Part.class), EnumVariables.parse(environment, "STORES", Store.class));
     }
 
     public boolean isComplete() {

@@ -37,13 +37,13 @@ public final class StoreGrowth {
             // A flush would hide the cost of the table's size
             jdbc.execute("alter system set fsync = off");
             jdbc.execute("select pg_reload_conf()");
-            int copies = jdbc.update(
+            int insertedRows = jdbc.update(
                     "insert into coordination_lock select other.* from coordination_lock one, generate_series(1, ?) n, jsonb_populate_record(one, jsonb_build_object('id', left(repeat(md5(n::text), 2), length(one.id)))) other"
                             + " where one.lock_key = 'first'",
                     count);
-            if (copies != count) {
+            if (insertedRows != count) {
                 throw new IllegalStateException(
-                        "The first lock must leave one row to copy, but left " + copies / count + ".");
+                        "The first lock must leave one row to copy, but left " + insertedRows / count + ".");
             }
             jdbc.execute("vacuum analyze coordination_lock");
             double bytes = Objects.requireNonNull(
@@ -64,7 +64,7 @@ public final class StoreGrowth {
             List<Locker> lockers = Stream.generate(() -> Locker.leases(instances.start(properties)))
                     .limit(count)
                     .toList();
-            return new Cost(micros(lockers, names), (double) Heap.grownSince(before, instances) / count);
+            return new Cost(micros(lockers, names), (double) Heap.growthSince(before, instances) / count);
         }
     }
 

@@ -90,7 +90,7 @@ final class Throughput implements Measurement {
                 List<Instance> instances = library.supports(Keys.HOT) ? List.of(first, second) : List.of(first);
                 lockers.put(
                         new Subject(store, library),
-                        instances.stream().map(library::lockerIn).toList());
+                        instances.stream().map(library::createLocker).toList());
             }
         }
     }

@@ -77,7 +77,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
     }
 
     /** Makes scheduled calls claim their tick before they acquire a lock. */
-    void claimTicksOf(ScheduledCalls calls) {
+    void enableTickClaims(ScheduledCalls calls) {
         scheduled = calls;
     }
 

@@ -55,7 +55,7 @@ public final class ShedLockJobs implements JobFinder {
         if (!StringUtils.hasText(name) || !(providerOf(method) instanceof CoordinationLockProvider provider)) {
             return null;
         }
-        provider.claimTicksOf(calls);
+        provider.enableTickClaims(calls);
         return new Job(
                 name,
                 JobSettings.of(locks.get().optionsFor(Resource.named(name)).lease()),

@@ -16,8 +16,8 @@ final class BootNames {
             "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration";
     static final String REDIS_3 = "org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration";
     static final String REDIS_4 = "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration";
-    static final String JACKSON_OF_3 = "org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration";
-    static final String JACKSON_OF_4 = "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration";
+    static final String JACKSON_3 = "org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration";
+    static final String JACKSON_4 = "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration";
     static final String METRICS_3 = "org.springframework.boot.actuate.autoconfigure.metrics.MetricsAutoConfiguration";
     static final String METRICS_4 =
             "org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration";

@@ -19,9 +19,9 @@ final class BootVersionCheck implements ApplicationContextInitializer<Configurab
     private static final Logger log = LoggerFactory.getLogger(BootVersionCheck.class);
 
     private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\b");
-    private static final int OLDEST_MINOR_OF_3 = 5;
-    private static final int NEWEST_MINOR_OF_4 = 2;
-    private static final String SUPPORTED = "3." + OLDEST_MINOR_OF_3 + " to 4." + NEWEST_MINOR_OF_4;
+    private static final int MIN_BOOT_3_MINOR = 5;
+    private static final int MAX_TESTED_BOOT_4_MINOR = 2;
+    private static final String SUPPORTED = "3." + MIN_BOOT_3_MINOR + " to 4." + MAX_TESTED_BOOT_4_MINOR;
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
@@ -36,12 +36,12 @@ final class BootVersionCheck implements ApplicationContextInitializer<Configurab
         }
         int major = Integer.parseInt(numbers.group(1));
         int minor = Integer.parseInt(numbers.group(2));
-        if (major != 4 && (major != 3 || minor < OLDEST_MINOR_OF_3)) {
+        if (major != 4 && (major != 3 || minor < MIN_BOOT_3_MINOR)) {
             throw new UnsupportedBootException("coordination-spring-boot-starter needs Spring Boot " + SUPPORTED
                     + ", but this application runs on " + version + ", so update "
                     + (major > 4 ? "the starter." : "Spring Boot."));
         }
-        if (major == 4 && minor > NEWEST_MINOR_OF_4) {
+        if (major == 4 && minor > MAX_TESTED_BOOT_4_MINOR) {
             log.info(
                     "This release of coordination-spring-boot-starter was tested with Spring Boot {}, and the application runs on {}.",
                     SUPPORTED,

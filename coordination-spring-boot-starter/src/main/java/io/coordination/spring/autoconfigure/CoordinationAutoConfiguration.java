@@ -76,13 +76,13 @@ public final class CoordinationAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     CoordinationNode coordinationNode(
-            ObjectProvider<LeaseStore> stores, ObjectProvider<StoreDescription> descriptions, LocalInstance own) {
-        String id = own.nodeId();
+            ObjectProvider<LeaseStore> stores, ObjectProvider<StoreDescription> descriptions, LocalInstance localInstance) {
+        String id = localInstance.nodeId();
         LeaseStore store = uniqueStore(stores);
         if (store instanceof LocalLeaseStore) {
             return new CoordinationNode(id, "local", "this JVM");
         } else if (store instanceof PeerLeaseStore) {
-            return new CoordinationNode(id, "peers", "cluster " + own.cluster());
+            return new CoordinationNode(id, "peers", "cluster " + localInstance.cluster());
         }
         StoreDescription description = descriptions.getIfAvailable(() ->
                 new StoreDescription(store == null ? "custom" : store.getClass().getSimpleName(), "custom"));
@@ -95,7 +95,7 @@ public final class CoordinationAutoConfiguration {
             CoordinationProperties properties,
             ConfiguredLocks configured,
             CoordinationNode node,
-            LocalInstance own,
+            LocalInstance localInstance,
             ObjectProvider<LeaseStore> stores,
             ObjectProvider<WakeUps> wakeUps,
             ObjectProvider<LockObserver> observers,
@@ -110,9 +110,9 @@ public final class CoordinationAutoConfiguration {
                 () -> new CompositeTaskDecorator(decorators.orderedStream().toList()));
         LockManagerBuilder builder = new LockManagerBuilder()
                 // The voter derives its tokens from the same clock
-                .process(own.id())
-                .clock(own.clock())
-                .timeSource(own.time())
+                .process(localInstance.id())
+                .clock(localInstance.clock())
+                .timeSource(localInstance.time())
                 .executor(CommonConfiguration.callbacks(environment))
                 .decorator(task -> decorator.obtain().decorate(task))
                 .defaultOptions(properties.locks().options())

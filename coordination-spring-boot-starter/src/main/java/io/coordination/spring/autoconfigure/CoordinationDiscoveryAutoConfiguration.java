@@ -43,7 +43,7 @@ public final class CoordinationDiscoveryAutoConfiguration {
     @Bean
     Discovery coordinationDiscovery(
             CoordinationProperties properties,
-            LocalInstance own,
+            LocalInstance localInstance,
             ObjectProvider<SslBundles> bundles,
             Registry registry,
             Mailbox mailbox) {
@@ -51,14 +51,14 @@ public final class CoordinationDiscoveryAutoConfiguration {
         AtomicReference<PeerChannel> channel = new AtomicReference<>();
         StompTransport transport = peers.direct() ? Links.transport(peers, 0, bundles, channel) : null;
         Discovery discovery = new Discovery(
-                own.id(),
-                own.cluster(),
+                localInstance.id(),
+                localInstance.cluster(),
                 registry,
                 mailbox,
                 new DirectLinks(transport, peers.advertise()),
                 Links.security(peers, bundles),
-                own.time(),
-                own.scheduler(),
+                localInstance.time(),
+                localInstance.scheduler(),
                 Workers.onDemand("coordination-discovery"));
         channel.set(discovery.channel());
         return discovery;
@@ -67,7 +67,7 @@ public final class CoordinationDiscoveryAutoConfiguration {
     @Bean(destroyMethod = "close")
     PeerChannel coordinationChannel(
             Discovery discovery, ApplicationEvents events, ObjectProvider<JdbcWakeUps> wakeUps) {
-        wakeUps.ifAvailable(jdbcWakeUps -> jdbcWakeUps.discovered(discovery.channel()));
+        wakeUps.ifAvailable(jdbcWakeUps -> jdbcWakeUps.useDiscoveredLinks(discovery.channel()));
         Channel.Subscription unused = discovery.channel().watch(events::memberChanged);
         return discovery.channel();
     }
@@ -89,7 +89,7 @@ public final class CoordinationDiscoveryAutoConfiguration {
     }
 
     @Bean
-    PeerStatus coordinationPeerStatus(LocalInstance own, Discovery discovery) {
-        return new PeerStatus(own.nodeId(), own.cluster(), discovery);
+    PeerStatus coordinationPeerStatus(LocalInstance localInstance, Discovery discovery) {
+        return new PeerStatus(localInstance.nodeId(), localInstance.cluster(), discovery);
     }
 }

@@ -28,14 +28,14 @@ public final class CoordinationElectionAutoConfiguration {
     InstanceCoordinator coordinationInstanceCoordinator(
             CoordinationProperties properties,
             DistributedLockManager locks,
-            LocalInstance own,
+            LocalInstance localInstance,
             ObjectProvider<Channel> channel,
             ObjectProvider<CrossInstanceSynchronizer> synchronizers,
             ObjectProvider<ElectionObserver> observers,
             Environment environment) {
-        CoordinatorBuilder builder = new CoordinatorBuilder(own.id(), locks)
-                .timeSource(own.time())
-                .scheduler(own.scheduler())
+        CoordinatorBuilder builder = new CoordinatorBuilder(localInstance.id(), locks)
+                .timeSource(localInstance.time())
+                .scheduler(localInstance.scheduler())
                 .load(CoordinationElectionAutoConfiguration::load)
                 .clock(() -> {
                     CrossInstanceSynchronizer synchronizer = synchronizers.getIfUnique();
@@ -73,7 +73,7 @@ public final class CoordinationElectionAutoConfiguration {
                     listeners.orderedStream().forEach(coordinator::watch);
                 })
                 .onEveryStart(coordinator::start)
-                .keepsRunningIf(() -> coordinator.groups().stream()
+                .keepAliveIf(() -> coordinator.groups().stream()
                         .anyMatch(group -> group.settings().mayLead()))
                 .onPause(coordinator::pause)
                 .onClose(coordinator::shutDown);

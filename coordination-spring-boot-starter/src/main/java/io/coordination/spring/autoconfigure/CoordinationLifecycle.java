@@ -21,7 +21,7 @@ final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener
     private final ApplicationContext context;
     private Runnable firstStart = () -> {};
     private Runnable everyStart = () -> {};
-    private BooleanSupplier keepsRunning = () -> false;
+    private BooleanSupplier keepAliveCondition = () -> false;
     private Supplier<? extends CompletionStage<?>> pause = () -> CompletableFuture.completedFuture(null);
     private Supplier<? extends CompletionStage<?>> close = pause;
 
@@ -49,8 +49,8 @@ final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener
      * Sets whether this component keeps the JVM alive after {@code main} returns. All other coordination threads are
      * daemon threads.
      */
-    CoordinationLifecycle keepsRunningIf(BooleanSupplier condition) {
-        keepsRunning = condition;
+    CoordinationLifecycle keepAliveIf(BooleanSupplier condition) {
+        keepAliveCondition = condition;
         return this;
     }
 
@@ -78,7 +78,7 @@ final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener
             firstStart.run();
         }
         everyStart.run();
-        if (keepAlive == null && keepsRunning.getAsBoolean()) {
+        if (keepAlive == null && keepAliveCondition.getAsBoolean()) {
             keepAlive = new Thread(CoordinationLifecycle::sleep, "coordination-keep-alive");
             keepAlive.setDaemon(false);
             keepAlive.start();

@@ -37,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Auto-configuration for messages between instances: the synchronizer, its subscribers and the payload codec. */
 @AutoConfiguration(
         after = CoordinationAutoConfiguration.class,
-        afterName = {BootNames.JACKSON_OF_3, BootNames.JACKSON_OF_4})
+        afterName = {BootNames.JACKSON_3, BootNames.JACKSON_4})
 @EnableConfigurationProperties(CoordinationProperties.class)
 public final class CoordinationMessagesAutoConfiguration {
 
@@ -50,7 +50,7 @@ public final class CoordinationMessagesAutoConfiguration {
     CrossInstanceSynchronizer coordinationSynchronizer(
             CoordinationProperties properties,
             PayloadCodec codec,
-            LocalInstance own,
+            LocalInstance localInstance,
             ObjectProvider<Channel> channel,
             ObjectProvider<MessageObserver> observers,
             ObjectProvider<DeadLetters> deadLetters,
@@ -61,10 +61,10 @@ public final class CoordinationMessagesAutoConfiguration {
             ObjectProvider<DurableTopics> durableTopics,
             ObjectProvider<DistributedLockManager> locks,
             Environment environment) {
-        SynchronizerBuilder builder = new SynchronizerBuilder(own.id(), codec)
+        SynchronizerBuilder builder = new SynchronizerBuilder(localInstance.id(), codec)
                 .settings(properties.messages().settings())
-                .timeSource(own.time())
-                .scheduler(own.scheduler())
+                .timeSource(localInstance.time())
+                .scheduler(localInstance.scheduler())
                 .keepDeadLetters(kept)
                 .deadLetters(lazyDeadLetters(deadLetters));
         CommonConfiguration.virtualThreads("coordination-messages-", environment)
@@ -136,7 +136,7 @@ public final class CoordinationMessagesAutoConfiguration {
         return new CoordinationLifecycle(Phases.MESSAGES, context)
                 .onFirstStart(() -> subscribers.start(
                         isIsolated, context.getBeanProvider(PayloadCodec.class).getIfUnique()))
-                .keepsRunningIf(subscribers::hasAny)
+                .keepAliveIf(subscribers::hasSubscribers)
                 .onClose(subscribers::finish);
     }
 

@@ -67,21 +67,21 @@ public final class CoordinationMetricsAutoConfiguration {
     }
 
     @Bean
-    BacklogMeters coordinationBacklogMeters(LocalInstance own, BeanFactory beans) {
-        return new BacklogMeters(beans, own.time(), own.scheduler());
+    BacklogMeters coordinationBacklogMeters(LocalInstance localInstance, BeanFactory beans) {
+        return new BacklogMeters(beans, localInstance.time(), localInstance.scheduler());
     }
 
     @Bean
-    UnlistedNodeMeters coordinationUnlistedNodeMeters(LocalInstance own, BeanFactory beans) {
-        return new UnlistedNodeMeters(beans, own.time(), own.scheduler());
+    UnlistedNodeMeters coordinationUnlistedNodeMeters(LocalInstance localInstance, BeanFactory beans) {
+        return new UnlistedNodeMeters(beans, localInstance.time(), localInstance.scheduler());
     }
 
     @Bean
-    MetersBinding coordinationMetersBinding(CoordinationProperties properties, LocalInstance own, BeanFactory beans) {
-        List<String> others = properties.peers().members().keySet().stream()
-                .filter(node -> !node.equals(own.nodeId()))
+    MetersBinding coordinationMetersBinding(CoordinationProperties properties, LocalInstance localInstance, BeanFactory beans) {
+        List<String> otherNodeIds = properties.peers().members().keySet().stream()
+                .filter(node -> !node.equals(localInstance.nodeId()))
                 .sorted()
                 .toList();
-        return new MetersBinding(beans, OperationProperties.EXECUTOR_NAME, others);
+        return new MetersBinding(beans, OperationProperties.EXECUTOR_NAME, otherNodeIds);
     }
 }

@@ -130,7 +130,7 @@ public final class CoordinationOperationsAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean
         SpringTransactions coordinationTransactions() {
-            return new SpringTransactions(HikariPools::hasConnections);
+            return new SpringTransactions(HikariPools::hasSpareConnection);
         }
     }
 

@@ -55,28 +55,28 @@ public final class CoordinationPeersAutoConfiguration {
     @ConditionalOnMissingBean(Channel.class)
     PeerChannel coordinationChannel(
             CoordinationProperties properties,
-            LocalInstance own,
+            LocalInstance instance,
             PeerGroup group,
             ObjectProvider<Transport> transports,
             ObjectProvider<SslBundles> bundles) {
         Peers peers = properties.peers();
         Map<String, URI> members = new TreeMap<>();
         peers.members().forEach((node, address) -> members.put(node, URI.create(address.trim())));
-        URI listed = members.get(own.nodeId());
-        AtomicReference<PeerChannel> built = new AtomicReference<>();
+        URI listed = members.get(instance.nodeId());
+        AtomicReference<PeerChannel> channelReference = new AtomicReference<>();
         Transport transport = transports.getIfAvailable(
-                () -> Links.transport(peers, listed == null ? 0 : listed.getPort(), bundles, built));
-        PeerChannelBuilder builder = new PeerChannelBuilder(own.id(), transport, own.time(), own.scheduler())
+                () -> Links.transport(peers, listed == null ? 0 : listed.getPort(), bundles, channelReference));
+        PeerChannelBuilder builder = new PeerChannelBuilder(instance.id(), transport, instance.time(), instance.scheduler())
                 .members(members)
-                .cluster(own.cluster())
+                .cluster(instance.cluster())
                 .group(Long.toHexString(group.fingerprint()))
                 .maxClockDifference(peers.maxClockDifference());
         if (StringUtils.hasText(peers.secret())) {
             builder.secret(Secret.of(peers.secret()));
         }
         PeerChannel channel = builder.build();
-        built.set(channel);
-        Links.warnIfUnencrypted(members, own.nodeId());
+        channelReference.set(channel);
+        Links.warnIfUnencrypted(members, instance.nodeId());
         return channel;
     }
 
@@ -84,15 +84,15 @@ public final class CoordinationPeersAutoConfiguration {
     @ConditionalOnSetting(name = "coordination.store", havingValue = "peers", matchIfMissing = true)
     @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
     PeerLeaseStore coordinationLeaseStore(
-            CoordinationProperties properties, LocalInstance own, PeerGroup group, Channel channel) {
+            CoordinationProperties properties, LocalInstance instance, PeerGroup group, Channel channel) {
         Peers peers = properties.peers();
         PeerLeaseStoreBuilder builder = PeerLeaseStoreBuilder.over(
-                        channel, own.id(), group, own.time(), own.scheduler())
-                .clock(own.clock())
+                        channel, instance.id(), group, instance.time(), instance.scheduler())
+                .clock(instance.clock())
                 .previousVoters(peers.previousMembers())
                 .fresh(peers.fresh());
-        if (own.directory() != null) {
-            builder.tokenCeiling(own.directory());
+        if (instance.directory() != null) {
+            builder.tokenCeiling(instance.directory());
         }
         return builder.build();
     }
@@ -114,17 +114,17 @@ public final class CoordinationPeersAutoConfiguration {
     @ConditionalOnBean(ApplicationAvailability.class)
     PeerReadiness coordinationPeerReadiness(
             ObjectProvider<PeerStatus> peers,
-            LocalInstance own,
+            LocalInstance instance,
             ApplicationAvailability availability,
             ApplicationEvents events) {
-        return new PeerReadiness(peers, own, availability, events);
+        return new PeerReadiness(peers, instance, availability, events);
     }
 
     @Bean
     PeerStatus coordinationPeerStatus(
-            LocalInstance own, PeerGroup group, Channel channel, ObjectProvider<PeerLeaseStore> store) {
+            LocalInstance instance, PeerGroup group, Channel channel, ObjectProvider<PeerLeaseStore> store) {
         return new PeerStatus(
-                own.nodeId(), own.cluster(), group, channel, store.getIfAvailable(), own.directory() != null);
+                instance.nodeId(), instance.cluster(), group, channel, store.getIfAvailable(), instance.directory() != null);
     }
 
     @Bean

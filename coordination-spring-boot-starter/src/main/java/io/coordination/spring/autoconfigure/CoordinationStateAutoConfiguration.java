@@ -26,12 +26,12 @@ public final class CoordinationStateAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     StateManagers coordinationStateManagers(
-            LocalInstance own,
+            LocalInstance instance,
             ObjectProvider<StateObserver> observers,
             ObjectProvider<Transactions> transactions,
             Environment environment) {
         StateManagers.Builder builder =
-                StateManagers.builder().timeSource(own.time()).scheduler(own.scheduler());
+                StateManagers.builder().timeSource(instance.time()).scheduler(instance.scheduler());
         transactions.ifUnique(builder::transactions);
         CommonConfiguration.virtualThreads("coordination-state-", environment).ifPresent(builder::workers);
         observers.orderedStream().forEach(builder::observer);
@@ -56,11 +56,11 @@ public final class CoordinationStateAutoConfiguration {
                 CrossInstanceSynchronizer messages,
                 StateManagers managers,
                 ApplicationEvents events,
-                LocalInstance own,
+                LocalInstance instance,
                 ObjectProvider<Channel> channel) {
-            ConnectionsBuilder builder = new ConnectionsBuilder(own.id(), messages, managers)
-                    .timeSource(own.time())
-                    .scheduler(own.scheduler());
+            ConnectionsBuilder builder = new ConnectionsBuilder(instance.id(), messages, managers)
+                    .timeSource(instance.time())
+                    .scheduler(instance.scheduler());
             channel.ifUnique(builder::channel);
             ConnectionStateSynchronizer connections = builder.build();
             Object unused = connections.watch(events::connectionChanged);

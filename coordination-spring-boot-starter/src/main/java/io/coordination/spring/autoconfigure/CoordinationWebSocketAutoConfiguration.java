@@ -83,7 +83,7 @@ public final class CoordinationWebSocketAutoConfiguration {
             List<AbstractBrokerMessageHandler> brokers,
             @Qualifier(USER_REGISTRY_BEAN_NAME) SimpUserRegistry users,
             ObjectProvider<Channel> channels,
-            LocalInstance own) {
+            LocalInstance instance) {
         if (brokers.size() != 1 || !(brokers.get(0) instanceof SimpleBrokerMessageHandler simple)) {
             throw new InvalidConfigurationPropertyValueException(
                     PROPERTY,
@@ -109,7 +109,7 @@ public final class CoordinationWebSocketAutoConfiguration {
             return null;
         }
         SpanningBroker broker = new SpanningBroker(simple, spanning, channel);
-        broker.start(own.time(), own.scheduler());
+        broker.start(instance.time(), instance.scheduler());
         return broker;
     }
 }

@@ -68,7 +68,7 @@ final class DataSources {
                 && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length == 0) {
             return r2dbcFallback.obtain();
         }
-        return NamedBean.of(DataSource.class, PROPERTY, jdbc.dataSource(), beans);
+        return NamedBean.find(DataSource.class, PROPERTY, jdbc.dataSource(), beans);
     }
 
     /** Returns whether the named data source is separate from the application's own. */
@@ -270,9 +270,9 @@ final class DataSources {
      */
     boolean mayBePostgres() {
         DataSource dataSource = named();
-        Optional<Boolean> byAddress = PoolAddress.isPostgres(dataSource);
-        if (byAddress.isPresent()) {
-            return byAddress.get();
+        Optional<Boolean> isPostgresUrl = PoolAddress.isPostgres(dataSource);
+        if (isPostgresUrl.isPresent()) {
+            return isPostgresUrl.get();
         }
         try (Connection connection = dataSource.getConnection()) {
             return "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName());

@@ -32,14 +32,14 @@ public final class DeadlockDetectionAutoConfiguration {
             @Qualifier("coordinationLockManager") DistributedLockManager locks,
             CoordinationNode node,
             Channel channel,
-            LocalInstance own) {
+            LocalInstance instance) {
         // An application aspect may have wrapped the manager in a proxy
-        DistributedLockManager built =
+        DistributedLockManager unproxied =
                 AopProxyUtils.getSingletonTarget(locks) instanceof DistributedLockManager target ? target : locks;
-        LongWaits waits = LockManagerBuilder.longWaitsOf(built).orElse(null);
+        LongWaits waits = LockManagerBuilder.longWaitsOf(unproxied).orElse(null);
         // With the local store, the same resource on two instances refers to two different locks
         return waits == null || node.store().equals("local")
                 ? null
-                : DeadlockDetector.start(own.id(), waits, channel, own.time(), own.scheduler());
+                : DeadlockDetector.start(instance.id(), waits, channel, instance.time(), instance.scheduler());
     }
 }

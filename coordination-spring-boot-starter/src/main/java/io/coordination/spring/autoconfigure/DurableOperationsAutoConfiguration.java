@@ -59,7 +59,7 @@ public final class DurableOperationsAutoConfiguration {
     @ConditionalOnMissingBean
     DurableOperations coordinationDurableOperations(
             CoordinationProperties properties,
-            LocalInstance own,
+            LocalInstance instance,
             ObjectProvider<Journal> journal,
             ObjectProvider<ValueCodec> codec,
             ObjectProvider<AtomicOperationExecutor> executor,
@@ -83,8 +83,8 @@ public final class DurableOperationsAutoConfiguration {
                 SingletonSupplier.of(() -> observers.orderedStream().toList())::obtain,
                 CommonConfiguration.virtualThreads("coordination-recovery-", environment)
                         .orElseGet(() -> Workers.onDemand("coordination-recovery")),
-                own.time(),
-                own.scheduler()));
+                instance.time(),
+                instance.scheduler()));
     }
 
     private static <T> Supplier<T> required(ObjectProvider<T> bean, String advice) {
@@ -128,14 +128,14 @@ public final class DurableOperationsAutoConfiguration {
                 DataSources databases,
                 ObjectProvider<PlatformTransactionManager> transactions,
                 CoordinationProperties properties,
-                LocalInstance own) {
+                LocalInstance instance) {
             DurableOperationProperties durable = properties.operations().durable();
             boolean isCreationDeferred = databases.createJournal(durable.table());
             JdbcJournal journal = new JdbcJournal(
                     databases.forApplication(),
                     transactions.getIfUnique(),
                     new JournalTable(durable.table(), databases.application),
-                    own.nodeId(),
+                    instance.nodeId(),
                     durable.settings());
             try {
                 if (!isCreationDeferred) {

@@ -60,8 +60,8 @@ public final class DurableTopicsAutoConfiguration {
     @Bean(destroyMethod = "close")
     @DependsOnDatabaseInitialization
     JdbcDurableStore coordinationDurableStore(
-            JdbcOutbox outbox, LocalInstance own, ObjectProvider<PlatformTransactionManager> transactions) {
-        return new JdbcDurableStore(outbox, own.cluster(), SingletonSupplier.of(transactions::getObject)::obtain);
+            JdbcOutbox outbox, LocalInstance instance, ObjectProvider<PlatformTransactionManager> transactions) {
+        return new JdbcDurableStore(outbox, instance.cluster(), SingletonSupplier.of(transactions::getObject)::obtain);
     }
 
     @Bean
@@ -71,24 +71,24 @@ public final class DurableTopicsAutoConfiguration {
             @Qualifier("coordinationDurableTablesInitializer") ObjectProvider<TableInitializerBean> initializer,
             CoordinationProperties properties,
             PayloadCodec codec,
-            LocalInstance own,
+            LocalInstance instance,
             ObjectProvider<Channel> channel,
             ObjectProvider<MessageObserver> observers,
             ObjectProvider<DeadLetters> deadLetters,
             Environment environment) {
         MessageProperties messages = properties.messages();
-        TableInitializerBean creation = initializer.getIfAvailable();
+        TableInitializerBean initializerBean = initializer.getIfAvailable();
         DurableContext context = new DurableContext(
-                own.id(),
+                instance.id(),
                 codec,
                 tables.store(),
-                () -> tableProblem(tables, creation),
+                () -> tableProblem(tables, initializerBean),
                 new Observers<>(observers.orderedStream().toList()),
                 CoordinationMessagesAutoConfiguration.lazyDeadLetters(deadLetters),
                 CommonConfiguration.virtualThreads("coordination-messages-", environment)
                         .orElseGet(() -> Workers.onDemand("coordination-messages")),
-                own.time(),
-                own.scheduler(),
+                instance.time(),
+                instance.scheduler(),
                 messages.patience(),
                 messages.retention());
         return new DurableTopics(messages.durableTopics(), outbox, context, channel.getIfUnique());
@@ -113,8 +113,8 @@ public final class DurableTopicsAutoConfiguration {
         return topics.listeners();
     }
 
-    private static Optional<String> tableProblem(JdbcDurableStore tables, @Nullable TableInitializerBean creation) {
-        if (creation != null && creation.initializer().isPending()) {
+    private static Optional<String> tableProblem(JdbcDurableStore tables, @Nullable TableInitializerBean initializerBean) {
+        if (initializerBean != null && initializerBean.initializer().isPending()) {
             throw new CannotGetJdbcConnectionException(
                     "The tables of durable topics will be created as soon as the database responds.");
         }

@@ -42,7 +42,7 @@ final class EnvironmentVariables {
      * A variable, the words of the entry that it names, and the property of that entry (null if the entry is a plain
      * value).
      */
-    private record Parsed(
+    private record ParsedVariable(
             ConfigurationProperty variable,
             List<String> words,
             @Nullable String property) {}
@@ -95,15 +95,15 @@ final class EnvironmentVariables {
             hidden.add(section.prefix());
             under(section.prefix(), filtered)
                     .filter(EnvironmentVariables::isExplicit)
-                    .forEach(each -> add(each, added));
+                    .forEach(candidate -> add(candidate, added));
             under(section.prefix(), filtered)
                     .filter(variable -> !isExplicit(variable))
                     .map(variable -> parse(section, variable))
                     .filter(Objects::nonNull)
                     // The first variable of an entry determines its key, and releases 0.1 and 0.2 read only single-word
                     // names
-                    .sorted(Comparator.comparing((Parsed each) -> each.words().size())
-                            .thenComparing(each -> nameOf(each.variable())))
+                    .sorted(Comparator.comparing((ParsedVariable candidate) -> candidate.words().size())
+                            .thenComparing(candidate -> nameOf(candidate.variable())))
                     .forEach(parsed -> add(section, parsed, added));
         }
         return new VariableSource(variables, hidden, added);
@@ -120,19 +120,19 @@ final class EnvironmentVariables {
                 .toList();
     }
 
-    private @Nullable Parsed parse(NamedSection section, ConfigurationProperty variable) {
-        List<String> all = List.of(nameOf(variable).split("_+", -1));
+    private @Nullable ParsedVariable parse(NamedSection section, ConfigurationProperty variable) {
+        List<String> allWords = List.of(nameOf(variable).split("_+", -1));
         int count = variable.getName().getNumberOfElements() - section.prefix().getNumberOfElements();
-        List<String> words = all.subList(Math.max(0, all.size() - count), all.size());
+        List<String> words = allWords.subList(Math.max(0, allWords.size() - count), allWords.size());
         if (!section.hasProperties()) {
-            return new Parsed(variable, words, null);
+            return new ParsedVariable(variable, words, null);
         }
         List<String> properties = PropertyNames.entryProperties(section);
         for (int end = 1; end < words.size(); end++) {
             String rest = VariableNames.letters(String.join("", words.subList(end, words.size())));
             for (String property : properties) {
                 if (VariableNames.letters(property).equals(rest)) {
-                    return new Parsed(variable, words.subList(0, end), property);
+                    return new ParsedVariable(variable, words.subList(0, end), property);
                 }
             }
         }
@@ -143,7 +143,7 @@ final class EnvironmentVariables {
         return null;
     }
 
-    private void add(NamedSection section, Parsed parsed, Map<ConfigurationPropertyName, ConfigurationProperty> added) {
+    private void add(NamedSection section, ParsedVariable parsed, Map<ConfigurationPropertyName, ConfigurationProperty> added) {
         ConfigurationProperty variable = parsed.variable();
         ConfigurationPropertyName entry = entry(section, parsed);
         if (entry != null) {
@@ -163,15 +163,15 @@ final class EnvironmentVariables {
      * Returns the entry that is written out elsewhere, or else a new entry. Returns null if the variable matches
      * several entries.
      */
-    private @Nullable ConfigurationPropertyName entry(NamedSection section, Parsed parsed) {
+    private @Nullable ConfigurationPropertyName entry(NamedSection section, ParsedVariable parsed) {
         String key = String.join(section.separator(), parsed.words()).toLowerCase(Locale.ROOT);
         Variable variable = new Variable(nameOf(parsed.variable()), key);
         Map<String, ConfigurationPropertyName> entries = explicitEntries(section);
         List<String> matching = variable.matching(entries.keySet());
         if (matching.isEmpty()) {
             Variable first = onlyInVariables
-                    .computeIfAbsent(section, any -> new HashMap<>())
-                    .computeIfAbsent(identity(section, key), any -> variable);
+                    .computeIfAbsent(section, ignored -> new HashMap<>())
+                    .computeIfAbsent(identity(section, key), ignored -> variable);
             return section.prefix().append("[" + first.entry() + "]");
         } else if (matching.size() == 1) {
             return entries.get(matching.get(0));
@@ -207,7 +207,7 @@ final class EnvironmentVariables {
     private void reject(ConfigurationProperty variable, String reason) {
         String name = nameOf(variable);
         if (explicitProperties.stream()
-                .noneMatch(each -> each.getValue().toString().contains("${" + name))) {
+                .noneMatch(candidate -> candidate.getValue().toString().contains("${" + name))) {
             problems.put(variable.getName(), "The environment variable " + name + " " + reason);
         }
     }

@@ -35,18 +35,18 @@ public final class ExactlyOnceAutoConfiguration {
             ObjectProvider<Channel> channel,
             CoordinationProperties properties,
             Environment environment,
-            LocalInstance own) {
+            LocalInstance instance) {
         String application = Objects.requireNonNullElseGet(
                 properties.jdbc().application(), () -> environment.getProperty("spring.application.name", ""));
         return new InboxSweeper(
                 () -> inboxes.stream()
                         .filter(JdbcInbox.class::isInstance)
                         .map(inbox -> new InboxCleanup(
-                                (JdbcInbox) inbox, application, own.cluster(), own.id(), () -> members(channel)))
+                                (JdbcInbox) inbox, application, instance.cluster(), instance.id(), () -> members(channel)))
                         .toList(),
                 outbox::getIfUnique,
-                own.time(),
-                own.scheduler());
+                instance.time(),
+                instance.scheduler());
     }
 
     /** Starts after messaging, when all listeners are known and this instance has joined the others. */

@@ -17,14 +17,14 @@ final class HikariPools {
     private HikariPools() {}
 
     /** Returns whether a connection is available without waiting, or true if that is unknown. */
-    static boolean hasConnections(DataSource dataSource) {
-        return !HIKARI_PRESENT || Pool.hasConnections(dataSource);
+    static boolean hasSpareConnection(DataSource dataSource) {
+        return !HIKARI_PRESENT || Pool.hasSpareConnection(dataSource);
     }
 
     /** A separate class because HikariCP is optional. */
     private static final class Pool {
 
-        static boolean hasConnections(DataSource dataSource) {
+        static boolean hasSpareConnection(DataSource dataSource) {
             HikariDataSource pool = of(dataSource);
             if (pool == null) {
                 return true;

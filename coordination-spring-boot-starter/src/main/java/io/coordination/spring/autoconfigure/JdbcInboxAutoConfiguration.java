@@ -46,8 +46,8 @@ public final class JdbcInboxAutoConfiguration {
 
     @Bean
     @DependsOnDatabaseInitialization
-    JdbcInbox coordinationJdbcInbox(DataSources databases, PlatformTransactionManager transactions, LocalInstance own) {
+    JdbcInbox coordinationJdbcInbox(DataSources databases, PlatformTransactionManager transactions, LocalInstance instance) {
         InboxTable table = new InboxTable(databases.jdbc.inboxTable());
-        return new JdbcInbox(databases.forTransactions(Table.INBOX), transactions, own.nodeId(), table);
+        return new JdbcInbox(databases.forTransactions(Table.INBOX), transactions, instance.nodeId(), table);
     }
 }

@@ -99,12 +99,12 @@ public final class JdbcLocksAutoConfiguration {
             DataSources databases,
             LockConnections connections,
             ListableBeanFactory beans,
-            LocalInstance own,
+            LocalInstance instance,
             ObjectProvider<Channel> channel) {
         // Discovered links are not sufficient, because they may not include every instance that shares the locks
         Channel links =
                 beans.getBeanNamesForType(Discovery.class, false, false).length > 0 ? null : channel.getIfAvailable();
-        return JdbcWakeUps.of(links, databases, connections, own.id());
+        return JdbcWakeUps.of(links, databases, connections, instance.id());
     }
 
     @Bean
@@ -150,22 +150,22 @@ public final class JdbcLocksAutoConfiguration {
     }
 
     @Bean(destroyMethod = "close")
-    PolledLeaseStore coordinationPolledLeaseStore(JdbcLeaseStore store, JdbcWakeUps wakeUps, LocalInstance own) {
+    PolledLeaseStore coordinationPolledLeaseStore(JdbcLeaseStore store, JdbcWakeUps wakeUps, LocalInstance instance) {
         return new PolledLeaseStore(
-                store, store::free, wakeUps.shared(), "coordination-free-locks", own.time(), own.scheduler());
+                store, store::free, wakeUps.shared(), "coordination-free-locks", instance.time(), instance.scheduler());
     }
 
     @Bean(destroyMethod = "close")
-    ThreadedLeaseStore coordinationLeaseStore(PolledLeaseStore store, LocalInstance own) {
+    ThreadedLeaseStore coordinationLeaseStore(PolledLeaseStore store, LocalInstance instance) {
         return new ThreadedLeaseStore(
-                store, "coordination-jdbc", DataSources.DATABASE_TIMEOUT, own.time(), own.scheduler());
+                store, "coordination-jdbc", DataSources.DATABASE_TIMEOUT, instance.time(), instance.scheduler());
     }
 
     /** Removes old rows, because many applications lock keys that are never used again. */
     @Bean(destroyMethod = "close")
     @Lazy(false)
-    LockTableSweeper coordinationLockTableSweeper(JdbcLeaseStore store, LocalInstance own) {
-        return new LockTableSweeper(store, own);
+    LockTableSweeper coordinationLockTableSweeper(JdbcLeaseStore store, LocalInstance instance) {
+        return new LockTableSweeper(store, instance);
     }
 
     @Bean
@@ -176,7 +176,7 @@ public final class JdbcLocksAutoConfiguration {
             LockConnections connections,
             CoordinationProperties properties,
             Environment environment) {
-        if (!PoolAddress.isEmbedded(PoolAddress.of(databases.named()))) {
+        if (!PoolAddress.isEmbedded(PoolAddress.connectionSettings(databases.named()))) {
             ClusterName.warnIfMissing(properties, environment);
         }
         return new JdbcRegistry(

@@ -60,10 +60,10 @@ public final class JdbcOutboxAutoConfiguration {
     JdbcOutbox coordinationOutbox(
             @Qualifier("coordinationOutboxTableInitializer") TableInitializerBean table,
             DataSources databases,
-            LocalInstance own) {
+            LocalInstance instance) {
         String name = databases.jdbc.outboxTable();
         JdbcOutbox outbox = new JdbcOutbox(
-                table.initializer().dataSource(), new OutboxTable(name, databases.application), own.cluster());
+                table.initializer().dataSource(), new OutboxTable(name, databases.application), instance.cluster());
         try {
             Map<?, ?> unused = outbox.owners();
         } catch (IllegalStateException missing) {

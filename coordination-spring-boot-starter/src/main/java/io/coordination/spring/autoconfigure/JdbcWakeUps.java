@@ -35,7 +35,7 @@ record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgres, boo
         return new JdbcWakeUps(SharedWakeUps.partial(self), null, mayBePostgres);
     }
 
-    void discovered(Channel links) {
+    void useDiscoveredLinks(Channel links) {
         if (postgres == null) {
             shared.useLinks(links);
         } else {

@@ -67,10 +67,10 @@ public final class JobsAutoConfiguration {
 
     @Bean
     JobRegistry coordinationJobs(
-            ObjectProvider<JobStore> stores, ObjectProvider<CoordinationNode> node, LocalInstance own) {
+            ObjectProvider<JobStore> stores, ObjectProvider<CoordinationNode> node, LocalInstance instance) {
         return new JobRegistry(
                 () -> stores.getIfAvailable(() -> inMemory(node.getObject())),
-                own.nodeId(),
+                instance.nodeId(),
                 new SecureNonces()::hex,
                 Workers.onDemand("coordination-jobs"),
                 TIME,
@@ -188,9 +188,9 @@ public final class JobsAutoConfiguration {
         @Bean
         @Lazy(false)
         @ConditionalOnMissingBean
-        JobStore coordinationJobStore(LocalInstance own, PeerGroup group, Channel channel, PeerLeaseStore leases) {
+        JobStore coordinationJobStore(LocalInstance instance, PeerGroup group, Channel channel, PeerLeaseStore leases) {
             return new PeerJobStore(
-                    own.id(), group, channel, () -> leases.state() == PeerState.READY, TIME, new SystemScheduler(TIME));
+                    instance.id(), group, channel, () -> leases.state() == PeerState.READY, TIME, new SystemScheduler(TIME));
         }
     }
 

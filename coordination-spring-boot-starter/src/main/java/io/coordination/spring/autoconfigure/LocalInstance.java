@@ -56,7 +56,7 @@ record LocalInstance(
     }
 
     private static NodeName defaultName(HostNames names, @Nullable NodeIdClaim claim) {
-        return claim == null ? names.acquireLowest(name -> true) : claim.take(names);
+        return claim == null ? names.acquireLowest(name -> true) : claim.acquire(names);
     }
 
     String nodeId() {

@@ -24,10 +24,10 @@ final class LockTableSweeper implements AutoCloseable {
     private final Executor worker = Workers.onDemand("coordination-sweeper");
     private final Alarm alarm;
 
-    LockTableSweeper(JdbcLeaseStore store, LocalInstance own) {
+    LockTableSweeper(JdbcLeaseStore store, LocalInstance instance) {
         this.store = store;
-        this.time = own.time();
-        this.alarm = new Alarm(own.scheduler(), () -> {
+        this.time = instance.time();
+        this.alarm = new Alarm(instance.scheduler(), () -> {
             worker.execute(this::sweep);
             return Alarm.NEVER;
         });

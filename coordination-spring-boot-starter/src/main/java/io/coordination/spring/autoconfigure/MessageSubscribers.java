@@ -33,7 +33,7 @@ final class MessageSubscribers implements SubscriberRegistry {
     private final ObjectProvider<CrossInstanceSynchronizer> synchronizers;
     private final ObjectProvider<Subscriber<?>> beans;
     private final TopicSettings topics;
-    private final OnceRequirements once;
+    private final OnceRequirements onceRequirements;
     private final List<Subscriber<?>> subscribers = new ArrayList<>();
     private volatile @Nullable CrossInstanceSynchronizer started;
     private volatile CompletableFuture<Boolean> joined = CompletableFuture.completedFuture(true);
@@ -42,8 +42,8 @@ final class MessageSubscribers implements SubscriberRegistry {
             ObjectProvider<CrossInstanceSynchronizer> synchronizers,
             ObjectProvider<Subscriber<?>> beans,
             TopicSettings topics,
-            OnceRequirements once) {
-        this.once = once;
+            OnceRequirements onceRequirements) {
+        this.onceRequirements = onceRequirements;
         this.synchronizers = synchronizers;
         this.beans = beans;
         this.topics = topics;
@@ -56,7 +56,7 @@ final class MessageSubscribers implements SubscriberRegistry {
 
     @Override
     public @Nullable String objectionToOnce(String topic) {
-        return once.findProblem(topic);
+        return onceRequirements.findProblem(topic);
     }
 
     /**
@@ -73,14 +73,14 @@ final class MessageSubscribers implements SubscriberRegistry {
         });
     }
 
-    boolean hasAny() {
+    boolean hasSubscribers() {
         return !subscribers.isEmpty();
     }
 
     /** Returns the subscribers that use an inbox. The list is complete only after startup. */
     List<Subscriber<?>> withInbox() {
         return subscribers.stream()
-                .filter(each -> each.options().inbox() != null)
+                .filter(subscriber -> subscriber.options().inbox() != null)
                 .toList();
     }
 
@@ -93,13 +93,13 @@ final class MessageSubscribers implements SubscriberRegistry {
         beans.orderedStream().forEach(this::addBean);
         topics.check(subscribers.stream().map(Subscriber::topic).collect(Collectors.toSet()));
         // An application without subscribers may have several synchronizers
-        CrossInstanceSynchronizer synchronizer = hasAny() ? synchronizers.getObject() : synchronizers.getIfUnique();
+        CrossInstanceSynchronizer synchronizer = hasSubscribers() ? synchronizers.getObject() : synchronizers.getIfUnique();
         if (synchronizer != null) {
             subscribers.forEach(subscriber -> synchronizer.subscribe(topics.configure(subscriber)));
             synchronizer.start();
             started = synchronizer;
         }
-        if (hasAny()
+        if (hasSubscribers()
                 && !joined.completeOnTimeout(false, JOIN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .join()) {
             log.warn(
@@ -108,7 +108,7 @@ final class MessageSubscribers implements SubscriberRegistry {
                             + " See /actuator/coordination for its links.",
                     JOIN_TIMEOUT_SECONDS);
         }
-        if (isIsolated && hasAny()) {
+        if (isIsolated && hasSubscribers()) {
             log.warn("Messages reach only this instance, because it knows of no other instances."
                     + " Keep coordination.peers.enabled on, list the instances in"
                     + " coordination.peers.members, or ignore this warning if there is only one instance.");
@@ -118,7 +118,7 @@ final class MessageSubscribers implements SubscriberRegistry {
 
     private void addBean(Subscriber<?> subscriber) {
         String problem =
-                subscriber.handler() instanceof OncePerApplication ? once.findProblem(subscriber.topic()) : null;
+                subscriber.handler() instanceof OncePerApplication ? onceRequirements.findProblem(subscriber.topic()) : null;
         if (problem != null) {
             throw new IllegalStateException("The subscriber \"" + subscriber.name() + "\" cannot start: " + problem);
         }

@@ -11,7 +11,7 @@ final class NamedBean {
 
     private NamedBean() {}
 
-    static <T> T of(Class<T> type, String property, @Nullable String name, ListableBeanFactory beans) {
+    static <T> T find(Class<T> type, String property, @Nullable String name, ListableBeanFactory beans) {
         String candidates = String.join(", ", List.of(beans.getBeanNamesForType(type)));
         if (name == null) {
             try {

@@ -38,7 +38,7 @@ final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
     /**
      * Returns the lowest name that is free both on this machine and in the store. Store failures are never propagated.
      */
-    NodeName take(HostNames names) {
+    NodeName acquire(HostNames names) {
         NodeIdSearch search = new NodeIdSearch(registry, reservations, claimant, names::isFree);
         try {
             NodeName name = names.acquireLowest(search::reserve);

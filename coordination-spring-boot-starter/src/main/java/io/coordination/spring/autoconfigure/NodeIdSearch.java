@@ -65,33 +65,33 @@ final class NodeIdSearch {
         Reservation previous = null;
         while (true) {
             Reservation reservation = reservations.reserve(nodeId, claimant, RESERVATION_LIFETIME);
-            boolean isOwn = reservation.claimant().equals(claimant);
+            boolean isOwnReservation = reservation.claimant().equals(claimant);
             readRegistry(nodeId);
             long now = reservation.until() - RESERVATION_LIFETIME.toNanos() / 1_000;
-            if (isOwn && !isRegistered(nodeId, now + EXPIRY_MARGIN_MICROS)) {
+            if (isOwnReservation && !isRegistered(nodeId, now + EXPIRY_MARGIN_MICROS)) {
                 return true;
             }
-            isHostNameShared |= !isOwn && previous != null && !previous.equals(reservation);
+            isHostNameShared |= !isOwnReservation && previous != null && !previous.equals(reservation);
             if (isHostNameShared) {
                 reservations.release(nodeId, claimant);
                 return false;
             }
             if (System.nanoTime() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
-                return isOwn;
+                return isOwnReservation;
             }
             previous = reservation;
             LockSupport.parkNanos(POLL_INTERVAL);
         }
     }
 
-    private void readRegistry(String wanted) {
+    private void readRegistry(String nodeId) {
         List<Entry> before = registered;
         registered = registry.list();
         isHostNameShared |= before != null
                 && registered.stream()
                         .filter(entry -> !before.contains(entry))
                         .map(entry -> entry.process().nodeId())
-                        .anyMatch(renewed -> renewed.equals(wanted) || isOnAnotherMachine.test(renewed));
+                        .anyMatch(renewed -> renewed.equals(nodeId) || isOnAnotherMachine.test(renewed));
     }
 
     private boolean isRegistered(String nodeId, long minExpiry) {

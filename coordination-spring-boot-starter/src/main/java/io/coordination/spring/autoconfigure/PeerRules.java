@@ -69,9 +69,9 @@ final class PeerRules {
         }
     }
 
-    private void checkMember(String node, String address) {
-        String path = "peers.members[" + node + "]";
-        rules.validate(path, () -> new ProcessId(node, 0));
+    private void checkMember(String nodeId, String address) {
+        String path = "peers.members[" + nodeId + "]";
+        rules.validate(path, () -> new ProcessId(nodeId, 0));
         rules.validate(path, () -> requireAddress(address));
     }
 
@@ -91,20 +91,20 @@ final class PeerRules {
     }
 
     private void checkRole() {
-        String node = properties.effectiveNodeId();
-        boolean isListed = peers.members().containsKey(node);
+        String nodeId = properties.effectiveNodeId();
+        boolean isListed = peers.members().containsKey(nodeId);
         String keys = String.valueOf(new TreeSet<>(peers.members().keySet()));
         if (peers.role() == Role.WORKER && isListed) {
             rules.reject(
                     "peers.role",
-                    "\"" + node + "\" is a key of coordination.peers.members, which lists the voters " + keys
+                    "\"" + nodeId + "\" is a key of coordination.peers.members, which lists the voters " + keys
                             + ". Remove it from the list on all instances, or remove the role.");
         } else if (peers.role() != Role.WORKER && !isListed) {
             rules.reject(
                     "node-id",
-                    "\"" + node + "\" is not a key of coordination.peers.members, which contains " + keys
+                    "\"" + nodeId + "\" is not a key of coordination.peers.members, which contains " + keys
                             + ". Set coordination.node-id to one of them, or coordination.peers.role=worker for"
-                            + " an instance without a vote." + environmentVariableHint(node));
+                            + " an instance without a vote." + environmentVariableHint(nodeId));
         }
         if (peers.role() == Role.WORKER && !peers.workers() && properties.effectiveStore() == Store.PEERS) {
             rules.reject(
@@ -113,8 +113,8 @@ final class PeerRules {
         }
     }
 
-    private String environmentVariableHint(String node) {
-        return peers.members().containsKey(node.toLowerCase(Locale.ROOT).replaceAll("[-_]", "."))
+    private String environmentVariableHint(String nodeId) {
+        return peers.members().containsKey(nodeId.toLowerCase(Locale.ROOT).replaceAll("[-_]", "."))
                 ? " This node id cannot be expressed in the name of an environment variable: list the"
                         + " members in a configuration file or in SPRING_APPLICATION_JSON."
                 : "";
@@ -139,10 +139,10 @@ final class PeerRules {
             }
         }
         if (!hasBundle) {
-            peers.members().forEach((node, address) -> {
+            peers.members().forEach((nodeId, address) -> {
                 if (address.startsWith("wss:")) {
                     rules.reject(
-                            "peers.members[" + node + "]",
+                            "peers.members[" + nodeId + "]",
                             "A wss address requires certificates. Set coordination.peers.ssl.bundle.");
                 }
             });

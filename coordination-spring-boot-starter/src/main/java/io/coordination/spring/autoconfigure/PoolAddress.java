@@ -40,7 +40,7 @@ final class PoolAddress {
 
     /** Whether the URL refers to PostgreSQL, or empty if the URL does not identify the database. */
     static Optional<Boolean> isPostgres(DataSource pool) {
-        Optional<String> url = Optional.ofNullable(of(pool)).map(SimpleDriverDataSource::getUrl);
+        Optional<String> url = Optional.ofNullable(connectionSettings(pool)).map(SimpleDriverDataSource::getUrl);
         if (!HAS_BOOT_JDBC) {
             return url.map(jdbcUrl -> jdbcUrl.contains(":postgresql:"));
         }
@@ -50,7 +50,7 @@ final class PoolAddress {
     }
 
     /** Returns the connection settings of the pool, or null if they cannot be determined. */
-    static @Nullable SimpleDriverDataSource of(DataSource pool) {
+    static @Nullable SimpleDriverDataSource connectionSettings(DataSource pool) {
         if (!HAS_BOOT_JDBC) {
             return pool instanceof SimpleDriverDataSource direct ? direct : null;
         }

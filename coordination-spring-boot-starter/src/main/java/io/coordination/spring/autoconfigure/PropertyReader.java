@@ -227,11 +227,11 @@ final class PropertyReader extends AbstractBindHandler {
         } catch (UnboundConfigurationPropertiesException failure) {
             failure.getUnboundProperties().stream()
                     .filter(property -> !problems.containsKey(property.getName()))
-                    .forEach(this::unbound);
+                    .forEach(this::reportUnbound);
         }
     }
 
-    private void unbound(ConfigurationProperty property) {
+    private void reportUnbound(ConfigurationProperty property) {
         ConfigurationPropertyName name = property.getName();
         String nearest = PropertyNames.nearest(name);
         ConfigurationPropertySource source = property.getSource();

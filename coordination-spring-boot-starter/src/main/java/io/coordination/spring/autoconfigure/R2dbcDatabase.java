@@ -31,14 +31,14 @@ final class R2dbcDatabase {
      * A JDBC URL takes precedence over the R2DBC options. As in Spring Boot, connection details override properties.
      */
     static DataSource dataSource(ListableBeanFactory beans, Environment environment) {
-        return ofConnectionDetails(beans)
-                .or(() -> ofProperties(Binder.get(environment)))
+        return fromConnectionDetails(beans)
+                .or(() -> fromProperties(Binder.get(environment)))
                 .orElseGet(() -> R2dbcUrl.translate(options(beans)))
                 .dataSource();
     }
 
     /** Connection details are provided by Testcontainers and Docker Compose. Their type has moved in Spring Boot 4. */
-    private static Optional<JdbcAddress> ofConnectionDetails(ListableBeanFactory beans) {
+    private static Optional<JdbcAddress> fromConnectionDetails(ListableBeanFactory beans) {
         return Stream.of(
                         "org.springframework.boot.autoconfigure.jdbc.JdbcConnectionDetails",
                         "org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails")
@@ -60,7 +60,7 @@ final class R2dbcDatabase {
         return (String) details.getPropertyValue(property);
     }
 
-    private static Optional<JdbcAddress> ofProperties(Binder binder) {
+    private static Optional<JdbcAddress> fromProperties(Binder binder) {
         String url = text(binder, "url");
         if (url == null || url.isBlank()) {
             return Optional.empty();

@@ -25,7 +25,7 @@ final class RedisConnections implements ApplicationListener<ContextClosedEvent>,
     }
 
     RedisConnectionFactory factory() {
-        return NamedBean.of(
+        return NamedBean.find(
                 RedisConnectionFactory.class,
                 "coordination.redis.connection-factory",
                 redis.connectionFactory(),

@@ -36,15 +36,15 @@ public final class SharedStatesAutoConfiguration {
     static class InDatabase {
 
         @Bean
-        TableInitializerBean coordinationStateTableInitializer(DataSources databases) {
-            return new TableInitializerBean(databases.initializer(Table.STATE, databases.forStates()));
+        TableInitializerBean coordinationStateTableInitializer(DataSources dataSources) {
+            return new TableInitializerBean(dataSources.initializer(Table.STATE, dataSources.forStates()));
         }
 
         @Bean
         @DependsOnDatabaseInitialization
         JdbcStateStore coordinationStateStore(
-                @Qualifier("coordinationStateTableInitializer") TableInitializerBean table, DataSources databases) {
-            return databases.stateStore(table.initializer().dataSource());
+                @Qualifier("coordinationStateTableInitializer") TableInitializerBean table, DataSources dataSources) {
+            return dataSources.stateStore(table.initializer().dataSource());
         }
     }
 

@@ -133,7 +133,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
     /** Checks the URL if possible, which avoids opening a connection for each table. */
     @Override
     protected boolean isEmbeddedDatabase() {
-        SimpleDriverDataSource settings = PoolAddress.of(dataSource);
+        SimpleDriverDataSource settings = PoolAddress.connectionSettings(dataSource);
         return settings == null || settings.getDriver() == null
                 ? PoolAddress.isEmbeddedByConnection(dataSource)
                 : PoolAddress.isEmbedded(settings);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Attributes {
 
-    private enum Collections {
+    private enum CollectionComparison {
         BY_IDENTITY,
         IGNORED
     }
@@ -30,17 +30,17 @@ final class Attributes {
     /** Compares a value with an earlier value of the same attribute. */
     static boolean isSame(
             Type type, @Nullable Object first, @Nullable Object second, SessionFactoryImplementor factory) {
-        return isSame(type, first, second, factory, Collections.BY_IDENTITY);
+        return isSame(type, first, second, factory, CollectionComparison.BY_IDENTITY);
     }
 
     /** Compares the state of an entity with that of its copy in another session. */
     static boolean areSameExceptCollections(
             Type[] types, Object[] original, Object[] copy, SessionFactoryImplementor factory) {
-        return areSame(types, original, copy, factory, Collections.IGNORED);
+        return areSame(types, original, copy, factory, CollectionComparison.IGNORED);
     }
 
     private static boolean areSame(
-            Type[] types, Object[] first, Object[] second, SessionFactoryImplementor factory, Collections collections) {
+            Type[] types, Object[] first, Object[] second, SessionFactoryImplementor factory, CollectionComparison collections) {
         for (int i = 0; i < types.length; i++) {
             if (!isSame(types[i], first[i], second[i], factory, collections)) {
                 return false;
@@ -54,12 +54,12 @@ final class Attributes {
             @Nullable Object first,
             @Nullable Object second,
             SessionFactoryImplementor factory,
-            Collections collections) {
+            CollectionComparison collections) {
         if (first == second || !isLoaded(first) || isVirtual(type)) {
             return true;
         }
         if (type.isCollectionType()) {
-            return collections == Collections.IGNORED || isFlushedReplacement(first, second);
+            return collections == CollectionComparison.IGNORED || isFlushedReplacement(first, second);
         }
         if (first == null || second == null || !isLoaded(second) || type.isAnyType()) {
             return false;
@@ -135,7 +135,7 @@ final class Attributes {
 
     private static boolean hasLargeObject(Type type, SessionFactoryImplementor factory) {
         if (type instanceof ComponentType embeddable) {
-            return Arrays.stream(embeddable.getSubtypes()).anyMatch(each -> hasLargeObject(each, factory));
+            return Arrays.stream(embeddable.getSubtypes()).anyMatch(subtype -> hasLargeObject(subtype, factory));
         }
         if (type instanceof CollectionType collection) {
             return hasLargeObject(collection.getElementType(factory), factory);

@@ -74,7 +74,7 @@ final class Elements {
     }
 
     /** Element order matters only if the mapping is ordered. */
-    boolean areSameAs(Elements other) {
+    boolean hasSameContent(Elements other) {
         return isOrdered ? elements.equals(other.elements) : counts().equals(other.counts());
     }
 

@@ -100,16 +100,16 @@ final class HibernateSessions {
 
     private void refresh(SessionImplementor session, SessionState state, Lease lease) {
         int limit = Math.max(ROWS_PER_LOCK_BEYOND_BUDGET, Math.min(ROWS_PER_LOCK, state.budget));
-        Selection selection = new Selection(session, lease.resource().key(), limit);
+        RefreshSelection selection = new RefreshSelection(session, lease.resource().key(), limit);
         state.budget = Math.max(0, state.budget - selection.rows());
         if (!selection.isComplete()) {
-            warnings.report(StaleRead.TOO_MANY, lease, limit);
+            warnings.report(StaleRead.TOO_MANY_ENTITIES, lease, limit);
         }
         List<LoadedEntity> entities = selection.entities();
         if (entities.isEmpty()) {
             return;
         }
-        connections.use(session, connection -> {
+        connections.withConnection(session, connection -> {
             try (CurrentRows rows = new CurrentRows(session, connection, entities.size())) {
                 selection.byType().forEach(sameTypeEntities -> compare(rows, sameTypeEntities, lease));
             }

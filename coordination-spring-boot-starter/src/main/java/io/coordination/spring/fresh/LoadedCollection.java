@@ -68,7 +68,7 @@ final class LoadedCollection {
 
     void compareWith(PersistentCollection<?> copy) {
         Elements current = new Elements(copy, persister);
-        if (!isChanged && !current.areSameAs(new Elements(collection, persister))) {
+        if (!isChanged && !current.hasSameContent(new Elements(collection, persister))) {
             currentElements = current;
         }
     }

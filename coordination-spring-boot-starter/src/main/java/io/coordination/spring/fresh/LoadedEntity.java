@@ -20,7 +20,7 @@ import org.hibernate.type.Type;
 /** An entity that a session loaded before the lock was acquired, together with its loaded collections. */
 final class LoadedEntity {
 
-    private enum Row {
+    private enum RowStatus {
         SAME,
         DIFFERENT,
         DELETED
@@ -34,7 +34,7 @@ final class LoadedEntity {
     private final Object[] values;
     private final List<LoadedCollection> collections = new ArrayList<>();
     private final boolean isChanged;
-    private Row row = Row.SAME;
+    private RowStatus rowStatus = RowStatus.SAME;
 
     /**
      * Returns false for entities that are new, removed, locked, not yet loaded, known to be deleted, shared between
@@ -72,7 +72,7 @@ final class LoadedEntity {
             }
         });
         // The version also protects the collections that the entity owns, so reloading it would hide a conflict on them
-        this.isChanged = IntStream.range(0, types.length).anyMatch(i -> isSaved(i) && differsFromLoaded(i))
+        this.isChanged = IntStream.range(0, types.length).anyMatch(i -> isUpdatable(i) && differsFromLoaded(i))
                 || (persister().isVersioned() && collections.stream().anyMatch(LoadedCollection::changesOwner));
     }
 
@@ -80,7 +80,7 @@ final class LoadedEntity {
      * Returns false for the inverse side of a one-to-one association and for columns that are not updatable. A flush
      * does not change their loaded state.
      */
-    private boolean isSaved(int attribute) {
+    private boolean isUpdatable(int attribute) {
         return persister().getPropertyUpdateability()[attribute]
                 || types[attribute].isCollectionType()
                 || types[attribute].isComponentType();
@@ -117,21 +117,21 @@ final class LoadedEntity {
     void compareWith(EntityEntry copyEntry, Object copy) {
         Object[] current = loadedState(copyEntry, copyEntry.getPersister().getValues(copy));
         if (copyEntry.getPersister() != persister()) {
-            row = Row.DELETED;
+            rowStatus = RowStatus.DELETED;
         } else if (!Attributes.areSameExceptCollections(
                 types, loadedState(entry, values), current, session.getFactory())) {
-            row = Row.DIFFERENT;
+            rowStatus = RowStatus.DIFFERENT;
         }
     }
 
     void markDeleted() {
-        row = Row.DELETED;
+        rowStatus = RowStatus.DELETED;
     }
 
     /** Describes the entity and its collections, if they have unflushed changes. */
     Stream<String> pendingChanges() {
         Stream<String> changedCollections =
-                collections.stream().filter(LoadedCollection::isChanged).map(each -> "The collection " + each.role());
+                collections.stream().filter(LoadedCollection::isChanged).map(collection -> "The collection " + collection.role());
         return isChanged && !hasDatabaseLock(entry)
                 ? Stream.concat(Stream.of("An entity of type " + entry.getEntityName()), changedCollections)
                 : changedCollections;
@@ -139,7 +139,7 @@ final class LoadedEntity {
 
     /** Same as {@link #pendingChanges}, but only if the row has changed too. */
     Stream<String> conflictingChanges() {
-        return row == Row.SAME ? Stream.empty() : pendingChanges();
+        return rowStatus == RowStatus.SAME ? Stream.empty() : pendingChanges();
     }
 
     void update() {
@@ -147,11 +147,11 @@ final class LoadedEntity {
         if (isChanged || entry.getLockMode().greaterThan(LockMode.READ)) {
             return;
         }
-        if (row == Row.DELETED) {
+        if (rowStatus == RowStatus.DELETED) {
             // Without the holder, find() queries the database. The entry is kept so that the flush fails as usual if
             // the application modifies the entity; changes to a detached entity would be lost silently.
             context.removeEntityHolder(entry.getEntityKey());
-        } else if (row == Row.DIFFERENT) {
+        } else if (rowStatus == RowStatus.DIFFERENT) {
             int[] setByApplication = IntStream.range(0, types.length)
                     .filter(this::differsFromLoaded)
                     .toArray();

@@ -60,7 +60,7 @@ record LockingMethod(String name, boolean isProxied) {
             return ClassUtils.getUserClass(type);
         }
         return Arrays.stream(type.getInterfaces())
-                .filter(each -> ClassUtils.hasAtLeastOneMethodWithName(each, method))
+                .filter(candidate -> ClassUtils.hasAtLeastOneMethodWithName(candidate, method))
                 .findFirst()
                 .orElse(type);
     }

@@ -42,7 +42,7 @@ final class PersistenceContexts implements LockedWorkListener {
                 refresh(hibernate, session, lease);
             } else {
                 warnings.report(
-                        StaleRead.OTHER_PROVIDER, lease, session.getClass().getName());
+                        StaleRead.UNSUPPORTED_PROVIDER, lease, session.getClass().getName());
             }
         }
     }

@@ -20,12 +20,12 @@ final class SessionConnections {
     private final Map<SessionFactoryImplementor, Boolean> needsTransaction =
             Collections.synchronizedMap(new WeakHashMap<>());
 
-    void use(SessionImplementor session, Consumer<Connection> reader) {
+    void withConnection(SessionImplementor session, Consumer<Connection> reader) {
         try {
             session.doWork(connection -> {
-                if (isOutsideTransactions(session)
+                if (isOutsideTransaction(session)
                         && (!connection.getAutoCommit() || needsTransaction(session.getFactory()))) {
-                    inOwnTransaction(connection, reader);
+                    runInNewTransaction(connection, reader);
                 } else {
                     reader.accept(connection);
                 }
@@ -42,7 +42,7 @@ final class SessionConnections {
      * committing it now persists nothing extra.
      */
     static void endImplicitTransaction(SessionImplementor session) {
-        if (isOutsideTransactions(session)) {
+        if (isOutsideTransaction(session)) {
             session.doWork(connection -> {
                 if (!connection.getAutoCommit()) {
                     connection.commit();
@@ -52,7 +52,7 @@ final class SessionConnections {
     }
 
     /** An open result set counts as a transaction, because a commit would close it. */
-    private static boolean isOutsideTransactions(SessionImplementor session) {
+    private static boolean isOutsideTransaction(SessionImplementor session) {
         return !session.isTransactionInProgress()
                 && !TransactionSynchronizationManager.isActualTransactionActive()
                 && !session.getTransactionCoordinator()
@@ -64,7 +64,7 @@ final class SessionConnections {
                         .hasRegisteredResources();
     }
 
-    private static void inOwnTransaction(Connection connection, Consumer<Connection> reader) throws SQLException {
+    private static void runInNewTransaction(Connection connection, Consumer<Connection> reader) throws SQLException {
         boolean autoCommit = connection.getAutoCommit();
         connection.setAutoCommit(false);
         try {

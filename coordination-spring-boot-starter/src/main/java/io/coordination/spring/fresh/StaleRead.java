@@ -10,12 +10,12 @@ enum StaleRead {
     SNAPSHOT("The lock was acquired inside a transaction with isolation level %s, which may already have"
             + " taken its snapshot. Acquire the lock before the transaction begins, use READ_COMMITTED, or"
             + " give the locked method its own transaction with REQUIRES_NEW."),
-    TOO_MANY("The persistence context is too large, so at most %s of its entities and collection elements were"
+    TOO_MANY_ENTITIES("The persistence context is too large, so at most %s of its entities and collection elements were"
             + " re-read. Load fewer entities before the lock, or call EntityManager.clear() between locks, or call"
             + " EntityManager.refresh(entity) inside the lock."),
     NOT_READABLE("Re-reading failed for %s. Load these entities only inside the lock, or call"
             + " EntityManager.refresh(entity) there."),
-    OTHER_PROVIDER("An EntityManager (%s) was open before the lock was acquired, and re-reading is supported only"
+    UNSUPPORTED_PROVIDER("An EntityManager (%s) was open before the lock was acquired, and re-reading is supported only"
             + " for Hibernate. Load entities only inside the lock, or call EntityManager.refresh(entity)"
             + " there, or set spring.jpa.open-in-view=false.");
 

@@ -29,7 +29,7 @@ import org.springframework.scheduling.annotation.Schedules;
  */
 public final class JobAdvicePostProcessor implements BeanPostProcessor {
 
-    private static final List<String> LOCKS =
+    private static final List<String> LOCK_ANNOTATIONS =
             List.of(SchedulerLock.class.getName(), "net.javacrumbs.shedlock.spring.annotation.SchedulerLock");
 
     /** Shared, because Spring reuses a proxy class only if the pointcuts are equal. */
@@ -42,7 +42,7 @@ public final class JobAdvicePostProcessor implements BeanPostProcessor {
             MergedAnnotations annotations = MergedAnnotations.from(
                     AopUtils.getMostSpecificMethod(method, targetClass), SearchStrategy.TYPE_HIERARCHY);
             return (annotations.isPresent(Scheduled.class) || annotations.isPresent(Schedules.class))
-                    && LOCKS.stream().anyMatch(annotations::isPresent);
+                    && LOCK_ANNOTATIONS.stream().anyMatch(annotations::isPresent);
         }
     };
 
@@ -66,7 +66,7 @@ public final class JobAdvicePostProcessor implements BeanPostProcessor {
     private void advise(Advised outermost) {
         Advised proxy = outermost;
         int position = 0;
-        for (Object each = outermost; each instanceof Advised inner; each = AopProxyUtils.getSingletonTarget(inner)) {
+        for (Object current = outermost; current instanceof Advised inner; current = AopProxyUtils.getSingletonTarget(inner)) {
             Advisor[] advisors = inner.getAdvisors();
             for (int i = 0; i < advisors.length; i++) {
                 if (advisors[i] instanceof AsyncAnnotationAdvisor) {

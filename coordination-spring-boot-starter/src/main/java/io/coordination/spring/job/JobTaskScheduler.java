@@ -33,7 +33,7 @@ public final class JobTaskScheduler implements TaskScheduler {
      */
     public static SchedulingConfigurer configurer(JobTasks jobs) {
         return registrar -> {
-            if (jobs.areExpected()) {
+            if (jobs.expectsJobs()) {
                 jobs.registerNames(registrar);
                 registrar.setTaskScheduler(
                         new JobTaskScheduler(Objects.requireNonNull(registrar.getScheduler()), jobs));

@@ -59,7 +59,7 @@ public final class JobTasks {
         this.placeholders = placeholders;
     }
 
-    boolean areExpected() {
+    boolean expectsJobs() {
         return finders.get().stream().anyMatch(JobFinder::expectsJobs);
     }
 
@@ -142,7 +142,7 @@ public final class JobTasks {
                 jobMethod.job.settings().withWaitsForLock(!name.equals(lock) && !jobMethod.job.hasMinimumHold());
         JobRegistry.Registration registration = registry.add(name, settings, schedule, initialDelay, firing -> {
             Runnable run = () -> {
-                if (!firing.endIfTaken()) {
+                if (!firing.endIfAlreadyClaimed()) {
                     calls.run(new ScheduledCall(jobMethod.method, lock, firing, registry), task);
                 }
             };

@@ -186,7 +186,7 @@ public final class ScheduledCall {
     }
 
     /** Records an exception thrown by the scheduler's call, which the ShedLock adapter does not see. */
-    void failed(Throwable failure) {
+    void recordFailure(Throwable failure) {
         synchronized (this) {
             if (ending instanceof Ending.Ran ran && ran.failure() == null) {
                 ending = new Ending.Ran(failure);

@@ -35,15 +35,15 @@ public final class ScheduledCalls {
     /** Runs Spring's task on the scheduler thread. */
     void run(ScheduledCall call, Runnable task) {
         if (call.method.isAsync()) {
-            expect(call);
+            addPendingCall(call);
         } else {
             currentCall.set(call);
         }
         try {
             task.run();
         } catch (RuntimeException | Error failure) {
-            call.failed(failure);
-            withdraw(call);
+            call.recordFailure(failure);
+            cancelPendingCall(call);
             throw failure;
         } finally {
             end(call);
@@ -57,21 +57,21 @@ public final class ScheduledCalls {
         }
     }
 
-    private void expect(ScheduledCall call) {
+    private void addPendingCall(ScheduledCall call) {
         CompletableFuture<Boolean> arrival = new CompletableFuture<>();
         call.retain();
         pendingAsyncCalls.put(call, arrival);
         Object unused = arrival.completeOnTimeout(false, ASYNC_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .thenRun(() -> withdraw(call));
+                .thenRun(() -> cancelPendingCall(call));
     }
 
-    private void withdraw(ScheduledCall call) {
-        if (stopExpecting(call)) {
+    private void cancelPendingCall(ScheduledCall call) {
+        if (removePendingCall(call)) {
             call.release();
         }
     }
 
-    private boolean stopExpecting(ScheduledCall call) {
+    private boolean removePendingCall(ScheduledCall call) {
         CompletableFuture<Boolean> arrival = pendingAsyncCalls.remove(call);
         if (arrival != null) {
             arrival.complete(true);
@@ -104,7 +104,7 @@ public final class ScheduledCalls {
         try {
             return invocation.proceed();
         } catch (Throwable failure) {
-            call.failed(failure);
+            call.recordFailure(failure);
             throw failure;
         } finally {
             end(call);
@@ -118,7 +118,7 @@ public final class ScheduledCalls {
 
     private @Nullable ScheduledCall takePendingCall(ScheduledMethod method) {
         for (ScheduledCall call : List.copyOf(pendingAsyncCalls.keySet())) {
-            if (call.method.equals(method) && stopExpecting(call)) {
+            if (call.method.equals(method) && removePendingCall(call)) {
                 return call;
             }
         }

@@ -43,6 +43,6 @@ final class JsonPayloads implements PayloadCodec {
 
     @Override
     public @Nullable Predicate<Body> otherKind(Type declared, Type other) {
-        return OtherTypeDetector.of(mapper, declared, other);
+        return TypeMismatchDetector.of(mapper, declared, other);
     }
 }

@@ -54,7 +54,7 @@ final class JsonValueCodec implements ValueCodec {
     public void requireReadable(Type type) {
         Resolved declared = mapper.resolve(type);
         if (declared.rawClass() == Object.class) {
-            throw unreadable(declared, null);
+            throw unreadableTypeException(declared, null);
         }
         requireCreator(type, new HashSet<>());
     }
@@ -68,7 +68,7 @@ final class JsonValueCodec implements ValueCodec {
         }
         Exception failure = mapper.definitionFailure(declared);
         if (failure != null) {
-            throw unreadable(type, failure);
+            throw unreadableTypeException(type, failure);
         }
         if (type.rawClass().isRecord() && type.rawClass().getAnnotations().length == 0 && seen.add(type.name())) {
             // Skip annotated components, because an annotation may customize how Jackson reads them
@@ -79,7 +79,7 @@ final class JsonValueCodec implements ValueCodec {
         }
     }
 
-    private static IllegalArgumentException unreadable(Resolved type, @Nullable Throwable cause) {
+    private static IllegalArgumentException unreadableTypeException(Resolved type, @Nullable Throwable cause) {
         return new IllegalArgumentException(
                 "The journal must be able to read " + type.name()
                         + " from JSON, without a stored class name. Declare a record, a plain value"

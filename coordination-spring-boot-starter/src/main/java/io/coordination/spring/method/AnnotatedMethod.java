@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
  * The parsed annotations of a method. A component is null if its annotation is missing or invalid.
  *
  * @param operation the operation, including the lock if there is one
- * @param declared the operation as other operations refer to it; present even if the annotation is invalid
+ * @param declaration the operation as other operations refer to it; present even if the annotation is invalid
  */
 record AnnotatedMethod(
         @Nullable LockedMethod lock,
         @Nullable OperationMethod operation,
         @Nullable LeaderMethod leader,
         @Nullable JobMethod job,
-        OperationGraph.@Nullable Declaration declared) {
+        OperationGraph.@Nullable Declaration declaration) {
 
     List<DeclaredLock> declaredLocks() {
         return lock == null ? List.of() : lock.declared();

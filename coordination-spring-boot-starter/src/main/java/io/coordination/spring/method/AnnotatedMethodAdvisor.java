@@ -27,7 +27,7 @@ final class AnnotatedMethodAdvisor extends AbstractPointcutAdvisor {
     AnnotatedMethodAdvisor(Supplier<AnnotatedMethods> methods) {
         this.advice = invocation -> Mocks.isMock(invocation.getThis())
                 ? invocation.proceed()
-                : methods.get().callOf(invocation).run(invocation);
+                : methods.get().resolveCall(invocation).run(invocation);
         setOrder(WithLock.ORDER);
     }
 

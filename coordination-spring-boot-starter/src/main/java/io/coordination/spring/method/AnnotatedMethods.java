@@ -57,7 +57,7 @@ final class AnnotatedMethods implements JobFinder {
     private final Supplier<AtomicOperationExecutor> executor;
     private final Supplier<InstanceCoordinator> coordinator;
 
-    private volatile boolean hasReadJob;
+    private volatile boolean jobFound;
 
     AnnotatedMethods(
             ConfigurableBeanFactory beans,
@@ -82,7 +82,7 @@ final class AnnotatedMethods implements JobFinder {
      * @throws InvalidAnnotationException if the annotation is invalid. For beans known at startup, this would already
      *     have prevented the application from starting.
      */
-    MethodCall callOf(MethodInvocation invocation) {
+    MethodCall resolveCall(MethodInvocation invocation) {
         Object target = invocation.getThis();
         Class<?> type = target == null ? invocation.getMethod().getDeclaringClass() : target.getClass();
         MethodClassKey key = new MethodClassKey(invocation.getMethod(), type);
@@ -126,7 +126,7 @@ final class AnnotatedMethods implements JobFinder {
     /** The methods of all beans are parsed before Spring schedules any of them. */
     @Override
     public boolean expectsJobs() {
-        return hasReadJob;
+        return jobFound;
     }
 
     /** Parses the method's annotations and adds any errors to {@code problems}. */
@@ -134,8 +134,8 @@ final class AnnotatedMethods implements JobFinder {
         int initialProblemCount = problems.size();
         List<WithLock> withLocks = Objects.requireNonNullElse(
                 findOrReportConflict(() -> DeclaredLock.annotationsOf(method), problems), List.of());
-        AtomicOperation atomic = annotation(method, AtomicOperation.class, problems);
-        LeaderOnly leaderOnly = annotation(method, LeaderOnly.class, problems);
+        AtomicOperation atomic = findAnnotation(method, AtomicOperation.class, problems);
+        LeaderOnly leaderOnly = findAnnotation(method, LeaderOnly.class, problems);
         if (withLocks.isEmpty() && atomic == null && leaderOnly == null) {
             if (problems.size() == initialProblemCount) {
                 problems.add("the method is not annotated.");
@@ -151,7 +151,7 @@ final class AnnotatedMethods implements JobFinder {
                 withLocks.isEmpty() ? null : LockedMethod.read(withLocks, lockAttributes, configured, locks);
         JobMethod job = lock == null ? null : JobMethod.read(lock, withLocks, lockAttributes, scheduled);
         if (job != null) {
-            hasReadJob = true;
+            jobFound = true;
         }
         var operationAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         OperationMethod operation =
@@ -180,7 +180,7 @@ final class AnnotatedMethods implements JobFinder {
      * Returns the annotation merged with its composed annotations, or null if it is absent or has conflicting
      * attributes.
      */
-    static <A extends Annotation> @Nullable A annotation(Method method, Class<A> type, List<String> problems) {
+    static <A extends Annotation> @Nullable A findAnnotation(Method method, Class<A> type, List<String> problems) {
         return findOrReportConflict(() -> AnnotatedElementUtils.findMergedAnnotation(method, type), problems);
     }
 

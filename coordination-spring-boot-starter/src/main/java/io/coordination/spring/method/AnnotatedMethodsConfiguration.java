@@ -97,8 +97,8 @@ public final class AnnotatedMethodsConfiguration {
 
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-        static ValidationFirst coordinationValidationFirst() {
-            return new ValidationFirst();
+        static ValidationOrderPostProcessor coordinationValidationFirst() {
+            return new ValidationOrderPostProcessor();
         }
     }
 

@@ -30,12 +30,12 @@ final class AnnotatedOperationSettings {
     }
 
     private void read(AtomicOperation annotation) {
-        limit("timeout", annotation.timeout(), OperationOptions::withTimeout);
-        limit("queueTimeout", annotation.queueTimeout(), OperationOptions::withQueueTimeout);
-        limit("deadline", annotation.deadline(), OperationOptions::withDeadline);
-        duration("retryBackoff", annotation.retryBackoff(), (o, value) -> o.withRetries(o.retries(), value));
-        duration("cancelGrace", annotation.cancelGrace(), OperationOptions::withCancelGrace);
-        duration("rollbackTimeout", annotation.rollbackTimeout(), OperationOptions::withRollbackTimeout);
+        readLimit("timeout", annotation.timeout(), OperationOptions::withTimeout);
+        readLimit("queueTimeout", annotation.queueTimeout(), OperationOptions::withQueueTimeout);
+        readLimit("deadline", annotation.deadline(), OperationOptions::withDeadline);
+        readDuration("retryBackoff", annotation.retryBackoff(), (o, value) -> o.withRetries(o.retries(), value));
+        readDuration("cancelGrace", annotation.cancelGrace(), OperationOptions::withCancelGrace);
+        readDuration("rollbackTimeout", annotation.rollbackTimeout(), OperationOptions::withRollbackTimeout);
         number("retries", annotation.retries(), (o, value) -> o.withRetries(value, o.retryBackoff()));
         number("rollbackAttempts", annotation.rollbackAttempts(), OperationOptions::withRollbackAttempts);
         add(attributes.<Priority>single("priority", annotation.priority()), OperationOptions::withPriority);
@@ -46,17 +46,17 @@ final class AnnotatedOperationSettings {
                 OperationOptions::withWhenDuplicate);
     }
 
-    private void limit(
+    private void readLimit(
             String attribute, String text, BiFunction<OperationOptions, @Nullable Duration, OperationOptions> change) {
         String resolved = attributes.text(attribute, text);
         if (resolved.equals(NO_LIMIT)) {
             append(options -> change.apply(options, null));
         } else {
-            duration(attribute, resolved, change);
+            readDuration(attribute, resolved, change);
         }
     }
 
-    private void duration(
+    private void readDuration(
             String attribute, String text, BiFunction<OperationOptions, Duration, OperationOptions> change) {
         OperationOptions defaults = OperationOptions.defaults();
         add(

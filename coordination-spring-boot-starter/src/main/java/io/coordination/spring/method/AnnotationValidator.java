@@ -66,7 +66,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         }
         if (!names.isEmpty()) {
             beans.getBeanProvider(LockNameListener.class)
-                    .forEach(listener -> names.forEach(name -> listener.lockNamed(name, permits.of(name))));
+                    .forEach(listener -> names.forEach(name -> listener.lockNamed(name, permits.permitsFor(name))));
         }
         listeners.register();
         configured.names().keySet().stream()
@@ -127,20 +127,20 @@ final class AnnotationValidator implements SmartInitializingSingleton {
                 if (violation != null) {
                     methodProblems.add(violation);
                 }
-                AnnotatedMethod read = reader.read(method, type, methodProblems);
-                for (DeclaredLock lock : read.declaredLocks()) {
+                AnnotatedMethod annotated = reader.read(method, type, methodProblems);
+                for (DeclaredLock lock : annotated.declaredLocks()) {
                     names.add(lock.name());
                     permits.check(lock.name(), lock.options().permits(), location, methodProblems);
                     warnIfKeyMissing(lock, method, location);
                 }
-                defaultNames.check(read, method, beanName, location, methodProblems);
+                defaultNames.check(annotated, method, beanName, location, methodProblems);
                 DurableMethod durable =
-                        read.operation() == null ? null : read.operation().durable();
+                        annotated.operation() == null ? null : annotated.operation().durable();
                 if (durable != null) {
                     durable.bindToBean(beanName, methodProblems);
                 }
-                if (read.declared() != null) {
-                    operations.add(location, read.declared());
+                if (annotated.declaration() != null) {
+                    operations.add(location, annotated.declaration());
                 }
             }
             if (AnnotatedElementUtils.hasAnnotation(method, CausalListener.class)) {

@@ -26,17 +26,17 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
         } catch (InterruptedException interrupted) {
             throw CallInterruptedException.of("the lock " + requested, method.method(), interrupted);
         } catch (LockNotAcquiredException refused) {
-            if (method.skips(refused, invocation)) {
+            if (method.shouldSkip(refused, invocation)) {
                 return method.result().skipped();
             }
             method.proceedOrThrow(refused);
             return invocation.proceed();
         }
-        return method.result().isStage() ? untilCompleted(invocation, lease) : untilReturned(invocation, lease);
+        return method.result().isStage() ? runUntilCompleted(invocation, lease) : runUntilReturned(invocation, lease);
     }
 
     @SuppressWarnings("try") // closes the frame before the lease
-    private @Nullable Object untilReturned(MethodInvocation invocation, Lease lease) throws Throwable {
+    private @Nullable Object runUntilReturned(MethodInvocation invocation, Lease lease) throws Throwable {
         if (transaction.adopt(lease)) {
             return invocation.proceed();
         }
@@ -53,11 +53,11 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the future is returned to the caller
-    private @Nullable Object untilCompleted(MethodInvocation invocation, Lease lease) throws Throwable {
+    private @Nullable Object runUntilCompleted(MethodInvocation invocation, Lease lease) throws Throwable {
         CompletionStage<?> stage;
         try {
             transaction.adoptSecondHandle(lease);
-            stage = stageOf(invocation, lease);
+            stage = invokeForStage(invocation, lease);
         } catch (Throwable failure) {
             lease.closeAndWait();
             throw failure;
@@ -66,11 +66,11 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
             lease.closeAndWait();
             return null;
         }
-        return LockedFuture.of(stage, lease, method.endsWhenLost());
+        return LockedFuture.of(stage, lease, method.abortsOnLeaseLoss());
     }
 
     @SuppressWarnings("try") // the frame variable exists only to be closed
-    private static @Nullable CompletionStage<?> stageOf(MethodInvocation invocation, Lease lease) throws Throwable {
+    private static @Nullable CompletionStage<?> invokeForStage(MethodInvocation invocation, Lease lease) throws Throwable {
         CompletionStage<?> stage = null;
         try (LeaseFrame frame = lease.enter()) {
             stage = (CompletionStage<?>) invocation.proceed();

@@ -38,7 +38,7 @@ final class CallExpressionRules {
     final List<PropertyPath.ReflectiveRead> reads = new ArrayList<>();
 
     private final ExpressionText source;
-    private final boolean namesAreMissing;
+    private final boolean parameterNamesMissing;
     private final Map<String, ResolvableType> namedParameters = new LinkedHashMap<>();
     private final Map<String, ResolvableType> indexedParameters = new LinkedHashMap<>();
     private final List<String> violations = new ArrayList<>();
@@ -48,7 +48,7 @@ final class CallExpressionRules {
     CallExpressionRules(ExpressionText source, Class<?> targetClass, @Nullable String @Nullable [] names) {
         Method method = source.method();
         this.source = source;
-        this.namesAreMissing = names == null && Signatures.parameterCount(method) > 0;
+        this.parameterNamesMissing = names == null && Signatures.parameterCount(method) > 0;
         for (int i = 0; i < Signatures.parameterCount(method); i++) {
             ResolvableType type = ResolvableType.forMethodParameter(method, i, targetClass);
             if (names != null && names[i] != null) {
@@ -95,7 +95,7 @@ final class CallExpressionRules {
                 || node instanceof MethodReference) {
             hasReference = true;
         } else if (node instanceof PropertyOrFieldReference property && onRoot) {
-            rootProperty(property.getName());
+            checkRootProperty(property.getName());
         }
         if (node instanceof TypeReference || node instanceof ConstructorReference) {
             return;
@@ -145,7 +145,7 @@ final class CallExpressionRules {
                 || variable.equals("#this")) {
             return;
         }
-        if (namesAreMissing) {
+        if (parameterNamesMissing) {
             violations.add("uses " + variable
                     + ", but the class was compiled without parameter names: compile with -parameters, or use "
                     + indexedParameters.keySet());
@@ -154,7 +154,7 @@ final class CallExpressionRules {
         }
     }
 
-    private void rootProperty(String property) {
+    private void checkRootProperty(String property) {
         hasReference = true;
         if (!ROOT_PROPERTIES.contains(property)) {
             String hint = namedParameters.containsKey("#" + property) ? "; #" + property + " is an argument" : "";

@@ -37,7 +37,7 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names,
         Map<String, LockOptions> options = new HashMap<>();
         names.keySet()
                 .forEach(name ->
-                        options.put(name, settings(name, LockSettings.NONE).over(LockOptions.defaults())));
+                        options.put(name, settings(name, LockSettings.NONE).withDefaults(LockOptions.defaults())));
         return options;
     }
 
@@ -46,6 +46,6 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names,
      * all locks.
      */
     LockSettings settings(String name, LockSettings annotated) {
-        return names.getOrDefault(variables.entryFor(name), LockSettings.NONE).over(annotated.over(all));
+        return names.getOrDefault(variables.entryFor(name), LockSettings.NONE).withDefaults(annotated.withDefaults(all));
     }
 }

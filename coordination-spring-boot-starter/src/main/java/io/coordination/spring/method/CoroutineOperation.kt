@@ -28,11 +28,11 @@ internal class CoroutineOperation(
         val end = CompletableFuture<Any?>()
 
         fun abandon() {
-            end.completeExceptionally(SubscriptionTurn.cancellation(operation))
+            end.completeExceptionally(SubscriptionOperation.cancellation(operation))
         }
     }
 
-    private val turn = SubscriptionTurn(method, call, context)
+    private val turn = SubscriptionOperation(method, call, context)
     private val attempts = Channel<Attempt>(Channel.UNLIMITED, onUndeliveredElement = Attempt::abandon)
     private var hasBegun = false
 
@@ -62,7 +62,7 @@ internal class CoroutineOperation(
             coroutineScope {
                 val scope = coroutineContext.job
                 attempt.operation.onCancel { scope.cancel() }
-                work(turn.within(context, attempt.operation))
+                work(turn.createContext(context, attempt.operation))
             }
         }
         val failure = outcome.exceptionOrNull()

@@ -77,7 +77,7 @@ record DeclaredLock(
         LockSettings settings = configured.settings(name, settings(annotation, attributes));
         LockOptions options = attributes.create(
                 "the settings of coordination.locks for \"" + name + "\": ",
-                () -> settings.over(LockOptions.defaults()));
+                () -> settings.withDefaults(LockOptions.defaults()));
         return new DeclaredLock(
                 name,
                 hasDefaultName,

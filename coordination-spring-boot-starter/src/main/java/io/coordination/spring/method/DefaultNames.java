@@ -49,7 +49,7 @@ final class DefaultNames {
     void check(AnnotatedMethod annotated, Method method, String beanName, String location, List<String> problems) {
         LockedMethod lock = annotated.lock();
         Object target = ProxyMethod.innermost(beans.getSingleton(beanName));
-        Usage usage = new Usage(beanName, target, location, lock != null && lock.waits());
+        Usage usage = new Usage(beanName, target, location, lock != null && lock.mayWait());
         if (annotated.declaredLocks().stream().anyMatch(DeclaredLock::hasDefaultName)) {
             String name = MethodNames.name(method);
             Usage other = findConflict(locks, name, usage);

@@ -24,7 +24,7 @@ final class DurableMethod {
     private volatile @Nullable String beanName;
 
     /** The receiver of the last call, used for a bean whose class is unknown at startup. */
-    private volatile RollbackMethod.@Nullable Receiver lastCalled;
+    private volatile RollbackMethod.@Nullable Receiver lastReceiver;
 
     /** The parts of the annotations that the journal needs. */
     record Declaration(
@@ -86,7 +86,7 @@ final class DurableMethod {
     private RollbackMethod.Receiver receiver() {
         String name = beanName;
         if (name == null) {
-            return Objects.requireNonNull(lastCalled, "The bean of the rollback method is not known yet.");
+            return Objects.requireNonNull(lastReceiver, "The bean of the rollback method is not known yet.");
         }
         Object bean = beans.getBean(name);
         return new RollbackMethod.Receiver(bean, bean);
@@ -95,7 +95,7 @@ final class DurableMethod {
     @SuppressWarnings("unchecked") // the result has the method's return type
     <T extends @Nullable Object> Operation<T> of(Operation<T> operation, ProxyMethodInvocation call) {
         if (beanName == null) {
-            lastCalled = RollbackMethod.Receiver.of(call);
+            lastReceiver = RollbackMethod.Receiver.of(call);
         }
         List<@Nullable Object> arguments = usesArguments
                 ? Arrays.asList(call.getArguments()).subList(0, Signatures.parameterCount(call.getMethod()))

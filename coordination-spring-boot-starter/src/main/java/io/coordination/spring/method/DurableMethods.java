@@ -16,7 +16,7 @@ final class DurableMethods {
 
     private final Supplier<@Nullable DurableOperations> journal;
     private final Map<Method, DurableMethod> registered = new HashMap<>();
-    private final ReentrantLock registering = new ReentrantLock();
+    private final ReentrantLock registrationLock = new ReentrantLock();
 
     DurableMethods(Supplier<@Nullable DurableOperations> journal) {
         this.journal = journal;
@@ -63,7 +63,7 @@ final class DurableMethods {
                             "durable: there must be a bean of type DurableOperations. Do not exclude DurableOperationsAutoConfiguration.");
             return null;
         }
-        registering.lock();
+        registrationLock.lock();
         try {
             return registered.computeIfAbsent(
                     attributes.method(), method -> new DurableMethod(declared, attributes, operations));
@@ -71,7 +71,7 @@ final class DurableMethods {
             attributes.problems().add("durable: " + rejected.getMessage());
             return null;
         } finally {
-            registering.unlock();
+            registrationLock.unlock();
         }
     }
 }

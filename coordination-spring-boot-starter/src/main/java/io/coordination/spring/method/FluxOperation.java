@@ -22,12 +22,12 @@ record FluxOperation(OperationMethod method) implements MethodCall {
     @Override
     public Object run(MethodInvocation invocation) {
         MethodInvocation call = ((ProxyMethodInvocation) invocation).invocableClone();
-        return Flux.deferContextual(context -> new Subscription(new SubscriptionTurn(method, call, context)).values());
+        return Flux.deferContextual(context -> new Subscription(new SubscriptionOperation(method, call, context)).values());
     }
 
     private static final class Subscription {
 
-        private final SubscriptionTurn turn;
+        private final SubscriptionOperation turn;
         private final CompletableFuture<@Nullable Object> end = new CompletableFuture<>();
 
         /**
@@ -36,7 +36,7 @@ record FluxOperation(OperationMethod method) implements MethodCall {
          */
         private final AtomicBoolean hasSource = new AtomicBoolean();
 
-        Subscription(SubscriptionTurn turn) {
+        Subscription(SubscriptionOperation turn) {
             this.turn = turn;
         }
 
@@ -49,7 +49,7 @@ record FluxOperation(OperationMethod method) implements MethodCall {
         private CompletionStage<@Nullable Object> begin(OperationContext context, MonoSink<Object> sink) {
             context.onCancel(() -> {
                 if (hasSource.compareAndSet(false, true)) {
-                    end.completeExceptionally(SubscriptionTurn.cancellation(context));
+                    end.completeExceptionally(SubscriptionOperation.cancellation(context));
                 }
             });
             sink.success(context);
@@ -61,12 +61,12 @@ record FluxOperation(OperationMethod method) implements MethodCall {
                 return outcome();
             }
             return Flux.from(turn.proceed())
-                    .contextWrite(inside -> turn.within(inside, context))
+                    .contextWrite(inside -> turn.createContext(inside, context))
                     .doOnComplete(() -> end.complete(null))
                     .doOnError(end::completeExceptionally)
                     .doFinally(signal -> {
                         if (signal == SignalType.CANCEL) {
-                            end.completeExceptionally(SubscriptionTurn.cancellation(context));
+                            end.completeExceptionally(SubscriptionOperation.cancellation(context));
                         }
                     })
                     // Complete instead of failing, because takeUntilOther cancels the work only on completion

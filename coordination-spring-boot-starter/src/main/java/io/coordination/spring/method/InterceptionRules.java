@@ -44,9 +44,9 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
                 return null;
             }
             // Prefer the more specific cause if the class or method is final
-            String structural = classProxyProblem(method, targetClass);
-            return structural != null
-                    ? structural
+            String classProblem = classProxyProblem(method, targetClass);
+            return classProblem != null
+                    ? classProblem
                     : "the bean has no proxy with the advice, because it was created before proxies"
                             + " could be applied. Do not inject it into a BeanPostProcessor or into a dependency"
                             + " of one, or inject it lazily with an ObjectProvider.";
@@ -76,7 +76,7 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
 
     private static @Nullable String interfaceProxyProblem(Method method, Class<?> targetClass) {
         if (method.getDeclaringClass().isInterface()
-                || ProxyMethod.ofInterfaces(ClassUtils.getAllInterfacesForClassAsSet(targetClass), method, targetClass)
+                || ProxyMethod.findInInterfaces(ClassUtils.getAllInterfacesForClassAsSet(targetClass), method, targetClass)
                         != null) {
             return null;
         }

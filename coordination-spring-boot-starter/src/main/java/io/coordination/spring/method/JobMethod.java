@@ -45,8 +45,8 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         Method method = attributes.method();
         MergedAnnotation<WithLock> merged = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(
                         WithLock.class)
-                .filter(each ->
-                        each.getMetaTypes().contains(SchedulerLock.class) && annotations.contains(each.synthesize()))
+                .filter(candidate ->
+                        candidate.getMetaTypes().contains(SchedulerLock.class) && annotations.contains(candidate.synthesize()))
                 .findFirst()
                 .orElse(null);
         if (merged == null) {
@@ -126,7 +126,7 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         if (tick != null && !call.isClaimed() && locked.onStoreFailure() == OnStoreFailure.FAIL) {
             throw new JobNotStartedException(MethodNames.describe(locked.method()), tick);
         }
-        if ((locked.result().isStage() || locked.result().isPublisher()) && !locked.endsWhenLost()) {
+        if ((locked.result().isStage() || locked.result().isPublisher()) && !locked.abortsOnLeaseLoss()) {
             // Such work runs to completion, and reports a lost lease only afterwards
             call.workIsDone();
         }

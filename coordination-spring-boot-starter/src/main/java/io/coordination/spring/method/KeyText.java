@@ -47,7 +47,7 @@ final class KeyText implements TypeConverter {
     String of(Object value) {
         String exact = exact(value);
         Class<?> type = value.getClass();
-        if (exact != null && !hasOwnConverter(value)) {
+        if (exact != null && !hasCustomConverter(value)) {
             return exact;
         }
         if (!BeanUtils.isSimpleValueType(type) && conversion.canConvert(type, String.class)) {
@@ -60,7 +60,7 @@ final class KeyText implements TypeConverter {
      * An application converter takes precedence for a record, regardless of how it formats the record's numbers.
      * Spring's fallback converter calls {@code toString}.
      */
-    private boolean hasOwnConverter(Object value) {
+    private boolean hasCustomConverter(Object value) {
         return value instanceof Record
                 && conversion.canConvert(value.getClass(), String.class)
                 && !EntityId.of(value.getClass()).isDeclared()

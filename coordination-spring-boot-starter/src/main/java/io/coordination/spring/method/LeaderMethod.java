@@ -41,14 +41,14 @@ record LeaderMethod(String group, Elsewhere elsewhere, ReturnType result, Suppli
         List<String> problems = attributes.problems();
         String group = attributes.text("group", annotation.group());
         ReturnType result = ReturnType.of(attributes.method(), attributes.targetClass());
-        String returned = Signatures.returnType(attributes.method()).getSimpleName();
+        String returnTypeName = Signatures.returnType(attributes.method()).getSimpleName();
         if ((result.isStage() || result.isPublisher()) && !Signatures.isCoroutine(attributes.method())) {
-            problems.add("it returns " + returned
+            problems.add("it returns " + returnTypeName
                     + " and keeps running after it has returned, so it could not be stopped when leadership"
                     + " ends. Do the work before the method returns, or call InstanceCoordinator.callAsLeader"
                     + " where the work runs.");
         } else if (!result.canSkip() && annotation.elsewhere() == Elsewhere.SKIP) {
-            problems.add("a skipped call has no value for its return type, which is " + returned
+            problems.add("a skipped call has no value for its return type, which is " + returnTypeName
                     + ". Return void or Optional, or set elsewhere to FAIL on the method.");
         }
         if (problems.isEmpty()) {

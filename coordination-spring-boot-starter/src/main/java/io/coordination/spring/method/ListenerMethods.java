@@ -76,7 +76,7 @@ final class ListenerMethods {
     private @Nullable Subscriber<?> subscriber(
             String beanName, Class<?> targetClass, Method method, List<String> problems) {
         int before = problems.size();
-        CausalListener annotation = AnnotatedMethods.annotation(method, CausalListener.class, problems);
+        CausalListener annotation = AnnotatedMethods.findAnnotation(method, CausalListener.class, problems);
         String problem = findProblem(beanName, method);
         if (problem != null) {
             problems.add(problem);
@@ -127,7 +127,7 @@ final class ListenerMethods {
      * explicitly.
      */
     private static SubscriberOptions oncePerApplicationOptions(SubscriberOptions declared, Method method) {
-        Set<String> explicitAttributes = WrittenAttributes.of(method, CausalListener.class);
+        Set<String> explicitAttributes = ExplicitAttributesReader.of(method, CausalListener.class);
         SubscriberOptions defaults = SubscriberOptions.defaults();
         SubscriberOptions options = OncePerApplication.DEFAULTS.withTimeout(declared.timeout());
         if (explicitAttributes.contains("concurrency") || declared.concurrency() != defaults.concurrency()) {

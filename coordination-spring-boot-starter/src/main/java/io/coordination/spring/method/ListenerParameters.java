@@ -14,26 +14,26 @@ import org.springframework.core.GenericTypeResolver;
 /**
  * The parameters of a listener method.
  *
- * @param areMessages for each parameter, whether it receives the whole message rather than the payload
+ * @param messageFlags for each parameter, whether it receives the whole message rather than the payload
  */
-record ListenerParameters(Type payload, List<Boolean> areMessages) {
+record ListenerParameters(Type payload, List<Boolean> messageFlags) {
 
     private static final Set<List<Boolean>> SUPPORTED_SIGNATURES =
             Set.of(List.of(false), List.of(true), List.of(false, true), List.of(true, false));
 
     /** Returns null if the parameters are not valid for a listener, and adds the reason to {@code problems}. */
     static @Nullable ListenerParameters read(Method method, Class<?> targetClass, List<String> problems) {
-        List<Boolean> areMessages = Signatures.parameterTypes(method).stream()
+        List<Boolean> messageFlags = Signatures.parameterTypes(method).stream()
                 .map(type -> type == ReceivedMessage.class)
                 .toList();
-        if (!SUPPORTED_SIGNATURES.contains(areMessages)) {
-            problems.add("it takes " + areMessages.size() + " parameters that are not valid for a listener."
+        if (!SUPPORTED_SIGNATURES.contains(messageFlags)) {
+            problems.add("it takes " + messageFlags.size() + " parameters that are not valid for a listener."
                     + " It must take the payload, a ReceivedMessage of the payload, or both.");
             return null;
         }
-        int payloadIndex = Math.max(0, areMessages.indexOf(false));
+        int payloadIndex = Math.max(0, messageFlags.indexOf(false));
         Type payload = GenericTypeResolver.resolveType(method.getGenericParameterTypes()[payloadIndex], targetClass);
-        if (areMessages.get(payloadIndex)) {
+        if (messageFlags.get(payloadIndex)) {
             payload = payload instanceof ParameterizedType message ? message.getActualTypeArguments()[0] : null;
         }
         if (payload == null || payload instanceof TypeVariable<?> || payload instanceof WildcardType) {
@@ -41,12 +41,12 @@ record ListenerParameters(Type payload, List<Boolean> areMessages) {
                     + " ReceivedMessage<Order>.");
             return null;
         }
-        return new ListenerParameters(payload, areMessages);
+        return new ListenerParameters(payload, messageFlags);
     }
 
     @Nullable
     Object[] arguments(ReceivedMessage<?> message) {
-        return areMessages.stream()
+        return messageFlags.stream()
                 .map(isMessage -> isMessage ? message : message.payload())
                 .toArray();
     }

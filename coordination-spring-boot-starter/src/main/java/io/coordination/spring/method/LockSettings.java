@@ -56,7 +56,7 @@ public record LockSettings(
     }
 
     /** Returns these settings, with unset values taken from more general settings. */
-    LockSettings over(LockSettings general) {
+    LockSettings withDefaults(LockSettings general) {
         return new LockSettings(
                 firstNonNull(lease, general.lease),
                 definesWait() ? waitAtMost : general.waitAtMost,
@@ -76,7 +76,7 @@ public record LockSettings(
         return waitAtMost != null || retryInterval != null || maxRetries != null;
     }
 
-    LockOptions over(LockOptions defaults) {
+    LockOptions withDefaults(LockOptions defaults) {
         return new LockOptions(
                 lease == null ? defaults.lease() : lease,
                 definesWait() ? waitAtMost : defaults.waitAtMost(),

@@ -20,9 +20,9 @@ final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T
     }
 
     static <T extends @Nullable Object> LockedFuture<T> of(
-            CompletionStage<T> stage, Lease lease, boolean endsWhenLost) {
+            CompletionStage<T> stage, Lease lease, boolean abortOnLeaseLoss) {
         LockedFuture<T> future = new LockedFuture<>(stage.toCompletableFuture(), lease);
-        if (endsWhenLost) {
+        if (abortOnLeaseLoss) {
             lease.onLost(loss -> future.abandon());
         }
         stage.whenComplete(future::end);

@@ -58,13 +58,13 @@ record LockedMethod(
     }
 
     /** Whether a call that finds a lock busy may still run later. */
-    boolean waits() {
+    boolean mayWait() {
         return declared.stream()
                 .noneMatch(lock -> lock.whenBusy() == WhenBusy.SKIP
                         || Duration.ZERO.equals(lock.options().waitAtMost()));
     }
 
-    boolean endsWhenLost() {
+    boolean abortsOnLeaseLoss() {
         return declared.stream().anyMatch(lock -> lock.options().onLost() == OnLost.INTERRUPT);
     }
 
@@ -84,34 +84,34 @@ record LockedMethod(
      * Returns whether to skip a call that failed to acquire a lock. Logs each skipped call, and notifies a job that it
      * will not run.
      */
-    boolean skips(LockNotAcquiredException refused, MethodInvocation invocation) {
+    boolean shouldSkip(LockNotAcquiredException failure, MethodInvocation invocation) {
         ScheduledCall scheduled = ScheduledCall.of(invocation);
-        if (scheduled != null && !proceedsAfter(refused)) {
-            scheduled.refused(refused.reason());
+        if (scheduled != null && !shouldProceed(failure)) {
+            scheduled.refused(failure.reason());
         }
-        boolean isSkipped = switch (refused.reason()) {
-            case BUSY -> skipsWhenBusy(refused.resource().name());
+        boolean isSkipped = switch (failure.reason()) {
+            case BUSY -> skipsWhenBusy(failure.resource().name());
             case STORE_UNAVAILABLE -> onStoreFailure() == OnStoreFailure.SKIP;
             case FULL, SHUT_DOWN -> false;
         };
-        if (isSkipped && refused.reason() == Reason.BUSY) {
-            log.debug("{} was skipped: the lock {} is busy", method, refused.resource());
+        if (isSkipped && failure.reason() == Reason.BUSY) {
+            log.debug("{} was skipped: the lock {} is busy", method, failure.resource());
         } else if (isSkipped) {
-            log.warn("{} was skipped: {}", method, refused.getMessage());
+            log.warn("{} was skipped: {}", method, failure.getMessage());
         }
         return isSkipped;
     }
 
     /** Returns normally only if the call may run without the lock that it failed to acquire. */
-    void proceedOrThrow(LockNotAcquiredException refused) {
-        if (!proceedsAfter(refused)) {
-            throw refused;
+    void proceedOrThrow(LockNotAcquiredException failure) {
+        if (!shouldProceed(failure)) {
+            throw failure;
         }
-        log.warn("{} runs without its lock because onStoreFailure is PROCEED: {}", method, refused.getMessage());
+        log.warn("{} runs without its lock because onStoreFailure is PROCEED: {}", method, failure.getMessage());
     }
 
-    private boolean proceedsAfter(LockNotAcquiredException refused) {
-        return refused.reason() == Reason.STORE_UNAVAILABLE && onStoreFailure() == OnStoreFailure.PROCEED;
+    private boolean shouldProceed(LockNotAcquiredException failure) {
+        return failure.reason() == Reason.STORE_UNAVAILABLE && onStoreFailure() == OnStoreFailure.PROCEED;
     }
 
     /**
@@ -132,7 +132,7 @@ record LockedMethod(
             Supplier<DistributedLockManager> locks) {
         Method method = attributes.method();
         List<DeclaredLock> declared = annotations.stream()
-                .map(each -> DeclaredLock.read(each, attributes, configured))
+                .map(annotation -> DeclaredLock.read(annotation, attributes, configured))
                 .toList();
         LockedMethod read = new LockedMethod(method, declared, ReturnType.of(method, attributes.targetClass()), locks);
         read.checkPolicies(attributes.problems());

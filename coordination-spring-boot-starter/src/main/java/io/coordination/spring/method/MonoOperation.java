@@ -21,7 +21,7 @@ record MonoOperation(OperationMethod method) implements MethodCall {
     public Object run(MethodInvocation invocation) {
         MethodInvocation call = ((ProxyMethodInvocation) invocation).invocableClone();
         return Mono.deferContextual(subscriberContext -> Mono.create(sink -> {
-            SubscriptionTurn turn = new SubscriptionTurn(method, call, subscriberContext);
+            SubscriptionOperation turn = new SubscriptionOperation(method, call, subscriberContext);
             sink.onCancel(turn::cancel);
             turn.submit(sink, context -> work(turn, subscriberContext, context));
         }));
@@ -32,10 +32,10 @@ record MonoOperation(OperationMethod method) implements MethodCall {
      * ended.
      */
     private static CompletionStage<@Nullable Object> work(
-            SubscriptionTurn turn, ContextView subscriberContext, OperationContext context) {
+            SubscriptionOperation turn, ContextView subscriberContext, OperationContext context) {
         CompletableFuture<@Nullable Object> end = new CompletableFuture<>();
         Disposable subscription = Mono.from(turn.proceed())
-                .contextWrite(inside -> turn.within(inside, context))
+                .contextWrite(inside -> turn.createContext(inside, context))
                 .subscribe(
                         end::complete,
                         end::completeExceptionally,
@@ -43,7 +43,7 @@ record MonoOperation(OperationMethod method) implements MethodCall {
                         Context.of(subscriberContext));
         context.onCancel(() -> {
             subscription.dispose();
-            end.completeExceptionally(SubscriptionTurn.cancellation(context));
+            end.completeExceptionally(SubscriptionOperation.cancellation(context));
         });
         return end;
     }

@@ -20,13 +20,13 @@ public final class NumberText {
      */
     public static @Nullable String of(Number number) {
         if (number instanceof BigDecimal decimal) {
-            return ofDecimal(decimal);
+            return formatDecimal(decimal);
         }
         boolean isBinary = number instanceof Double || number instanceof Float;
-        return isBinary && Double.isFinite(number.doubleValue()) ? ofDecimal(shortestDecimal(number)) : null;
+        return isBinary && Double.isFinite(number.doubleValue()) ? formatDecimal(shortestDecimal(number)) : null;
     }
 
-    private static String ofDecimal(BigDecimal number) {
+    private static String formatDecimal(BigDecimal number) {
         if (number.signum() == 0) {
             return "0";
         }

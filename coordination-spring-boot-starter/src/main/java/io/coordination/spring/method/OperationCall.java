@@ -58,6 +58,6 @@ final class OperationCall {
         return !begun
                 && lock != null
                 && failure instanceof LockNotAcquiredException refused
-                && lock.skips(refused, invocation);
+                && lock.shouldSkip(refused, invocation);
     }
 }

@@ -59,7 +59,7 @@ final class OperationGraph {
                     + ". To refer to the id of another operation, write a SpEL expression over the arguments.";
         }
         if (operation.hasId()
-                && named.stream().anyMatch(each -> each.operation().hasId())) {
+                && named.stream().anyMatch(declaration -> declaration.operation().hasId())) {
             return null;
         }
         return "dependsOn = \"" + dependency + "\" refers to the operation with that name and the same id, but "
@@ -82,7 +82,7 @@ final class OperationGraph {
         }
         path.add(name);
         named.stream()
-                .flatMap(each -> each.operation().dependsOn().stream())
+                .flatMap(declaration -> declaration.operation().dependsOn().stream())
                 .distinct()
                 .sorted()
                 .forEach(dependency -> findCycles(dependency, path, visited, problems));

@@ -89,13 +89,13 @@ record OperationMethod(
         if (declared.dependsOn().isEmpty() && dependencyIdExpressions.isEmpty()) {
             return List.of();
         }
-        List<Dependency> all = new ArrayList<>();
+        List<Dependency> result = new ArrayList<>();
         if (value != null) {
-            declared.dependsOn().forEach(dependency -> all.add(Dependency.onSuccessOf(dependency + SEPARATOR + value)));
+            declared.dependsOn().forEach(dependency -> result.add(Dependency.onSuccessOf(dependency + SEPARATOR + value)));
         }
         dependencyIdExpressions.forEach(expression ->
-                expression.texts(call).forEach(dependency -> all.add(Dependency.onSuccessOf(dependency))));
-        return all;
+                expression.texts(call).forEach(dependency -> result.add(Dependency.onSuccessOf(dependency))));
+        return result;
     }
 
     /**

@@ -20,12 +20,12 @@ final class OuterTransaction {
             "org.springframework.transaction.TransactionExecution", OuterTransaction.class.getClassLoader());
 
     private final Map<Resource, Lease> enclosing;
-    private final @Nullable KeptLeases kept;
+    private final @Nullable TransactionBoundLeases transactionLeases;
     private final CompletableFuture<@Nullable Void> completion = new CompletableFuture<>();
 
     OuterTransaction(ContextView context) {
         this.enclosing = LeaseContext.held(context);
-        this.kept = HAS_TRANSACTIONS ? KeptLeases.of(context) : null;
+        this.transactionLeases = HAS_TRANSACTIONS ? TransactionBoundLeases.of(context) : null;
     }
 
     /**
@@ -33,15 +33,15 @@ final class OuterTransaction {
      * re-enter, and never fails.
      */
     CompletableFuture<Map<Resource, Lease>> enter(Supplier<LockSet> requestedLocks) {
-        return kept == null
+        return transactionLeases == null
                 ? CompletableFuture.completedFuture(enclosing)
-                : kept.enter(requestedLocks.get(), enclosing, completion);
+                : transactionLeases.enter(requestedLocks.get(), enclosing, completion);
     }
 
     /** Makes the transaction check the lease before it commits and hold the lock until it completes. */
-    void keep(Lease lease) {
-        if (kept != null) {
-            kept.keep(lease);
+    void retain(Lease lease) {
+        if (transactionLeases != null) {
+            transactionLeases.retain(lease);
         }
     }
 

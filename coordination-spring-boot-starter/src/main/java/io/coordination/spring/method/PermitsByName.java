@@ -24,7 +24,7 @@ final class PermitsByName {
         }
     }
 
-    int of(String name) {
+    int permitsFor(String name) {
         return Objects.requireNonNull(firstUses.get(name)).permits();
     }
 }

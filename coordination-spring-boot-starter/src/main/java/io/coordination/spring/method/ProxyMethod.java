@@ -33,7 +33,7 @@ final class ProxyMethod {
             return overrides(proxy.getClass(), method) ? method : null;
         }
         Class<?> target = AopUtils.getTargetClass(proxy);
-        return ofInterfaces(
+        return findInInterfaces(
                 List.of(proxy.getClass().getInterfaces()),
                 method,
                 isGeneratedImplementation(target) ? method.getDeclaringClass() : target);
@@ -45,7 +45,7 @@ final class ProxyMethod {
      *
      * @param target the class that declares or inherits the method
      */
-    static @Nullable Method ofInterfaces(Collection<Class<?>> interfaces, Method method, Class<?> target) {
+    static @Nullable Method findInInterfaces(Collection<Class<?>> interfaces, Method method, Class<?> target) {
         return interfaces.stream()
                 .flatMap(type -> Arrays.stream(type.getMethods()))
                 .filter(declared -> declared.getName().equals(method.getName()))

@@ -17,7 +17,7 @@ final class Publishers {
      * subscriptions.
      */
     @SuppressWarnings("unchecked")
-    static Publisher<Object> ofCall(ProxyMethodInvocation call) {
+    static Publisher<Object> invoke(ProxyMethodInvocation call) {
         try {
             Object publisher = call.invocableClone().proceed();
             if (publisher == null) {

@@ -68,9 +68,9 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
         private static List<Lease> enclosingLeases(ContextView context) {
             List<Lease> leases = new ArrayList<>(LeaseContext.held(context).values());
             context.<Lease>getOrEmpty(Lease.class).ifPresent(leases::add);
-            KeptLeases kept = KeptLeases.of(context);
-            if (kept != null) {
-                leases.addAll(kept.all());
+            TransactionBoundLeases transactionLeases = TransactionBoundLeases.of(context);
+            if (transactionLeases != null) {
+                leases.addAll(transactionLeases.all());
             }
             return leases;
         }

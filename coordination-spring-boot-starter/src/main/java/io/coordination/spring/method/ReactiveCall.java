@@ -26,7 +26,7 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
                         method.locksOf(call), method.locks().get(), context)
                 .onErrorResume(
                         LockNotAcquiredException.class,
-                        refused -> method.skips(refused, call) ? Mono.empty() : Mono.error(refused));
+                        refused -> method.shouldSkip(refused, call) ? Mono.empty() : Mono.error(refused));
         return Flux.usingWhen(
                         acquisition,
                         held -> body(call, held, LeaseContext.with(Context.of(context), held)),
@@ -37,8 +37,8 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
     }
 
     private Flux<Object> body(ProxyMethodInvocation call, Lease lease, Context lockedContext) {
-        Flux<Object> body = Flux.from(Publishers.ofCall(call));
-        if (method.endsWhenLost()) {
+        Flux<Object> body = Flux.from(Publishers.invoke(call));
+        if (method.abortsOnLeaseLoss()) {
             // Complete instead of failing, because takeUntilOther cancels the body only on completion
             body = body.takeUntilOther(Mono.create(sink -> lease.onLost(loss -> sink.success())));
         }

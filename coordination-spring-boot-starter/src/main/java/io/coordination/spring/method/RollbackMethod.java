@@ -167,8 +167,8 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
             if (arguments.isEmpty()) {
                 return "nothing, (" + context + ") or (Throwable)";
             }
-            String all = arguments.stream().map(Class::getSimpleName).collect(Collectors.joining(", "));
-            return "(" + all + "), (" + all + ", " + context + "), (" + all + ", Throwable), (" + context
+            String typeNames = arguments.stream().map(Class::getSimpleName).collect(Collectors.joining(", "));
+            return "(" + typeNames + "), (" + typeNames + ", " + context + "), (" + typeNames + ", Throwable), (" + context
                     + ") or nothing";
         }
 

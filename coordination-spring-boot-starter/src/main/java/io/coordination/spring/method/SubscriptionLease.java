@@ -28,7 +28,7 @@ final class SubscriptionLease {
         transaction = outer;
         return Mono.fromFuture(() -> outer.enter(() -> requestedLocks), true)
                 .flatMap(held -> request(requestedLocks, locks, held))
-                .doOnNext(outer::keep)
+                .doOnNext(outer::retain)
                 .doOnError(failure -> outer.leave());
     }
 

@@ -34,8 +34,8 @@ final class TransactionLeases implements TransactionSynchronization {
     void close(Lease lease) {
         lease.close();
         if (++closedCount == leases.size()) {
-            for (Lease each : leases) {
-                if (!each.closeAndWait()) {
+            for (Lease closedLease : leases) {
+                if (!closedLease.closeAndWait()) {
                     return;
                 }
             }

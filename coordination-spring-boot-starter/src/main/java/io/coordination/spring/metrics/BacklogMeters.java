@@ -81,8 +81,8 @@ public final class BacklogMeters implements SmartLifecycle {
     private void update(List<ListenerBacklog> backlogs, MeterRegistry registry) {
         Map<ListenerKey, BacklogStats> stats = new HashMap<>();
         for (ListenerBacklog backlog : backlogs) {
-            ListenerKey name = stats.size() < LimitedNames.MAX_NAMES ? ListenerKey.of(backlog) : ListenerKey.OTHER;
-            stats.merge(name, BacklogStats.of(backlog), BacklogStats::plus);
+            ListenerKey name = stats.size() < LimitedNames.MAX_NAMES ? ListenerKey.gaugeFunction(backlog) : ListenerKey.OTHER;
+            stats.merge(name, BacklogStats.gaugeFunction(backlog), BacklogStats::plus);
         }
         updateLock.lock();
         try {
@@ -105,21 +105,21 @@ public final class BacklogMeters implements SmartLifecycle {
                 .with("listener", name.listener);
         return List.of(
                 meters.gauge(
-                        "backlog", "Durable messages waiting for a listener", this, of(name, BacklogStats::messages)),
+                        "backlog", "Durable messages waiting for a listener", this, gaugeFunction(name, BacklogStats::messages)),
                 meters.nanos(
-                        "backlog.age", "Age of the oldest waiting message", this, of(name, BacklogStats::ageNanos)),
+                        "backlog.age", "Age of the oldest waiting message", this, gaugeFunction(name, BacklogStats::ageNanos)),
                 meters.gauge(
                         "dead.letters.stored",
                         "Dead letters in the database",
                         this,
-                        of(name, BacklogStats::deadLetters)));
+                        gaugeFunction(name, BacklogStats::deadLetters)));
     }
 
     /**
      * Reports NaN for outdated readings, so that an instance that cannot reach the database does not contradict the
      * other instances for long.
      */
-    private static ToDoubleFunction<BacklogMeters> of(ListenerKey name, ToDoubleFunction<BacklogStats> value) {
+    private static ToDoubleFunction<BacklogMeters> gaugeFunction(ListenerKey name, ToDoubleFunction<BacklogStats> value) {
         return meters -> {
             Reading reading = meters.latest;
             BacklogStats stats = reading.stats.get(name);
@@ -171,14 +171,14 @@ public final class BacklogMeters implements SmartLifecycle {
         static final ListenerKey OTHER = new ListenerKey(LimitedNames.OTHER, LimitedNames.OTHER);
 
         /** Prometheus treats an empty label as missing. */
-        static ListenerKey of(ListenerBacklog backlog) {
+        static ListenerKey gaugeFunction(ListenerBacklog backlog) {
             return new ListenerKey(backlog.topic(), backlog.listener().isEmpty() ? "(none)" : backlog.listener());
         }
     }
 
     private record BacklogStats(long messages, long ageNanos, long deadLetters) {
 
-        static BacklogStats of(ListenerBacklog backlog) {
+        static BacklogStats gaugeFunction(ListenerBacklog backlog) {
             return new BacklogStats(backlog.messages(), backlog.oldest().toNanos(), backlog.deadLetters());
         }
 

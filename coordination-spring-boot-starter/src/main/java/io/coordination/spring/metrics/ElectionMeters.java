@@ -25,17 +25,17 @@ public final class ElectionMeters implements ElectionObserver {
     }
 
     private static void bind(Meters meters, InstanceCoordinator coordinator, String group) {
-        meters.gauge("leader", "1 if this instance leads the group", coordinator, it -> it.isLeader(group) ? 1 : 0);
+        meters.gauge("leader", "1 if this instance leads the group", coordinator, source -> source.isLeader(group) ? 1 : 0);
         meters.gauge(
                 "term",
                 "The current term, which increases with each leader",
                 coordinator,
-                it -> term(it.status(group)));
+                source -> term(source.status(group)));
         meters.nanos(
                 "without.leader",
                 "How long the group has had no leader",
                 coordinator,
-                it -> withoutLeader(it.status(group)));
+                source -> nanosWithoutLeader(source.status(group)));
     }
 
     @Override
@@ -43,7 +43,7 @@ public final class ElectionMeters implements ElectionObserver {
         Meters bound = meters;
         if (bound != null) {
             bound.with("group", group)
-                    .with("outcome", Meters.dashed(outcome))
+                    .with("outcome", Meters.toKebabCase(outcome))
                     .timer("held", "Elections held by this instance")
                     .record(duration);
         }
@@ -58,7 +58,7 @@ public final class ElectionMeters implements ElectionObserver {
         return base;
     }
 
-    private static double withoutLeader(GroupStatus status) {
+    private static double nanosWithoutLeader(GroupStatus status) {
         return status.leader() == null ? status.unchangedFor().toNanos() : 0;
     }
 }

@@ -56,17 +56,17 @@ final class JobMeters {
                 "last.success",
                 "End of the last successful run, as time since the epoch",
                 this,
-                it -> it.lastSuccess(label));
+                source -> source.lastSuccess(label));
         jobMeters.gauge(
                 "failures",
                 "Runs that have failed or crashed since the last success",
                 this,
-                it -> it.max(label, JobStatus::failures));
+                source -> source.max(label, JobStatus::failures));
         jobMeters.gauge(
                 "overdue",
                 "1 if a tick has been due for more than a minute without a run",
                 this,
-                it -> it.max(label, status -> status.overdue() ? 1 : 0));
+                source -> source.max(label, status -> status.overdue() ? 1 : 0));
     }
 
     private double lastSuccess(String label) {

@@ -31,39 +31,39 @@ final class JournalMeters {
                 "open",
                 "Durable operations that are running or waiting for rollback",
                 operations,
-                current(JournalStatus::open));
+                gaugeFunction(JournalStatus::open));
         meters.gauge(
                 "stuck",
                 "Durable operations that could not be rolled back yet",
                 operations,
-                current(JournalStatus::stuck));
+                gaugeFunction(JournalStatus::stuck));
         meters.gauge(
                 "unknown",
                 "Stuck operations that an instance could not read",
                 operations,
-                current(JournalStatus::unknown));
+                gaugeFunction(JournalStatus::unknown));
         meters.counter(
                 "recovered",
                 "Operations that this instance has rolled back from the journal",
                 operations,
-                it -> it.status().recovered());
+                source -> source.status().recovered());
         meters.counter(
                 "stored.results",
                 "Calls that returned the stored result of an earlier call",
                 operations,
-                it -> it.status().storedResults());
+                source -> source.status().storedResults());
         meters.counter(
                 "refused",
                 "Calls and lock acquisitions that the journal has refused",
                 operations,
-                it -> it.status().refused());
+                source -> source.status().refused());
     }
 
     /**
      * Reports NaN for an outdated status, so that an instance that cannot reach the database does not contradict the
      * other instances for long.
      */
-    private static ToDoubleFunction<DurableOperations> current(ToDoubleFunction<JournalStatus> value) {
+    private static ToDoubleFunction<DurableOperations> gaugeFunction(ToDoubleFunction<JournalStatus> value) {
         return operations -> {
             JournalStatus status = operations.status();
             return status.isCurrent() ? value.applyAsDouble(status) : Double.NaN;

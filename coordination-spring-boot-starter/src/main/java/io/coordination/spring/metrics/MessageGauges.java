@@ -28,47 +28,47 @@ public final class MessageGauges {
                 "held.back",
                 "Messages held back because they arrived too early",
                 synchronizer,
-                of(MessagesStatus::heldBackMessages));
+                gaugeFunction(MessagesStatus::heldBackMessages));
         meters.bytes(
                 "buffered",
                 "Size of the messages received but not yet handled",
                 synchronizer,
-                of(MessagesStatus::bufferedBytes));
+                gaugeFunction(MessagesStatus::bufferedBytes));
         meters.bytes(
                 "kept",
                 "Size of the messages retained for other instances",
                 synchronizer,
-                of(MessagesStatus::keptBytes));
+                gaugeFunction(MessagesStatus::keptBytes));
         meters.gauge(
                 "unhandled",
                 "Messages from this instance that not all instances have handled",
                 synchronizer,
-                of(MessagesStatus::unhandledMessages));
+                gaugeFunction(MessagesStatus::unhandledMessages));
         meters.gauge(
                 "clock.size",
                 "Number of entries in the vector clock",
                 synchronizer,
-                of(status -> status.clock().entries().size()));
+                gaugeFunction(status -> status.clock().entries().size()));
         meters.nanos(
                 "held.back.longest",
                 "How long the oldest held-back message has been waiting",
                 synchronizer,
                 MessageGauges::longestHeldBack);
         for (String node : listedNodeIds) {
-            Gauge unused = behind(meters.with("node", node), synchronizer, node::equals);
+            Gauge unused = registerBehindGauge(meters.with("node", node), synchronizer, node::equals);
         }
     }
 
     /** Registers the gauge for messages that the matching instances have not handled. */
-    static Gauge behind(Meters meters, CrossInstanceSynchronizer synchronizer, Predicate<String> nodes) {
+    static Gauge registerBehindGauge(Meters meters, CrossInstanceSynchronizer synchronizer, Predicate<String> nodes) {
         return meters.gauge(
                 "behind",
                 "Messages from this instance that another instance has not handled",
                 synchronizer,
-                of(status -> unhandled(status, nodes)));
+                gaugeFunction(status -> unhandled(status, nodes)));
     }
 
-    private static ToDoubleFunction<CrossInstanceSynchronizer> of(ToDoubleFunction<MessagesStatus> value) {
+    private static ToDoubleFunction<CrossInstanceSynchronizer> gaugeFunction(ToDoubleFunction<MessagesStatus> value) {
         return synchronizer -> value.applyAsDouble(synchronizer.status());
     }
 

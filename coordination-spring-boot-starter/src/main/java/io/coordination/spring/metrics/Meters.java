@@ -21,7 +21,7 @@ record Meters(MeterRegistry registry, String prefix, Tags tags) {
         this(registry, prefix, Tags.empty());
     }
 
-    static String dashed(Enum<?> constant) {
+    static String toKebabCase(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

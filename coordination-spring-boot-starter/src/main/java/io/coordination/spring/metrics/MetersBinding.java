@@ -42,17 +42,17 @@ public final class MetersBinding implements SmartInitializingSingleton {
     public void afterSingletonsInstantiated() {
         MeterRegistry registry = beans.getBean(MeterRegistry.class);
         beans.getBean(LockMeters.class).bindTo(registry);
-        ifUnique(ThreadedLeaseStore.class, it -> StoreMeters.bind(it, registry));
+        ifUnique(ThreadedLeaseStore.class, bean -> StoreMeters.bind(bean, registry));
         PeerLeaseStore store = beans.getBeanProvider(PeerLeaseStore.class).getIfAvailable();
         beans.getBeanProvider(PeerChannel.class).ifAvailable(channel -> {
             new PeerMeters(channel, store, listedNodeIds).bindTo(registry);
-            ifUnique(UnlistedNodeMeters.class, it -> it.bindTo(registry, channel, listedNodeIds));
+            ifUnique(UnlistedNodeMeters.class, bean -> bean.bindTo(registry, channel, listedNodeIds));
         });
 
         beans.getBean(OperationMeters.class).bindTo(registry);
-        ifUnique(AtomicOperationExecutor.class, it -> new OperationGauges(executor, it).bindTo(registry));
-        ifUnique(DurableOperations.class, it -> JournalMeters.bind(it, registry));
-        ifUnique(ScheduledJobs.class, it -> JobMeters.bind(it, registry));
+        ifUnique(AtomicOperationExecutor.class, bean -> new OperationGauges(executor, bean).bindTo(registry));
+        ifUnique(DurableOperations.class, bean -> JournalMeters.bind(bean, registry));
+        ifUnique(ScheduledJobs.class, bean -> JobMeters.bind(bean, registry));
 
         StateMeters states = beans.getBean(StateMeters.class);
         states.bindTo(registry);
@@ -66,12 +66,12 @@ public final class MetersBinding implements SmartInitializingSingleton {
         bindMessages(registry);
         ifUnique(
                 InstanceCoordinator.class,
-                it -> beans.getBean(ElectionMeters.class).bindTo(registry, it));
+                bean -> beans.getBean(ElectionMeters.class).bindTo(registry, bean));
     }
 
     private void bindMessages(MeterRegistry registry) {
         beans.getBean(MessageMeters.class).bindTo(registry);
-        ifUnique(CrossInstanceSynchronizer.class, it -> new MessageGauges(it, listedNodeIds).bindTo(registry));
+        ifUnique(CrossInstanceSynchronizer.class, bean -> new MessageGauges(bean, listedNodeIds).bindTo(registry));
         Meters meters = new Meters(registry, MessageMeters.PREFIX);
         BacklogMeters backlogs = beans.getBeanProvider(BacklogMeters.class).getIfAvailable();
         ifUnique(
@@ -80,7 +80,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
                         "dead.letters.kept",
                         "Dead letters that can be redelivered",
                         kept,
-                        it -> it.inMemory().size() + (backlogs == null ? 0 : backlogs.deadLetters())));
+                        bean -> bean.inMemory().size() + (backlogs == null ? 0 : backlogs.deadLetters())));
         ifUnique(
                 Outbox.class,
                 outbox -> meters.gauge(
@@ -101,16 +101,16 @@ public final class MetersBinding implements SmartInitializingSingleton {
             }
             String frames = "Browser frames exchanged between this instance and other instances";
             meters.with("outcome", "sent")
-                    .counter("frames", frames, broker, it -> it.counts().sent());
+                    .counter("frames", frames, broker, bean -> bean.counts().sent());
             meters.with("outcome", "received")
-                    .counter("frames", frames, broker, it -> it.counts().received());
+                    .counter("frames", frames, broker, bean -> bean.counts().received());
             meters.with("outcome", "dropped")
-                    .counter("frames", frames, broker, it -> it.counts().dropped());
+                    .counter("frames", frames, broker, bean -> bean.counts().dropped());
             meters.counter(
                     "subscriptions.refused",
                     "Subscriptions that were not propagated to other instances",
                     broker,
-                    it -> it.counts().refusedSubscriptions());
+                    bean -> bean.counts().refusedSubscriptions());
         }
     }
 }

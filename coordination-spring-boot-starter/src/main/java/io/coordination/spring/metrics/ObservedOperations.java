@@ -26,7 +26,7 @@ public final class ObservedOperations implements OperationSurroundings {
     private final Supplier<ObservationRegistry> registry;
     private final @Nullable OperationObservationConvention convention;
     private final TurnTimes times;
-    private final Surrounding timed = new Timed();
+    private final Surrounding timed = new TimedSurrounding();
 
     /**
      * @param registry queried for each operation; supplies a no-op registry if operations are only timed
@@ -49,10 +49,10 @@ public final class ObservedOperations implements OperationSurroundings {
     @Override
     public Surrounding of(String id, Operation<?> operation) {
         ObservationRegistry current = registry.get();
-        return current.isNoop() ? timed : new Observed(current, id, operation);
+        return current.isNoop() ? timed : new ObservedSurrounding(current, id, operation);
     }
 
-    private final class Timed implements Surrounding {
+    private final class TimedSurrounding implements Surrounding {
 
         @Override
         public Scope enter() {
@@ -68,16 +68,16 @@ public final class ObservedOperations implements OperationSurroundings {
     }
 
     /** Must not be used by several threads concurrently. */
-    private final class Observed implements Surrounding {
+    private final class ObservedSurrounding implements Surrounding {
 
         private final ObservationRegistry observations;
         private final String id;
         private final Operation<?> operation;
         private final @Nullable Observation parent;
-        private volatile @Nullable Running running;
+        private volatile @Nullable ActiveObservation running;
         private volatile boolean hasEnded;
 
-        Observed(ObservationRegistry observations, String id, Operation<?> operation) {
+        ObservedSurrounding(ObservationRegistry observations, String id, Operation<?> operation) {
             this.observations = observations;
             this.id = id;
             this.operation = operation;
@@ -90,7 +90,7 @@ public final class ObservedOperations implements OperationSurroundings {
                 // The operation is being rolled back as part of its enclosing operation
                 return parent == null ? Scope.NONE : scopeOf(parent);
             }
-            Running started = running;
+            ActiveObservation started = running;
             if (started == null) {
                 started = begin();
                 running = started;
@@ -101,7 +101,7 @@ public final class ObservedOperations implements OperationSurroundings {
         @Override
         public void ended(OperationReport report) {
             hasEnded = true;
-            Running started = running;
+            ActiveObservation started = running;
             if (started != null) {
                 started.end(report);
             }
@@ -110,7 +110,7 @@ public final class ObservedOperations implements OperationSurroundings {
             }
         }
 
-        private Running begin() {
+        private ActiveObservation begin() {
             OperationObservationContext context = new OperationObservationContext(
                     executor,
                     id,
@@ -122,7 +122,7 @@ public final class ObservedOperations implements OperationSurroundings {
             if (parent != null) {
                 observation.parentObservation(parent);
             }
-            return new Running(observation.start(), context);
+            return new ActiveObservation(observation.start(), context);
         }
 
         private Scope scopeOf(Observation observation) {
@@ -134,7 +134,7 @@ public final class ObservedOperations implements OperationSurroundings {
         }
     }
 
-    private record Running(Observation observation, OperationObservationContext context) {
+    private record ActiveObservation(Observation observation, OperationObservationContext context) {
 
         void end(OperationReport report) {
             context.report(report);

@@ -26,7 +26,7 @@ public final class OperationGauges {
                     tagged,
                     "queued",
                     "Operations waiting for their turn",
-                    it -> it.queued().getOrDefault(priority, 0));
+                    source -> source.queued().getOrDefault(priority, 0));
         }
         gauge(meters, "waiting", "Operations waiting for their dependencies", OperationCounts::waiting);
         gauge(meters, "queue.remaining", "Remaining capacity of the operation queue", OperationCounts::remaining);
@@ -35,6 +35,6 @@ public final class OperationGauges {
     }
 
     private void gauge(Meters meters, String meter, String description, ToIntFunction<OperationCounts> count) {
-        meters.gauge(meter, description, executor, it -> count.applyAsInt(it.counts()));
+        meters.gauge(meter, description, executor, source -> count.applyAsInt(source.counts()));
     }
 }

@@ -108,7 +108,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
     public void over(OperationReport report, Observation.ContextView observed) {
         // If Micrometer's meter handler left a sample, it has already recorded the time
         if (observed.get(Timer.Sample.class) == null) {
-            byName.of(report.name()).over(report);
+            byName.of(report.name()).recordDuration(report);
         }
     }
 
@@ -123,7 +123,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
             meters = target;
         }
 
-        void over(OperationReport report) {
+        void recordDuration(OperationReport report) {
             Meters target = meters;
             if (target == null) {
                 return;

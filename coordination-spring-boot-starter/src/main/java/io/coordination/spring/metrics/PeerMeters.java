@@ -1,6 +1,6 @@
 package io.coordination.spring.metrics;
 
-import static io.coordination.spring.metrics.Meters.dashed;
+import static io.coordination.spring.metrics.Meters.toKebabCase;
 
 import io.coordination.channel.Cause;
 import io.coordination.channel.Lane;
@@ -36,7 +36,7 @@ public final class PeerMeters {
     public void bindTo(MeterRegistry registry) {
         Meters meters = new Meters(registry, PREFIX);
         for (MemberState state : MemberState.values()) {
-            meters.with("state", dashed(state))
+            meters.with("state", toKebabCase(state))
                     .gauge(
                             "members",
                             "Other instances",
@@ -49,10 +49,10 @@ public final class PeerMeters {
                 channel,
                 source -> count(source, member -> member.detour() != null));
         for (String node : listed) {
-            Gauge unused = roundTrip(meters.with("node", node), channel, node::equals);
+            Gauge unused = registerRoundTripGauge(meters.with("node", node), channel, node::equals);
         }
         for (Lane lane : Lane.values()) {
-            Meters laneMeters = meters.with("lane", dashed(lane));
+            Meters laneMeters = meters.with("lane", toKebabCase(lane));
             laneMeters.gauge("queued", "Messages waiting for a link", channel, source -> source.waiting(lane));
             laneMeters.counter(
                     "dropped",
@@ -61,7 +61,7 @@ public final class PeerMeters {
                     source -> source.counts().dropped(lane));
         }
         for (Cause cause : Cause.values()) {
-            meters.with("cause", dashed(cause))
+            meters.with("cause", toKebabCase(cause))
                     .counter(
                             "refused",
                             "Refused connections and rejected input",
@@ -77,7 +77,7 @@ public final class PeerMeters {
                 source -> source.counts().dialFailures());
         if (store != null) {
             for (PeerState state : PeerState.values()) {
-                meters.with("state", dashed(state))
+                meters.with("state", toKebabCase(state))
                         .gauge(
                                 "vote",
                                 "1 for the current state of this voter, otherwise 0",
@@ -94,7 +94,7 @@ public final class PeerMeters {
     }
 
     /** Registers a gauge for the maximum round-trip time to the matching instances. */
-    static Gauge roundTrip(Meters meters, PeerChannel channel, Predicate<String> nodes) {
+    static Gauge registerRoundTripGauge(Meters meters, PeerChannel channel, Predicate<String> nodes) {
         return meters.nanos(
                 "round.trip", "Round-trip time of the last ping", channel, source -> maxRoundTrip(source, nodes));
     }

@@ -98,7 +98,7 @@ public final class StateMeters implements StateObserver {
                 "from", String.valueOf(transition.from()),
                 "to", isKnown && transition.to() != null ? transition.to().toString() : NONE,
                 "event", isKnown && transition.event() != null ? transition.event() : NONE,
-                "outcome", Meters.dashed(transition.status()));
+                "outcome", Meters.toKebabCase(transition.status()));
     }
 
     @Override

@@ -92,9 +92,9 @@ public final class UnlistedNodeMeters {
         private List<Gauge> register(String tag) {
             Predicate<String> nodes = node -> tags.covers(tag, node);
             Meters peers = new Meters(registry, PeerMeters.PREFIX).with("node", tag);
-            List<Gauge> gauges = new ArrayList<>(List.of(PeerMeters.roundTrip(peers, channel, nodes)));
+            List<Gauge> gauges = new ArrayList<>(List.of(PeerMeters.registerRoundTripGauge(peers, channel, nodes)));
             if (messages != null) {
-                gauges.add(MessageGauges.behind(
+                gauges.add(MessageGauges.registerBehindGauge(
                         new Meters(registry, MessageMeters.PREFIX).with("node", tag), messages, nodes));
             }
             if (discovery != null) {

@@ -70,7 +70,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
                 sendTo(change.now().node());
             }
         });
-        changed();
+        onLimitsChanged();
     }
 
     @Override
@@ -83,7 +83,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
         Integer known = localLimits.get(name);
         if (known == null ? localLimits.size() < MAXIMUM_NAMES : known != permits && known != VARIES) {
             localLimits.merge(name, permits, (previous, requested) -> previous.equals(requested) ? previous : VARIES);
-            changed();
+            onLimitsChanged();
         }
     }
 
@@ -105,7 +105,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
         return found;
     }
 
-    private void changed() {
+    private void onLimitsChanged() {
         Channel links = channel;
         if (links != null) {
             links.members().forEach(member -> sendTo(member.node()));

@@ -51,7 +51,7 @@ public final class BrokerShutdown {
     /** Waits until the links have sent the queued frames. A closing link sends only as many as fit into its window. */
     public void flush(Channel channel) {
         if (!Polling.until(
-                deadline(), () -> unfinishedTasks().getOrDefault(BROKER_EXECUTOR, 0) == 0 && !hasQueued(channel))) {
+                deadline(), () -> unfinishedTasks().getOrDefault(BROKER_EXECUTOR, 0) == 0 && !hasQueuedFrames(channel))) {
             log.warn(
                     "Frames for the browsers of other instances are still queued after {} s."
                             + " This instance is stopping anyway, so they may be lost."
@@ -60,7 +60,7 @@ public final class BrokerShutdown {
         }
     }
 
-    private static boolean hasQueued(Channel channel) {
+    private static boolean hasQueuedFrames(Channel channel) {
         return channel instanceof PeerChannel links && links.waiting(Lane.DATA) > 0;
     }
 

@@ -59,7 +59,7 @@ final class ReplicatedSet {
         long nextOut;
         long nextIn;
         boolean hasRequestedResync;
-        boolean hasSentAll;
+        boolean isSynchronized;
 
         /** Whether the last batch sent to the remote process was full, so that a smaller one must follow. */
         boolean expectsMore;
@@ -179,16 +179,16 @@ final class ReplicatedSet {
             resync(replica);
             return;
         }
-        boolean replaces = batch.choice(1) == 1;
-        if (replaces || number == replica.nextIn) {
-            if (replaces) {
+        boolean isResync = batch.choice(1) == 1;
+        if (isResync || number == replica.nextIn) {
+            if (isResync) {
                 replica.unconfirmed.addAll(replica.facts);
             }
             read(from, replica, batch);
             if (body.length() <= BATCH_BYTES) {
                 replica.unconfirmed.forEach(fact -> removeFact(from, replica, fact));
                 replica.unconfirmed.clear();
-                replica.hasSentAll = true;
+                replica.isSynchronized = true;
             }
             replica.nextIn = number + 1;
         } else {
@@ -200,7 +200,7 @@ final class ReplicatedSet {
     /** Whether all facts that a process had when it was linked have been received. */
     boolean isSynchronizedWith(ProcessId process) {
         Replica replica = replicas.get(process);
-        return replica != null && replica.hasSentAll;
+        return replica != null && replica.isSynchronized;
     }
 
     /** Requests all facts from a process, unless its batches are already arriving. */

@@ -137,20 +137,20 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
     }
 
     private void update(String user, String session) {
-        Set<List<String>> now = users.factsOf(user, session);
-        Set<List<String>> before = Objects.requireNonNullElse(
-                now.isEmpty() ? factsBySession.remove(session) : factsBySession.put(session, now), Set.of());
-        before.stream().filter(fact -> !now.contains(fact)).forEach(facts::remove);
-        now.stream().filter(fact -> !before.contains(fact)).forEach(this::add);
+        Set<List<String>> current = users.factsOf(user, session);
+        Set<List<String>> previous = Objects.requireNonNullElse(
+                current.isEmpty() ? factsBySession.remove(session) : factsBySession.put(session, current), Set.of());
+        previous.stream().filter(fact -> !current.contains(fact)).forEach(facts::remove);
+        current.stream().filter(fact -> !previous.contains(fact)).forEach(this::add);
     }
 
     private void update(MemberChange change) {
-        ProcessId before = change.before().process();
-        if (before != null
+        ProcessId previous = change.before().process();
+        if (previous != null
                 && (change.now().state() == MemberState.GONE
-                        || !before.equals(change.now().process()))) {
-            synchronizedProcesses.remove(before);
-            facts.departed(before);
+                        || !previous.equals(change.now().process()))) {
+            synchronizedProcesses.remove(previous);
+            facts.departed(previous);
         }
         ProcessId linked = change.linked();
         if (linked != null) {

@@ -101,8 +101,8 @@ public abstract class MinimumHoldCases {
 
     @Test
     void operatorCanEndTheHoldOfADeadInstance() throws Exception {
-        Lease dead = holderManager.acquire(NEWSLETTER, NO_WAIT.withMinimumHold(LockOptions.LONGEST));
-        dead.closeAndWait();
+        Lease deadLease = holderManager.acquire(NEWSLETTER, NO_WAIT.withMinimumHold(LockOptions.LONGEST));
+        deadLease.closeAndWait();
         disconnectHolder();
         fixture.pass(LEASE.multipliedBy(2));
         assertNewsletterIsNotRemoved(fixture.time().now());
@@ -111,7 +111,7 @@ public abstract class MinimumHoldCases {
         endNewsletterHold();
 
         Optional<Lease> next = otherManager.tryAcquire(NEWSLETTER, NO_WAIT);
-        assertThat(next.orElseThrow().token()).isGreaterThan(dead.token());
+        assertThat(next.orElseThrow().token()).isGreaterThan(deadLease.token());
     }
 
     private void disconnectHolder() {

@@ -177,17 +177,17 @@ class SpringIntegrationTests {
 
     @Test
     void sideBySideModeExcludesOldAndNewReleases() throws InterruptedException {
-        LockRegistry<?> both = start("POSTGRESQL", BeforeMigration.class, "--coordination.side-by-side=true")
+        LockRegistry<?> sideBySide = start("POSTGRESQL", BeforeMigration.class, "--coordination.side-by-side=true")
                 .getBean(LockRegistry.class);
-        assertThat(both.obtain("7")).isSameAs(both.obtain("7"));
+        assertThat(sideBySide.obtain("7")).isSameAs(sideBySide.obtain("7"));
         for (Class<?> release : List.of(BeforeMigration.class, AfterMigration.class)) {
             LockRegistry<?> other = start("POSTGRESQL", release).getBean(LockRegistry.class);
-            assertThat((boolean) both.executeLocked("7", () -> {
+            assertThat((boolean) sideBySide.executeLocked("7", () -> {
                         return isFree(other.obtain("7"));
                     }))
                     .isFalse();
             assertThat((boolean) other.executeLocked("7", () -> {
-                        return isFree(both.obtain("7"));
+                        return isFree(sideBySide.obtain("7"));
                     }))
                     .isFalse();
         }

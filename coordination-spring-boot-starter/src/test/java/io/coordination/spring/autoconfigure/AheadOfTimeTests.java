@@ -139,7 +139,7 @@ class AheadOfTimeTests {
 
     /** Returns the application context after its bean definitions are loaded but before any bean is created. */
     private static GenericApplicationContext unrefreshedContext() {
-        SpringApplicationRunListener stop = new SpringApplicationRunListener() {
+        SpringApplicationRunListener abandoningListener = new SpringApplicationRunListener() {
             @Override
             public void contextLoaded(ConfigurableApplicationContext context) {
                 throw new AbandonedRunException(context);
@@ -147,7 +147,7 @@ class AheadOfTimeTests {
         };
         AbandonedRunException stopped = catchThrowableOfType(
                 AbandonedRunException.class,
-                () -> SpringApplication.withHook(application -> stop, (Runnable) TicketOffice::start));
+                () -> SpringApplication.withHook(application -> abandoningListener, (Runnable) TicketOffice::start));
         return (GenericApplicationContext) stopped.getApplicationContext();
     }
 

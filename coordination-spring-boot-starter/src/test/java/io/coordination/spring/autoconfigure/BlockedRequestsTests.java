@@ -118,13 +118,13 @@ class BlockedRequestsTests {
         static final AtomicInteger blocked = new AtomicInteger();
 
         @Bean
-        Blocking blocking() {
-            return new Blocking();
+        BlockingController blocking() {
+            return new BlockingController();
         }
     }
 
     @RestController
-    static class Blocking {
+    static class BlockingController {
 
         @GetMapping("/block")
         String block() throws InterruptedException {

@@ -25,16 +25,16 @@ final class ConfigurationMetadata {
 
     /** Returns the properties by name, with maps expanded and {@code <name>} in place of each user-defined key. */
     Map<String, JsonNode> propertiesWithMapsExpanded() {
-        Map<String, JsonNode> all = new TreeMap<>();
+        Map<String, JsonNode> expanded = new TreeMap<>();
         properties().forEach((name, property) -> {
             Map<String, JsonNode> nested = mapValueProperties(property);
             if (nested.isEmpty()) {
-                all.put(name, property);
+                expanded.put(name, property);
             } else {
-                nested.forEach((suffix, nestedProperty) -> all.put(name + ".<name>." + suffix, nestedProperty));
+                nested.forEach((suffix, nestedProperty) -> expanded.put(name + ".<name>." + suffix, nestedProperty));
             }
         });
-        return all;
+        return expanded;
     }
 
     /**

@@ -45,10 +45,10 @@ final class ConfiguredApplications {
                 });
     }
 
-    static CoordinationProperties bound(ApplicationContextRunner application) {
-        CoordinationProperties[] bound = new CoordinationProperties[1];
-        application.run(started -> bound[0] = started.getBean(CoordinationProperties.class));
-        return bound[0];
+    static CoordinationProperties boundProperties(ApplicationContextRunner application) {
+        CoordinationProperties[] boundProperties = new CoordinationProperties[1];
+        application.run(started -> boundProperties[0] = started.getBean(CoordinationProperties.class));
+        return boundProperties[0];
     }
 
     /** Returns the message with which the application fails to start. */

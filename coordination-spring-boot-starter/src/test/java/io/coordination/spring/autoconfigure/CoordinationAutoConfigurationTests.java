@@ -209,7 +209,7 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void theWaitingLimitComesFromTheProperties() {
+    void waitingLimitComesFromTheProperties() {
         context.withPropertyValues("coordination.locks.maximum-waiting=1").run(started -> {
             DistributedLockManager locks = started.getBean(DistributedLockManager.class);
             Lease held = locks.acquire(SEAT);
@@ -225,7 +225,7 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void customManagerReplacesTheDefault() {
-        context.withUserConfiguration(OwnManager.class).run(started -> {
+        context.withUserConfiguration(CustomManagerConfiguration.class).run(started -> {
             assertThat(started).hasSingleBean(DistributedLockManager.class).doesNotHaveBean(LeaseStore.class);
             assertThat(started.getBean(DistributedLockManager.class)).isSameAs(started.getBean("customManager"));
             assertThat(started.getBean(CoordinationNode.class).store()).isEqualTo("custom");
@@ -234,7 +234,7 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void customStoreIsUsed() {
-        context.withUserConfiguration(OwnStore.class).run(started -> {
+        context.withUserConfiguration(CustomStoreConfiguration.class).run(started -> {
             RecordingStore store = started.getBean(RecordingStore.class);
             started.getBean(DistributedLockManager.class).acquire(SEAT).close();
             assertThat(store.requested).containsExactly(SEAT);
@@ -244,7 +244,7 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void customWakeUpsAreSubscribed() {
-        context.withUserConfiguration(OwnStore.class, OwnWakeUps.class)
+        context.withUserConfiguration(CustomStoreConfiguration.class, CustomWakeUpsConfiguration.class)
                 .run(started -> assertThat(started.getBean(RecordingWakeUps.class).subscribed)
                         .isTrue());
     }
@@ -253,8 +253,8 @@ class CoordinationAutoConfigurationTests {
     void everyObserverBeanIsNotified() {
         context.withUserConfiguration(TwoObservers.class).run(started -> {
             started.getBean(DistributedLockManager.class).acquire(SEAT).close();
-            assertThat(started.getBean("first", EndedLeases.class).seen).hasSize(1);
-            assertThat(started.getBean("second", EndedLeases.class).seen).hasSize(1);
+            assertThat(started.getBean("first", EndedLeaseRecorder.class).seen).hasSize(1);
+            assertThat(started.getBean("second", EndedLeaseRecorder.class).seen).hasSize(1);
         });
     }
 
@@ -307,7 +307,7 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void customStoreLogsNoWarning(CapturedOutput output) {
-        context.withUserConfiguration(OwnStore.class)
+        context.withUserConfiguration(CustomStoreConfiguration.class)
                 .run(started -> assertThat(started).hasNotFailed());
         assertThat(output).doesNotContain("limited to this JVM");
     }
@@ -427,7 +427,7 @@ class CoordinationAutoConfigurationTests {
         }
     }
 
-    static final class EndedLeases implements LockObserver {
+    static final class EndedLeaseRecorder implements LockObserver {
 
         final List<EndedLease> seen = new CopyOnWriteArrayList<>();
 
@@ -438,7 +438,7 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    static class OwnManager {
+    static class CustomManagerConfiguration {
 
         @Bean
         DistributedLockManager customManager() {
@@ -447,7 +447,7 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    static class OwnStore {
+    static class CustomStoreConfiguration {
 
         @Bean
         RecordingStore customStore(TimeSource time) {
@@ -456,7 +456,7 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    static class OwnWakeUps {
+    static class CustomWakeUpsConfiguration {
 
         @Bean
         RecordingWakeUps customWakeUps() {
@@ -468,13 +468,13 @@ class CoordinationAutoConfigurationTests {
     static class TwoObservers {
 
         @Bean
-        EndedLeases first() {
-            return new EndedLeases();
+        EndedLeaseRecorder first() {
+            return new EndedLeaseRecorder();
         }
 
         @Bean
-        EndedLeases second() {
-            return new EndedLeases();
+        EndedLeaseRecorder second() {
+            return new EndedLeaseRecorder();
         }
     }
 

@@ -121,10 +121,10 @@ class CoordinationElectionAutoConfigurationTests {
 
     @ParameterizedTest
     @CsvSource({"true, true, true", "true, false, true", "false, true, true", "false, false, false"})
-    void candidatesAndListenersKeepTheJvmAlive(boolean mayLead, boolean listens, boolean keepsRunning) {
+    void candidatesAndListenersKeepTheJvmAlive(boolean mayLead, boolean hasListener, boolean keepsRunning) {
         Set<Thread> before = keepAliveThreads();
         context.withPropertyValues("coordination.election.groups.expiry.may-lead=" + mayLead)
-                .withUserConfiguration(listens ? SeatListener.class : Object.class)
+                .withUserConfiguration(hasListener ? SeatListener.class : Object.class)
                 .run(started -> {
                     assertThat(keepAliveThreads().size() > before.size()).isEqualTo(keepsRunning);
                     started.getSourceApplicationContext().pause();
@@ -162,7 +162,7 @@ class CoordinationElectionAutoConfigurationTests {
 
     @Test
     void hangingListenerDoesNotBlockOtherGroups() {
-        CountDownLatch end = new CountDownLatch(1);
+        CountDownLatch latch = new CountDownLatch(1);
         List<String> received = new CopyOnWriteArrayList<>();
         context.withPropertyValues("coordination.election.groups.reports.priority=0")
                 .withInitializer(app -> app.addApplicationListener(event -> {
@@ -170,7 +170,7 @@ class CoordinationElectionAutoConfigurationTests {
                         if (payloadEvent.getPayload() instanceof LeadershipGranted granted) {
                             received.add("granted " + granted.leadership().group());
                             if (granted.leadership().group().equals("expiry")) {
-                                awaitLatch(end);
+                                awaitLatch(latch);
                             }
                         } else if (payloadEvent.getPayload() instanceof LeadershipRevoked revoked) {
                             received.add("revoked " + revoked.leadership().group());
@@ -182,7 +182,7 @@ class CoordinationElectionAutoConfigurationTests {
                     await().until(() -> received.containsAll(List.of("granted expiry", "granted reports")));
                     coordinator.stepDown("reports");
                     await().until(() -> received.contains("revoked reports"));
-                    end.countDown();
+                    latch.countDown();
                 });
     }
 
@@ -213,9 +213,9 @@ class CoordinationElectionAutoConfigurationTests {
         assertThat(received).containsExactly("revoked", "granted", "revoked");
     }
 
-    private static void awaitLatch(CountDownLatch end) {
+    private static void awaitLatch(CountDownLatch latch) {
         try {
-            end.await();
+            latch.await();
         } catch (InterruptedException e) {
             throw new AssertionError("Listeners must not be interrupted.", e);
         }

@@ -108,7 +108,7 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void customExecutorReplacesTheDefault() {
-        context.withUserConfiguration(OwnExecutor.class).run(started -> {
+        context.withUserConfiguration(CustomExecutorConfiguration.class).run(started -> {
             assertThat(started).hasSingleBean(AtomicOperationExecutor.class).hasSingleBean(OperationsView.class);
             assertThat(started.getBean(AtomicOperationExecutor.class)).isSameAs(started.getBean("customExecutor"));
         });
@@ -148,31 +148,31 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void everyObserverBeanIsNotified() {
-        context.withUserConfiguration(OwnObserver.class).run(started -> {
+        context.withUserConfiguration(CustomObserverConfiguration.class).run(started -> {
             started.getBean(AtomicOperationExecutor.class)
                     .submit(Operation.of("ship", running -> "shipped"))
                     .settled()
                     .join();
             await().untilAsserted(() ->
-                    assertThat(started.getBean(SettledOperations.class).names).containsExactly("ship"));
+                    assertThat(started.getBean(SettledOperationRecorder.class).names).containsExactly("ship"));
         });
     }
 
     @Test
     void customSurroundingsRunInsideTheBuiltInOnes() {
-        context.withUserConfiguration(OwnSurroundings.class).run(started -> {
+        context.withUserConfiguration(CustomSurroundingsConfiguration.class).run(started -> {
             started.getBean(AtomicOperationExecutor.class)
                     .submit(Operation.of("ship", running -> "shipped"))
                     .settled()
                     .join();
-            assertThat(started.getBean(SeenKeys.class).names).containsExactly("ship");
+            assertThat(started.getBean(LogKeyRecorder.class).names).containsExactly("ship");
         });
     }
 
     @Test
     void operationHasItsOwnObservationAndLogKeys() {
         ObservationRegistry observations = ObservationRegistry.create();
-        observations.observationConfig().observationHandler(supports -> true);
+        observations.observationConfig().observationHandler(observationContext -> true);
         context.withBean(ObservationRegistry.class, () -> observations).run(started -> {
             AtomicOperationExecutor operations = started.getBean(AtomicOperationExecutor.class);
             Observation current = operations
@@ -310,7 +310,7 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    static class OwnExecutor {
+    static class CustomExecutorConfiguration {
 
         @Bean
         AtomicOperationExecutor customExecutor() {
@@ -333,15 +333,15 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    static class OwnObserver {
+    static class CustomObserverConfiguration {
 
         @Bean
-        SettledOperations ended() {
-            return new SettledOperations();
+        SettledOperationRecorder ended() {
+            return new SettledOperationRecorder();
         }
     }
 
-    static final class SettledOperations implements OperationObserver {
+    static final class SettledOperationRecorder implements OperationObserver {
 
         final List<String> names = new CopyOnWriteArrayList<>();
 
@@ -352,15 +352,15 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    static class OwnSurroundings {
+    static class CustomSurroundingsConfiguration {
 
         @Bean
-        SeenKeys logKeyRecorder() {
-            return new SeenKeys();
+        LogKeyRecorder logKeyRecorder() {
+            return new LogKeyRecorder();
         }
     }
 
-    static final class SeenKeys implements OperationSurroundings {
+    static final class LogKeyRecorder implements OperationSurroundings {
 
         final List<String> names = new CopyOnWriteArrayList<>();
 

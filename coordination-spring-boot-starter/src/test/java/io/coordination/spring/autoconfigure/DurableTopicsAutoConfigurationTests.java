@@ -233,7 +233,7 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     @Test
-    void missingTablesLogTheScriptAndKeepOldBehavior(CapturedOutput output) {
+    void missingTablesAreLoggedAndOldBehaviorIsKept(CapturedOutput output) {
         createPreviousReleaseTables();
         admin.execute(
                 "create user shop password 'shop'; grant select, insert, update, delete on coordination_outbox to shop");
@@ -257,12 +257,12 @@ class DurableTopicsAutoConfigurationTests {
 
     @Test
     void failingSchemaScriptDoesNotPreventStartup(CapturedOutput output) {
-        String tooLongWithASuffix = "o".repeat(62);
+        String nameTooLongForSuffix = "o".repeat(62);
         instances.start(
                 "MARIADB",
                 List.of(Application.class),
                 DURABLE,
-                "--coordination.jdbc.outbox-table=" + tooLongWithASuffix);
+                "--coordination.jdbc.outbox-table=" + nameTooLongForSuffix);
 
         assertThat(output).contains("R__coordination_tables.sql");
     }

@@ -1,7 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import static io.coordination.spring.autoconfigure.ConfiguredApplications.application;
-import static io.coordination.spring.autoconfigure.ConfiguredApplications.bound;
+import static io.coordination.spring.autoconfigure.ConfiguredApplications.boundProperties;
 import static io.coordination.spring.autoconfigure.ConfiguredApplications.startupFailure;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -194,7 +194,7 @@ class EnvironmentVariablesTests {
                 MEMBERS + "BOX_A=ws://a:2",
                 MEMBERS + "BOX2=ws://c:2");
 
-        assertThat(bound(application).peers().members())
+        assertThat(boundProperties(application).peers().members())
                 .containsOnly(entry("box-a", "ws://a:2"), entry("box-b", "ws://b:1"), entry("box-2", "ws://c:2"));
     }
 
@@ -204,7 +204,7 @@ class EnvironmentVariablesTests {
             SECRET, MEMBERS + "10_0_1_11=ws://a:1", MEMBERS + "10_0_11_1=ws://b:1", MEMBERS + "BOX_C=ws://c:1"
         };
 
-        assertThat(bound(application("coordination.node-id: box.c", variables))
+        assertThat(boundProperties(application("coordination.node-id: box.c", variables))
                         .peers()
                         .members())
                 .containsOnlyKeys("10.0.1.11", "10.0.11.1", "box.c");
@@ -216,7 +216,7 @@ class EnvironmentVariablesTests {
 
     @Test
     void otherPropertiesFollowSpringBootBindingRules() {
-        CoordinationProperties properties = bound(application(
+        CoordinationProperties properties = boundProperties(application(
                 "",
                 "COORDINATION_LOCKS_WAIT_AT_MOST=7s",
                 "COORDINATION_LOCKS_MAXIMUMHOLD=8s",
@@ -245,7 +245,7 @@ class EnvironmentVariablesTests {
             }
         }
 
-        assertThat(bound(application("", variables.toArray(String[]::new)))).isEqualTo(bound(application("")));
+        assertThat(boundProperties(application("", variables.toArray(String[]::new)))).isEqualTo(boundProperties(application("")));
         assertThat(output).doesNotContain("is ignored because there is no such property");
     }
 

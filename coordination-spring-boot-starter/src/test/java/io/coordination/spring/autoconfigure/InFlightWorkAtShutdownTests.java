@@ -41,11 +41,11 @@ class InFlightWorkAtShutdownTests {
     enum Work {
         REQUEST(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE + 1),
         TASK(SmartLifecycle.DEFAULT_PHASE),
-        TASK_THAT_IS_AWAITED(Integer.MIN_VALUE),
-        JOB_THAT_IS_AWAITED(Integer.MIN_VALUE),
+        AWAITED_TASK(Integer.MIN_VALUE),
+        AWAITED_JOB(Integer.MIN_VALUE),
         MESSAGE(Integer.MAX_VALUE / 2),
         ADAPTER(Integer.MAX_VALUE / 2),
-        THREAD_OF_A_BEAN(Integer.MIN_VALUE);
+        BEAN_THREAD(Integer.MIN_VALUE);
 
         final int phase;
 
@@ -64,9 +64,9 @@ class InFlightWorkAtShutdownTests {
                 "--spring.main.banner-mode=off",
                 "--spring.datasource.generate-unique-name=true",
                 "--coordination.store=jdbc",
-                "--spring.task.execution.shutdown.await-termination=" + (work == Work.TASK_THAT_IS_AWAITED),
+                "--spring.task.execution.shutdown.await-termination=" + (work == Work.AWAITED_TASK),
                 "--spring.task.execution.shutdown.await-termination-period=60s",
-                "--spring.task.scheduling.shutdown.await-termination=" + (work == Work.JOB_THAT_IS_AWAITED),
+                "--spring.task.scheduling.shutdown.await-termination=" + (work == Work.AWAITED_JOB),
                 "--spring.task.scheduling.shutdown.await-termination-period=60s");
         InFlightTask task = app.getBean(InFlightTask.class);
         switch (work) {
@@ -76,14 +76,14 @@ class InFlightWorkAtShutdownTests {
                         .build();
                 var unused = HttpClient.newHttpClient().sendAsync(request, HttpResponse.BodyHandlers.ofString());
             }
-            case TASK, TASK_THAT_IS_AWAITED ->
+            case TASK, AWAITED_TASK ->
                 app.getBean("applicationTaskExecutor", Executor.class).execute(task::run);
-            case JOB_THAT_IS_AWAITED -> {
+            case AWAITED_JOB -> {
                 TaskScheduler jobs = app.getBean(TaskScheduler.class);
                 var unused = jobs.schedule(task::run, jobs.getClock().instant());
             }
             case MESSAGE -> app.getBean(CrossInstanceSynchronizer.class).publish("tasks", "now");
-            case ADAPTER, THREAD_OF_A_BEAN -> app.getBean(Poller.class).thread.start();
+            case ADAPTER, BEAN_THREAD -> app.getBean(Poller.class).thread.start();
         }
         task.started.await();
         DistributedLockManager locks = app.getBean(DistributedLockManager.class);
@@ -123,7 +123,7 @@ class InFlightWorkAtShutdownTests {
     static class InFlightTask {
 
         final CountDownLatch started = new CountDownLatch(1);
-        final CountDownLatch mayContinue = new CountDownLatch(1);
+        final CountDownLatch proceed = new CountDownLatch(1);
         volatile String outcome = "none";
         private final Orders orders;
 
@@ -135,7 +135,7 @@ class InFlightWorkAtShutdownTests {
         String run() {
             started.countDown();
             try {
-                mayContinue.await();
+                proceed.await();
                 outcome = orders.ship() + " and " + orders.pay();
             } catch (Exception e) {
                 outcome = e.toString();
@@ -171,7 +171,7 @@ class InFlightWorkAtShutdownTests {
         @Override
         public void stop() {
             isRunning = false;
-            task.mayContinue.countDown();
+            task.proceed.countDown();
             if (work == Work.ADAPTER) {
                 close();
             }

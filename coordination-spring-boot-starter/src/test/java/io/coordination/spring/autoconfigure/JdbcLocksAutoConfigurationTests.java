@@ -52,7 +52,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class JdbcLocksAutoConfigurationTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
-    private static final LockOptions ONCE = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
+    private static final LockOptions NO_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
 
     private final ApplicationContextRunner context = new ApplicationContextRunner()
             .withPropertyValues("coordination.store=jdbc", "coordination.node-id=here")
@@ -118,7 +118,7 @@ class JdbcLocksAutoConfigurationTests {
                     assertThat(first.getBean(CoordinationNode.class).scope()).isEqualTo("table coordination_lock");
 
                     Lease lease = firstLocks.acquire(SEAT);
-                    assertThat(secondLocks.tryAcquire(SEAT, ONCE)).isEmpty();
+                    assertThat(secondLocks.tryAcquire(SEAT, NO_WAIT)).isEmpty();
                     CompletableFuture<Lease> waiting = secondLocks.acquireAsync(SEAT, secondLocks.optionsFor(SEAT));
                     Awaitility.await()
                             .untilAsserted(
@@ -171,7 +171,7 @@ class JdbcLocksAutoConfigurationTests {
                 try (Connection onlyConnection = pool.getConnection()) {
                     assertThat(onlyConnection.isClosed()).isFalse();
                     assertThatExceptionOfType(LockNotAcquiredException.class)
-                            .isThrownBy(() -> locks.acquire(SEAT, ONCE.withWaitAtMost(Duration.ofMillis(500))))
+                            .isThrownBy(() -> locks.acquire(SEAT, NO_WAIT.withWaitAtMost(Duration.ofMillis(500))))
                             .withMessageContainingAll("The connection pool " + CustomPool.class.getName(), "exhausted")
                             .withMessageNotContaining("check the store");
                 }

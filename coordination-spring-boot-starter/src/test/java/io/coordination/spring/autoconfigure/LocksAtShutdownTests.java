@@ -49,7 +49,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 class LocksAtShutdownTests {
 
     private static final Resource EXPORT = Resource.named("export");
-    private static final LockOptions ONCE = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
+    private static final LockOptions NO_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
 
     private final int port = RealRedis.connections().getPort();
     private final String application = "shop-" + UUID.randomUUID();
@@ -101,11 +101,11 @@ class LocksAtShutdownTests {
     @Test
     void minimumHoldOutlivesShutdown() throws InterruptedException {
         var app = start(lettuce());
-        locks(app).run(EXPORT, ONCE.withLease(Duration.ofSeconds(4)).withMinimumHold(Duration.ofHours(1)), lease -> {});
+        locks(app).run(EXPORT, NO_WAIT.withLease(Duration.ofSeconds(4)).withMinimumHold(Duration.ofHours(1)), lease -> {});
 
         app.close();
 
-        assertThat(locks(start(lettuce())).tryAcquire(EXPORT, ONCE.withWaitAtMost(Duration.ofSeconds(4))))
+        assertThat(locks(start(lettuce())).tryAcquire(EXPORT, NO_WAIT.withWaitAtMost(Duration.ofSeconds(4))))
                 .isEmpty();
     }
 
@@ -121,12 +121,12 @@ class LocksAtShutdownTests {
                             app.close();
                             // Closing has cancelled this operation
                             Thread.interrupted();
-                            isStillHeld.set(other.tryAcquire(EXPORT, ONCE).isEmpty());
+                            isStillHeld.set(other.tryAcquire(EXPORT, NO_WAIT).isEmpty());
                             checked.countDown();
                             return "closed";
                         })
                         .withTimeout(null)
-                        .withLock(EXPORT, ONCE.withLease(Duration.ofMinutes(10))));
+                        .withLock(EXPORT, NO_WAIT.withLease(Duration.ofMinutes(10))));
 
         checked.await();
         assertThat(isStillHeld).isTrue();
@@ -158,7 +158,7 @@ class LocksAtShutdownTests {
                 "--spring.lifecycle.timeout-per-shutdown-phase=200ms",
                 "--spring.task.scheduling.shutdown.await-termination=true",
                 "--spring.task.scheduling.shutdown.await-termination-period=60s");
-        Lease lease = locks(app).acquire(EXPORT, ONCE.withLease(Duration.ofSeconds(5)));
+        Lease lease = locks(app).acquire(EXPORT, NO_WAIT.withLease(Duration.ofSeconds(5)));
         CountDownLatch lastPhaseStopped = app.getBean(LastPhase.class).stopped;
         Future<?> job = app.getBean(ThreadPoolTaskScheduler.class).submit(() -> {
             try (lease) {
@@ -174,7 +174,7 @@ class LocksAtShutdownTests {
 
         job.get();
         assertThat(((Lifecycle) redis).isRunning()).isFalse();
-        assertThat(locks(start(lettuce())).tryAcquire(EXPORT, ONCE).map(Lease::closeAndWait))
+        assertThat(locks(start(lettuce())).tryAcquire(EXPORT, NO_WAIT).map(Lease::closeAndWait))
                 .isPresent();
     }
 
@@ -186,7 +186,7 @@ class LocksAtShutdownTests {
         app.stop();
 
         assertThatExceptionOfType(LockNotAcquiredException.class)
-                .isThrownBy(() -> locks(app).acquire(EXPORT, ONCE));
+                .isThrownBy(() -> locks(app).acquire(EXPORT, NO_WAIT));
         assertThat(redis.isRunning()).isFalse();
     }
 

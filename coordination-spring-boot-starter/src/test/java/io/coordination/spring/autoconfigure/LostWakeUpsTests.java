@@ -70,13 +70,13 @@ class LostWakeUpsTests {
         return Arrays.stream(command.split(" ")).map(String::getBytes).toArray(byte[][]::new);
     }
 
-    static void assertWaiterAcquiresReleasedLock(ApplicationContextRunner shared) {
-        shared.withPropertyValues("coordination.node-id=here")
-                .run(here -> shared.withPropertyValues("coordination.node-id=there")
-                        .run(there -> {
-                            DistributedLockManager waiter = there.getBean(DistributedLockManager.class);
+    static void assertWaiterAcquiresReleasedLock(ApplicationContextRunner runner) {
+        runner.withPropertyValues("coordination.node-id=here")
+                .run(holderContext -> runner.withPropertyValues("coordination.node-id=there")
+                        .run(waiterContext -> {
+                            DistributedLockManager waiter = waiterContext.getBean(DistributedLockManager.class);
                             Lease held =
-                                    here.getBean(DistributedLockManager.class).acquire(SEAT, LONG_WAIT);
+                                    holderContext.getBean(DistributedLockManager.class).acquire(SEAT, LONG_WAIT);
                             CompletableFuture<Lease> next = waiter.acquireAsync(SEAT, LONG_WAIT);
                             Awaitility.await("refused")
                                     .until(() ->

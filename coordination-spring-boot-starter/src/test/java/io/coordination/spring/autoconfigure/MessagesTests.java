@@ -110,7 +110,7 @@ class MessagesTests {
             assertThat(letter.id()).isEqualTo(id);
             assertThat(letter.attempts()).isEqualTo(2);
             assertThat(letter.cause()).hasMessage("cursed");
-            assertThat(board.kept).containsExactly(id);
+            assertThat(board.handledLetterIds).containsExactly(id);
         }
         assertThat(output.toString().lines().filter(line -> line.contains(" ERROR ") && line.contains(id.toString())))
                 .hasSize(Instances.VOTERS.size());
@@ -192,7 +192,7 @@ class MessagesTests {
         /** Depends on a bean that itself depends on the synchronizer. */
         @Bean
         DeadLetters deadLetters(Board board) {
-            return letter -> board.kept.add(letter.id());
+            return letter -> board.handledLetterIds.add(letter.id());
         }
     }
 
@@ -201,7 +201,7 @@ class MessagesTests {
         final List<Sale> sales = new CopyOnWriteArrayList<>();
         final List<String> talk = new CopyOnWriteArrayList<>();
         final List<DeadLetter> letters = new CopyOnWriteArrayList<>();
-        final List<MessageId> kept = new CopyOnWriteArrayList<>();
+        final List<MessageId> handledLetterIds = new CopyOnWriteArrayList<>();
         private final CrossInstanceSynchronizer messages;
 
         Board(CrossInstanceSynchronizer messages) {
@@ -209,7 +209,7 @@ class MessagesTests {
         }
 
         void clear() {
-            List.of(sales, talk, letters, kept).forEach(List::clear);
+            List.of(sales, talk, letters, handledLetterIds).forEach(List::clear);
         }
 
         @CausalListener("sales")

@@ -37,8 +37,8 @@ class NodeIdClaimTests {
     @AfterEach
     void close() throws Exception {
         threads.shutdownNow();
-        for (AutoCloseable each : toClose) {
-            each.close();
+        for (AutoCloseable resource : toClose) {
+            resource.close();
         }
     }
 
@@ -47,12 +47,12 @@ class NodeIdClaimTests {
         return new HostNames(host, UUID.randomUUID().toString());
     }
 
-    private String take(HostNames names) {
-        return take(new NodeIdClaim(registry, registry), names);
+    private String claimName(HostNames names) {
+        return claimName(new NodeIdClaim(registry, registry), names);
     }
 
-    private String take(NodeIdClaim claim, HostNames names) {
-        NodeName name = claim.take(names);
+    private String claimName(NodeIdClaim claim, HostNames names) {
+        NodeName name = claim.acquire(names);
         toClose.addAll(List.of(claim, name));
         return name.name();
     }
@@ -67,7 +67,7 @@ class NodeIdClaimTests {
     @Test
     void concurrentlyStartingContainersGetLowestNumbers() {
         List<CompletableFuture<String>> names = Stream.generate(
-                        () -> CompletableFuture.supplyAsync(() -> take(container("host")), threads))
+                        () -> CompletableFuture.supplyAsync(() -> claimName(container("host")), threads))
                 .limit(4)
                 .toList();
         assertThat(names.stream().map(CompletableFuture::join))
@@ -101,19 +101,19 @@ class NodeIdClaimTests {
         keepRegistered("host");
         registry.put("1".repeat(32), new ProcessId("host.2", 1), "killed", Duration.ofMillis(1_500));
 
-        assertThat(take(machine)).isEqualTo("host.2");
+        assertThat(claimName(machine)).isEqualTo("host.2");
     }
 
     @Test
     void successorOfInstanceKilledDuringStartupGetsItsName() {
         registry.reserve("host", OTHER, Duration.ofMillis(500));
-        assertThat(take(container("host"))).isEqualTo("host");
+        assertThat(claimName(container("host"))).isEqualTo("host");
     }
 
     @Test
     void reservationIsReleasedAfterStartup() {
         NodeIdClaim claim = new NodeIdClaim(registry, registry);
-        take(claim, container("host"));
+        claimName(claim, container("host"));
         assertThat(registry.reserve("host", OTHER, HOUR).claimant()).isNotEqualTo(OTHER);
 
         claim.start();
@@ -131,9 +131,9 @@ class NodeIdClaimTests {
                 HOUR);
         HostNames machine = container("host");
 
-        assertThat(take(new NodeIdClaim(unavailable, unavailable), machine)).isEqualTo("host");
-        assertThat(take(new NodeIdClaim(unavailable, unavailable), machine)).isEqualTo("host.2");
-        assertThat(take(new NodeIdClaim(unavailable, unavailable), container("localhost")))
+        assertThat(claimName(new NodeIdClaim(unavailable, unavailable), machine)).isEqualTo("host");
+        assertThat(claimName(new NodeIdClaim(unavailable, unavailable), machine)).isEqualTo("host.2");
+        assertThat(claimName(new NodeIdClaim(unavailable, unavailable), container("localhost")))
                 .matches("localhost\\.\\d{9}");
     }
 }

@@ -138,14 +138,14 @@ class OperationsShutDownTests {
     }
 
     private static ConfigurableApplicationContext start(String... settings) {
-        String[] all = Stream.concat(
+        String[] arguments = Stream.concat(
                         Stream.of(
                                 "--spring.main.banner-mode=off",
                                 "--coordination.store=local",
                                 "--spring.datasource.generate-unique-name=true"),
                         Arrays.stream(settings))
                 .toArray(String[]::new);
-        return SpringApplication.run(Application.class, all);
+        return SpringApplication.run(Application.class, arguments);
     }
 
     @Configuration(proxyBeanMethods = false)

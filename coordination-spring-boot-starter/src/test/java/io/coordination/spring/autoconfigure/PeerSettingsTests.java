@@ -63,7 +63,7 @@ class PeerSettingsTests {
 
     @Test
     void disablingPeersIgnoresAllPeerSettings() {
-        try (var alone = application()
+        try (var context = application()
                 .run(
                         member("box-a"),
                         "--coordination.store=peers",
@@ -74,8 +74,8 @@ class PeerSettingsTests {
                         "--coordination.peers.ssl.bundle=not-there",
                         "--coordination.peers.grant=soon",
                         "--coordination.peers.enabled=false")) {
-            assertThat(alone.getBeansOfType(Channel.class)).isEmpty();
-            assertThat(alone.getBean(LeaseStore.class)).isInstanceOf(LocalLeaseStore.class);
+            assertThat(context.getBeansOfType(Channel.class)).isEmpty();
+            assertThat(context.getBean(LeaseStore.class)).isInstanceOf(LocalLeaseStore.class);
         }
     }
 
@@ -232,8 +232,8 @@ class PeerSettingsTests {
     }
 
     private static void assertStartupFails(String... arguments) {
-        List<String> all = new ArrayList<>(Arrays.asList(arguments));
-        assertThatThrownBy(() -> application().run(all.toArray(String[]::new))).isInstanceOf(Exception.class);
+        List<String> argumentList = new ArrayList<>(Arrays.asList(arguments));
+        assertThatThrownBy(() -> application().run(argumentList.toArray(String[]::new))).isInstanceOf(Exception.class);
     }
 
     private static SpringApplication application() {

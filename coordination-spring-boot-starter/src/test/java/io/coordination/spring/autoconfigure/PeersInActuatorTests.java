@@ -129,16 +129,16 @@ class PeersInActuatorTests {
 
     @Test
     void memberChangesArePublishedAsEvents() {
-        Queue<String> news = instances.instance("box-a").getBean(MemberChanges.class).received;
-        news.clear();
+        Queue<String> memberChanges = instances.instance("box-a").getBean(MemberChanges.class).received;
+        memberChanges.clear();
 
         instances.stop("box-b");
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> news.contains("box-b GONE"));
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> memberChanges.contains("box-b GONE"));
         instances.start("box-b");
 
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(news).containsSubsequence("box-b GONE", "box-b UP"));
+                .untilAsserted(() -> assertThat(memberChanges).containsSubsequence("box-b GONE", "box-b UP"));
     }
 
     /**
@@ -188,7 +188,7 @@ class PeersInActuatorTests {
         }
 
         @Bean
-        MemberChanges news() {
+        MemberChanges memberChanges() {
             return new MemberChanges();
         }
     }

@@ -26,7 +26,7 @@ import org.springframework.context.annotation.Configuration;
 /** Runs several instances in one JVM, over real WebSockets. */
 class PeersTests {
 
-    private static final LockOptions ONCE = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
+    private static final LockOptions NO_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
     private static final Resource SEAT = Resource.of("seat", "A-12");
 
     private static final Instances instances = new Instances(Instance.class, WebApplicationType.NONE);
@@ -51,7 +51,7 @@ class PeersTests {
                     for (String other : Instances.VOTERS) {
                         if (!other.equals(holder)) {
                             assertThatExceptionOfType(LockNotAcquiredException.class)
-                                    .isThrownBy(() -> instances.locks(other).acquire(SEAT, ONCE));
+                                    .isThrownBy(() -> instances.locks(other).acquire(SEAT, NO_WAIT));
                         }
                     }
                 }
@@ -100,7 +100,7 @@ class PeersTests {
         instances.stop("box-b");
 
         assertThatExceptionOfType(LockNotAcquiredException.class)
-                .isThrownBy(() -> instances.locks("box-a").acquire(SEAT, ONCE))
+                .isThrownBy(() -> instances.locks("box-a").acquire(SEAT, NO_WAIT))
                 .satisfies(e ->
                         assertThat(e.getCause()).hasMessageContaining("box-b").hasMessageContaining("box-c"));
     }
@@ -112,7 +112,7 @@ class PeersTests {
             instances.start("box-b");
             instances.awaitReady("box-b");
             assertThatExceptionOfType(LockNotAcquiredException.class)
-                    .isThrownBy(() -> instances.locks("box-b").acquire(SEAT, ONCE));
+                    .isThrownBy(() -> instances.locks("box-b").acquire(SEAT, NO_WAIT));
             assertThat(lease.state() == LeaseState.HELD).isTrue();
         }
     }
@@ -130,7 +130,7 @@ class PeersTests {
             withWorkers.start("box-b");
             withWorkers.start("worker-1", "--coordination.peers.role=worker");
             Awaitility.await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> {
-                try (Lease lease = withWorkers.locks("worker-1").acquire(SEAT, ONCE)) {
+                try (Lease lease = withWorkers.locks("worker-1").acquire(SEAT, NO_WAIT)) {
                     return lease.state() == LeaseState.HELD;
                 }
             });

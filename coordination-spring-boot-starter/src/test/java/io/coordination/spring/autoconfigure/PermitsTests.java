@@ -54,11 +54,11 @@ class PermitsTests {
     @RegisterExtension
     final StoreBackedInstances cluster = new StoreBackedInstances();
 
-    private final CompletableFuture<String> end = new CompletableFuture<>();
+    private final CompletableFuture<String> exportsDone = new CompletableFuture<>();
 
     @AfterEach
     void endAllExports() {
-        end.complete("done");
+        exportsDone.complete("done");
     }
 
     @ParameterizedTest
@@ -68,8 +68,8 @@ class PermitsTests {
         ApplicationContext right = cluster.start(store, List.of(Shop.class), PAGE);
         CompletableFuture<String> first = new CompletableFuture<>();
         export(left, first);
-        export(left, end);
-        export(right, end);
+        export(left, exportsDone);
+        export(right, exportsDone);
         CompletableFuture<String> fourth =
                 right.getBean(Exports.class).exportReactively("acme").toFuture();
 

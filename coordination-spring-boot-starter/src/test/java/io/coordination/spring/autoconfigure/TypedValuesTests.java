@@ -1,7 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import static io.coordination.spring.autoconfigure.ConfiguredApplications.application;
-import static io.coordination.spring.autoconfigure.ConfiguredApplications.bound;
+import static io.coordination.spring.autoconfigure.ConfiguredApplications.boundProperties;
 import static io.coordination.spring.autoconfigure.ConfiguredApplications.startupFailure;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,7 +46,7 @@ class TypedValuesTests {
     void emptyPropertiesInFileUseDefaults(String empty) {
         String file = properties().stream().map(name -> name + ": " + empty).collect(Collectors.joining("\n"));
 
-        assertThat(bound(application(file))).isEqualTo(bound(application("")));
+        assertThat(boundProperties(application(file))).isEqualTo(boundProperties(application("")));
     }
 
     @Test
@@ -55,8 +55,8 @@ class TypedValuesTests {
                 .map(name -> name.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT) + "=")
                 .toArray(String[]::new);
 
-        assertThat(bound(application("coordination: {node-id: a, locks.lease: 5s, locks.renew: false}", variables)))
-                .isEqualTo(bound(application("")));
+        assertThat(boundProperties(application("coordination: {node-id: a, locks.lease: 5s, locks.renew: false}", variables)))
+                .isEqualTo(boundProperties(application("")));
     }
 
     /** Returns all properties except the one for which an empty string is a valid value. */
@@ -72,9 +72,9 @@ class TypedValuesTests {
     void emptySectionsDoNotOverrideOtherValues() {
         String sections = "coordination: {peers: , jdbc: {}, operations.durable: , election.groups: , locks: }";
 
-        assertThat(bound(application("coordination:"))).isEqualTo(bound(application("")));
-        assertThat(bound(application(sections))).isEqualTo(bound(application("")));
-        assertThat(bound(application(sections, "COORDINATION_LOCKS_LEASE=5s"))
+        assertThat(boundProperties(application("coordination:"))).isEqualTo(boundProperties(application("")));
+        assertThat(boundProperties(application(sections))).isEqualTo(boundProperties(application("")));
+        assertThat(boundProperties(application(sections, "COORDINATION_LOCKS_LEASE=5s"))
                         .locks()
                         .lease())
                 .hasSeconds(5);
@@ -82,7 +82,7 @@ class TypedValuesTests {
 
     @Test
     void emptyGroupUsesDefaultsAndOtherPropertySources() {
-        var groups = bound(application(
+        var groups = boundProperties(application(
                         "coordination.election.groups: {bare: , unset: {lease: '${NOT_SET:}'}, filled: }",
                         "COORDINATION_ELECTION_GROUPS_FILLED_PRIORITY=7"))
                 .election()
@@ -124,18 +124,18 @@ class TypedValuesTests {
 
     @Test
     void emptyApplicationNameIsKept() {
-        assertThat(bound(application("coordination.jdbc.application:")).jdbc().application())
+        assertThat(boundProperties(application("coordination.jdbc.application:")).jdbc().application())
                 .isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"'',false", "no,false", "OFF,false", "0,false", "'false ',false", "yes,true", "on,true", "' true',true"
     })
-    void conditionalBeansAcceptAllBooleanSpellings(String value, boolean isOn) {
+    void conditionalBeansAcceptAllBooleanSpellings(String value, boolean isEnabled) {
         application("", "COORDINATION_SIDE_BY_SIDE=" + value).run(started -> {
             assertThat(started.getBean(CoordinationProperties.class).sideBySide())
-                    .isEqualTo(isOn);
-            assertThat(started.getBeansOfType(SideBySide.class)).hasSize(isOn ? 1 : 0);
+                    .isEqualTo(isEnabled);
+            assertThat(started.getBeansOfType(SideBySide.class)).hasSize(isEnabled ? 1 : 0);
         });
     }
 
@@ -173,7 +173,7 @@ class TypedValuesTests {
 
     @Test
     void quantitiesAcceptAdditionalFormats() {
-        CoordinationProperties properties = bound(application(
+        CoordinationProperties properties = boundProperties(application(
                 "coordination: {locks: {lease: 45 s, maximum-hold: 1m30s}, messages.buffered-bytes: 32Mi}",
                 "COORDINATION_LOCKS_MAXIMUM_WAITING=20_000",
                 "COORDINATION_PEERS_GRANT=1.5s"));
@@ -218,7 +218,7 @@ class TypedValuesTests {
 
     @Test
     void suspiciousLegacyValuesLogWarnings(CapturedOutput output) {
-        CoordinationProperties properties = bound(application(
+        CoordinationProperties properties = boundProperties(application(
                 "coordination: {node-id: 'a ', locks: {wait-at-most: '${WAIT:5000}', maximum-waiting: 10.000}}"));
 
         assertThat(properties.locks().waitAtMost()).hasSeconds(5);
@@ -233,16 +233,16 @@ class TypedValuesTests {
         var application =
                 application("").withPropertyValues("\u00ef\u00bb\u00bfcoordination.locks.names.seat.lease=3s");
 
-        assertThat(bound(application).locks().names().get("seat").lease()).hasSeconds(3);
+        assertThat(boundProperties(application).locks().names().get("seat").lease()).hasSeconds(3);
     }
 
     @Test
     void applicationPropertyBindingIsUnaffected() {
         application("shop.timeout: 5000", "SHOP_LIMITS_SEND_INVOICES=7")
-                .withUserConfiguration(WithShop.class)
+                .withUserConfiguration(ShopConfiguration.class)
                 .run(started -> assertThat(started.getBean(Shop.class))
                         .isEqualTo(new Shop(Duration.ofSeconds(5), Map.of("send.invoices", 7))));
-        assertThat(startupFailure(application("shop.timeout: 30 s").withUserConfiguration(WithShop.class)))
+        assertThat(startupFailure(application("shop.timeout: 30 s").withUserConfiguration(ShopConfiguration.class)))
                 .contains("'30 s' is not a valid duration");
     }
 
@@ -251,7 +251,7 @@ class TypedValuesTests {
         var application =
                 application("coordination.locks.lease: '${lease}'").withUserConfiguration(CustomConversion.class);
 
-        assertThat(bound(application).locks().lease()).hasSeconds(90);
+        assertThat(boundProperties(application).locks().lease()).hasSeconds(90);
     }
 
     static class Invoices {
@@ -270,7 +270,7 @@ class TypedValuesTests {
 
     @Configuration(proxyBeanMethods = false)
     @EnableConfigurationProperties(Shop.class)
-    static class WithShop {}
+    static class ShopConfiguration {}
 
     @Configuration(proxyBeanMethods = false)
     static class CustomConversion implements Converter<String, Duration> {

@@ -124,14 +124,14 @@ class IdenticalInstancesTests {
     }
 
     private void awaitOneLeader() {
-        List<InstanceCoordinator> all = instances.stream()
+        List<InstanceCoordinator> coordinators = instances.stream()
                 .map(instance -> instance.getBean(InstanceCoordinator.class))
                 .toList();
         eventually(() -> {
-            assertThat(all)
-                    .filteredOn(each -> each.leadership("jobs").isPresent())
+            assertThat(coordinators)
+                    .filteredOn(coordinator -> coordinator.leadership("jobs").isPresent())
                     .hasSize(1);
-            assertThat(all.stream().map(each -> each.status("jobs").leader()).distinct())
+            assertThat(coordinators.stream().map(coordinator -> coordinator.status("jobs").leader()).distinct())
                     .hasSize(1);
         });
     }

@@ -82,11 +82,11 @@ final class Bank {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    @Import({Web.class, Service.class})
+    @Import({TestController.class, Service.class})
     static class App {}
 
     @RestController
-    static class Web {
+    static class TestController {
         final Map<Long, Runnable> requests = new ConcurrentHashMap<>();
 
         @PostMapping("/{id}")
@@ -143,7 +143,7 @@ final class Bank {
         HikariDataSource secondPool = database.pool(1);
         secondPool.setAutoCommit(false);
         otherInstance = unit(database.pool(2), Map.of("hibernate.hbm2ddl.auto", "update"));
-        first = recordedUnit(pool, Map.of("hibernate.cache.region.factory_class", new MapRegions()));
+        first = recordedUnit(pool, Map.of("hibernate.cache.region.factory_class", new InMemoryRegionFactory()));
         second = recordedUnit(secondPool, Map.of("hibernate.default_batch_fetch_size", 16));
         entities = SharedEntityManagerCreator.createSharedEntityManager(first);
         secondUnit = SharedEntityManagerCreator.createSharedEntityManager(second);
@@ -164,18 +164,18 @@ final class Bank {
         locks = application.getBean(DistributedLockManager.class);
     }
 
-    EntityManagerFactory recordedUnit(DataSource data, Map<String, Object> settings) {
-        Map<String, Object> all = new HashMap<>(settings);
-        all.put("hibernate.session_factory.statement_inspector", (StatementInspector) sql -> {
+    EntityManagerFactory recordedUnit(DataSource dataSource, Map<String, Object> settings) {
+        Map<String, Object> allSettings = new HashMap<>(settings);
+        allSettings.put("hibernate.session_factory.statement_inspector", (StatementInspector) sql -> {
             statements.add(sql);
             return sql;
         });
-        return unit(data, all);
+        return unit(dataSource, allSettings);
     }
 
-    static EntityManagerFactory unit(DataSource data, Map<String, Object> settings) {
+    static EntityManagerFactory unit(DataSource dataSource, Map<String, Object> settings) {
         LocalContainerEntityManagerFactoryBean unit = new LocalContainerEntityManagerFactoryBean();
-        unit.setDataSource(data);
+        unit.setDataSource(dataSource);
         unit.setManagedTypes(PersistenceManagedTypes.of(Stream.concat(Model.TYPES.stream(), RareMappings.TYPES.stream())
                 .map(Class::getName)
                 .toArray(String[]::new)));
@@ -206,7 +206,7 @@ final class Bank {
     void request(Executable controller) throws Exception {
         long id = newId();
         CompletableFuture<Boolean> outcome = new CompletableFuture<>();
-        application.getBean(Web.class).requests.put(id, () -> {
+        application.getBean(TestController.class).requests.put(id, () -> {
             try {
                 controller.execute();
                 outcome.complete(true);

@@ -68,10 +68,10 @@ class FreshEntitiesTests {
         bank.request(() -> {
             Wallet wallet = bank.find(id);
             bank.onOtherInstance(other -> {
-                Wallet same = other.find(Wallet.class, id);
-                same.address.city = "Rome";
-                same.customer = other.merge(Bank.customer("Bob"));
-                addCard(same);
+                Wallet current = other.find(Wallet.class, id);
+                current.address.city = "Rome";
+                current.customer = other.merge(Bank.customer("Bob"));
+                addCard(current);
             });
             bank.service.locked(id, () -> {});
             assertThat(wallet.address.city).isEqualTo("Rome");
@@ -173,10 +173,10 @@ class FreshEntitiesTests {
             bank.service.locked(id, () -> assertThat(bank.find(id)).isNull());
             assertThat(deleted.tags).isEmpty();
             bank.service.locked(id, () -> {
-                Wallet again = new Wallet();
-                again.id = id;
-                again.balance = 3;
-                bank.entities.persist(again);
+                Wallet recreated = new Wallet();
+                recreated.id = id;
+                recreated.balance = 3;
+                bank.entities.persist(recreated);
             });
         });
         bank.withCommittedWallet(id, wallet -> {

@@ -79,16 +79,16 @@ class RareMappingsTests {
             Licence licence = loaded();
             Shop shop = licence.shop;
             bank.onOtherInstance(other -> {
-                Shop same = other.find(Shop.class, saved.id);
-                same.sales = 10;
-                same.code += " renamed";
-                same.logo = new byte[] {2};
-                same.hours.opens = 8;
-                same.position = new Position(3, 4);
-                same.ownBrand = new Brand();
-                same.shelves.get(0).boxes = 10;
-                same.stocks.get(0).pieces = 10;
-                extend(same, 2);
+                Shop current = other.find(Shop.class, saved.id);
+                current.sales = 10;
+                current.code += " renamed";
+                current.logo = new byte[] {2};
+                current.hours.opens = 8;
+                current.position = new Position(3, 4);
+                current.ownBrand = new Brand();
+                current.shelves.get(0).boxes = 10;
+                current.stocks.get(0).pieces = 10;
+                extend(current, 2);
                 other.remove(other.find(Licence.class, saved.id));
             });
             bank.service.locked(saved.id, () -> {

@@ -129,7 +129,7 @@ class StaleReadWarningsTests {
     void plainJdbcWarnsOnlyAfterTransactionHasRead(Database database, CapturedOutput log) {
         Bank.on(database); // Creates the tables
         try (HikariDataSource pool = database.pool(1);
-                DistributedLockManager locks = withNewWarnings()) {
+                DistributedLockManager locks = lockManagerWithNewWarnings()) {
             pool.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
             TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
             for (int i = 0; i < 2; i++) {
@@ -144,7 +144,7 @@ class StaleReadWarningsTests {
         }
     }
 
-    private static DistributedLockManager withNewWarnings() {
+    private static DistributedLockManager lockManagerWithNewWarnings() {
         return new LockManagerBuilder()
                 .workListener(new TransactionSnapshots(new StaleReadWarnings()))
                 .build();

@@ -51,7 +51,7 @@ class JobAdviceTests {
     @AutoClose
     private final JobInstances instances = new JobInstances();
 
-    private final Runs runs = instances.runs;
+    private final RecordedRuns runs = instances.runs;
     private final JobInstance instance = instances.start(
             "H2",
             List.of(JobInstances.FullAutoConfiguration.class, Advice.class, Jobs.class, Publishers.class),
@@ -77,7 +77,7 @@ class JobAdviceTests {
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static Advisor switches() {
             Map<Method, Integer> calls = new ConcurrentHashMap<>();
-            return outer(
+            return outerAdvisor(
                     "switched*", call -> calls.merge(call.getMethod(), 1, Integer::sum) > 2 ? call.proceed() : null);
         }
 
@@ -85,7 +85,7 @@ class JobAdviceTests {
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static Advisor operators() {
-            return outer("decorated*", call -> ((Mono<?>) call.proceed()).hide().timeout(Duration.ofHours(1)));
+            return outerAdvisor("decorated*", call -> ((Mono<?>) call.proceed()).hide().timeout(Duration.ofHours(1)));
         }
 
         /**
@@ -95,22 +95,22 @@ class JobAdviceTests {
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static Advisor deferring() {
-            return outer("deferred*", call -> {
+            return outerAdvisor("deferred*", call -> {
                 Mono<?> inner = (Mono<?>) call.proceed();
                 return Mono.defer(() -> inner);
             });
         }
 
-        private static Advisor outer(String methods, MethodInterceptor advice) {
+        private static Advisor outerAdvisor(String methods, MethodInterceptor advice) {
             NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor(advice);
             advisor.setMappedName(methods);
-            advisor.setClassFilter(Recording.class::isAssignableFrom);
+            advisor.setClassFilter(RecordingBean.class::isAssignableFrom);
             advisor.setOrder(0);
             return advisor;
         }
     }
 
-    static class Jobs extends Recording {
+    static class Jobs extends RecordingBean {
 
         @Autowired
         JdbcTemplate jdbc;
@@ -171,7 +171,7 @@ class JobAdviceTests {
         }
     }
 
-    static class Publishers extends Recording {
+    static class Publishers extends RecordingBean {
 
         private Mono<Integer> record(String job) {
             return Mono.deferContextual(
@@ -256,11 +256,11 @@ class JobAdviceTests {
     @ParameterizedTest
     @ValueSource(strings = {"retried", "asyncRetried", "retriedOperation", "retriedMono"})
     void retryAttemptsCountAsOneRun(String job) {
-        List<Runs.Run> attempts = runs.await(job, 2);
+        List<RecordedRuns.Run> attempts = runs.await(job, 2);
         List<JobRun> history = instance.awaitHistory(job, 1);
         assertThat(history).extracting(JobRun::outcome).containsExactly(JobRun.Outcome.SUCCEEDED);
         assertThat(attempts)
-                .extracting(Runs.Run::tick)
+                .extracting(RecordedRuns.Run::tick)
                 .containsOnly(history.get(0).tick());
     }
 
@@ -294,7 +294,7 @@ class JobAdviceTests {
         JobRun run = instance.runNow("subscribed");
         assertThat(instance.bean(Publishers.class).subscribed().block(Duration.ofMinutes(1)))
                 .isEqualTo(2);
-        assertThat(runs.of("subscribed")).extracting(Runs.Run::tick).containsExactly(run.tick(), null);
+        assertThat(runs.runsOf("subscribed")).extracting(RecordedRuns.Run::tick).containsExactly(run.tick(), null);
         assertThat(instance.history("subscribed")).containsExactly(run);
     }
 }

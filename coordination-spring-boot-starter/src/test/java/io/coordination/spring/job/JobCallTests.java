@@ -31,12 +31,12 @@ class JobCallTests {
     @AutoClose
     private final JobInstances instances = new JobInstances();
 
-    private final Runs runs = instances.runs;
+    private final RecordedRuns runs = instances.runs;
     private final JobInstance instance =
             instances.start("LOCAL", List.of(Jobs.class), "spring.task.scheduling.pool.size=8");
     private final Jobs bean = instance.bean(Jobs.class);
 
-    static class Jobs extends Recording {
+    static class Jobs extends RecordingBean {
 
         @Autowired
         ObjectProvider<Jobs> self;
@@ -127,7 +127,7 @@ class JobCallTests {
     void directCallIsNotATick() {
         bean.direct();
         bean.direct();
-        assertThat(runs.of("direct")).extracting(Runs.Run::tick).containsExactly(null, null);
+        assertThat(runs.runsOf("direct")).extracting(RecordedRuns.Run::tick).containsExactly(null, null);
         assertThat(instance.history("direct")).isEmpty();
         assertThat(instance.status("direct").lastSuccess()).isNull();
     }
@@ -139,7 +139,7 @@ class JobCallTests {
         bean.running();
         instance.jobs().runNow("running");
         instance.jobs().runNow("running");
-        assertThat(runs.of("running")).hasSize(1);
+        assertThat(runs.runsOf("running")).hasSize(1);
 
         runs.release("running");
         instance.awaitHistory("running", 2);
@@ -155,9 +155,9 @@ class JobCallTests {
     void nestedJobCallsCountAsOneRun() {
         JobRun run = instance.runNow("outer");
         assertThat(run.outcome()).isEqualTo(JobRun.Outcome.SUCCEEDED);
-        assertThat(runs.of("outer")).last().extracting(Runs.Run::tick).isEqualTo(run.tick());
+        assertThat(runs.runsOf("outer")).last().extracting(RecordedRuns.Run::tick).isEqualTo(run.tick());
         assertThat(instance.history("outer")).hasSize(1);
-        assertThat(runs.of("inner")).hasSize(1);
+        assertThat(runs.runsOf("inner")).hasSize(1);
         assertThat(instance.history("inner")).isEmpty();
     }
 
@@ -167,7 +167,7 @@ class JobCallTests {
         tenants.forEach(bean::bill);
         tenants.forEach(bean::bill);
         assertThat(tenants)
-                .allSatisfy(tenant -> assertThat(runs.of("bill " + tenant)).hasSize(1));
+                .allSatisfy(tenant -> assertThat(runs.runsOf("bill " + tenant)).hasSize(1));
     }
 
     @Test
@@ -213,7 +213,7 @@ class JobCallTests {
         assertThat(instance.history("held"))
                 .extracting(JobRun::outcome)
                 .containsExactly(JobRun.Outcome.SUCCEEDED, JobRun.Outcome.SKIPPED, JobRun.Outcome.SKIPPED);
-        assertThat(runs.of("held")).hasSize(1);
+        assertThat(runs.runsOf("held")).hasSize(1);
     }
 
     @Test
@@ -221,9 +221,9 @@ class JobCallTests {
         DistributedLockManager locks = instance.bean(DistributedLockManager.class);
         Lease rate = locks.acquire(Resource.named("busyRate"));
         Lease cron = locks.acquire(Resource.named("busyCron"));
-        int before = runs.of("busyRate").size();
+        int before = runs.runsOf("busyRate").size();
         eventually(() -> assertThat(instance.history("busyCron")).anyMatch(JobCallTests::isSkipped));
-        assertThat(runs.of("busyRate")).hasSize(before);
+        assertThat(runs.runsOf("busyRate")).hasSize(before);
         rate.close();
         cron.close();
 
@@ -255,6 +255,6 @@ class JobCallTests {
         assertThat(skipping.get(1)).isAfter(skipping.get(0).plusSeconds(2));
         Instant first = runs.ticks("longWithCatchUp").get(0);
         assertThat(runs.ticks("longWithCatchUp")).startsWith(first, first.plusSeconds(1), first.plusSeconds(2));
-        assertThat(runs.of("longWithCatchUp").get(1).tick().cause()).isEqualTo(JobTick.Cause.CATCH_UP);
+        assertThat(runs.runsOf("longWithCatchUp").get(1).tick().cause()).isEqualTo(JobTick.Cause.CATCH_UP);
     }
 }

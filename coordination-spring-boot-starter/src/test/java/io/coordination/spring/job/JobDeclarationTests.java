@@ -43,7 +43,7 @@ class JobDeclarationTests {
     @AutoClose
     private final JobInstances instances = new JobInstances();
 
-    private final Runs runs = instances.runs;
+    private final RecordedRuns runs = instances.runs;
     private final JobInstance instance = instances.start(
             "LOCAL",
             List.of(Schedules.class, Child.class, Exporter.class, Billing.class, Beans.class),
@@ -61,7 +61,7 @@ class JobDeclarationTests {
         String value();
     }
 
-    static class Schedules extends Recording {
+    static class Schedules extends RecordingBean {
 
         @Scheduled(cron = "${report.cron}", zone = "${report.zone}")
         @SchedulerLock(name = "${report.name}")
@@ -117,7 +117,7 @@ class JobDeclarationTests {
         }
     }
 
-    static class Parent extends Recording {
+    static class Parent extends RecordingBean {
 
         @Daily("inherited")
         public void inherited() {
@@ -145,7 +145,7 @@ class JobDeclarationTests {
         void onClass();
     }
 
-    static class Exporter extends Recording implements Export {
+    static class Exporter extends RecordingBean implements Export {
 
         @Override
         @Scheduled(fixedRateString = "1d")
@@ -160,7 +160,7 @@ class JobDeclarationTests {
         }
     }
 
-    static class Billing extends Recording {
+    static class Billing extends RecordingBean {
 
         @Scheduled(cron = EACH_SECOND)
         @SchedulerLock(name = "billing")
@@ -175,7 +175,7 @@ class JobDeclarationTests {
         }
     }
 
-    static class Tenant extends Recording {
+    static class Tenant extends RecordingBean {
 
         private final String tenant;
 
@@ -194,7 +194,7 @@ class JobDeclarationTests {
         }
     }
 
-    static class Late extends Recording {
+    static class Late extends RecordingBean {
 
         @Daily("late")
         public void run() {
@@ -202,7 +202,7 @@ class JobDeclarationTests {
         }
     }
 
-    static class Replaceable extends Recording {
+    static class Replaceable extends RecordingBean {
 
         @Scheduled(fixedRate = 50)
         @SchedulerLock(name = "replaceable")
@@ -275,7 +275,7 @@ class JobDeclarationTests {
     private void assertRanOnceAsJob(String job, String recordedAs) {
         JobRun stored = instance.awaitHistory(job, 1).get(0);
         assertThat(stored.outcome()).isEqualTo(JobRun.Outcome.SUCCEEDED);
-        assertThat(runs.of(recordedAs)).extracting(Runs.Run::tick).containsExactly(stored.tick());
+        assertThat(runs.runsOf(recordedAs)).extracting(RecordedRuns.Run::tick).containsExactly(stored.tick());
     }
 
     @ParameterizedTest
@@ -304,7 +304,7 @@ class JobDeclarationTests {
         assertThat(delayed.schedules()).containsExactly("fixedDelay PT2H");
         assertThat(Duration.between(Instant.now(), delayed.nextRun()))
                 .isBetween(Duration.ofMinutes(150), Duration.ofMinutes(181));
-        assertThat(runs.of("delayed")).isEmpty();
+        assertThat(runs.runsOf("delayed")).isEmpty();
     }
 
     @Test

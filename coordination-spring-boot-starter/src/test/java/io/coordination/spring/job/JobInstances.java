@@ -41,7 +41,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 final class JobInstances implements AutoCloseable {
 
     /** The job calls on all instances. */
-    final Runs runs = new Runs();
+    final RecordedRuns runs = new RecordedRuns();
 
     private final String application = "shop-" + UUID.randomUUID();
     private final List<ConfigurableApplicationContext> started = new ArrayList<>();
@@ -117,7 +117,7 @@ final class JobInstances implements AutoCloseable {
     static class Scheduling {
 
         @Bean
-        ThreadPoolTaskSchedulerCustomizer clockAndErrors(Environment environment, Runs runs) {
+        ThreadPoolTaskSchedulerCustomizer clockAndErrors(Environment environment, RecordedRuns runs) {
             Duration skew = environment.getProperty("clock.skew", Duration.class, Duration.ZERO);
             String date = environment.getProperty("clock.date");
             Duration offset = date == null ? skew : Duration.between(Instant.now(), Instant.parse(date));

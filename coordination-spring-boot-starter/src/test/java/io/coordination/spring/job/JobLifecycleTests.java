@@ -26,11 +26,11 @@ class JobLifecycleTests {
     @AutoClose
     private final JobInstances instances = new JobInstances();
 
-    private final Runs runs = instances.runs;
+    private final RecordedRuns runs = instances.runs;
 
     @EnableAsync
     @ImportAutoConfiguration(TaskExecutionAutoConfiguration.class)
-    static class InProgressJobs extends Recording {
+    static class InProgressJobs extends RecordingBean {
 
         @Scheduled(fixedRateString = "1d")
         @SchedulerLock(name = "succeeding", retriesAfterCrash = 1)
@@ -59,14 +59,14 @@ class JobLifecycleTests {
 
         private void failOnFirstCall(String job) throws Exception {
             recorder.recordAndWait(job);
-            if (runs.of(job).size() == 1) {
+            if (runs.runsOf(job).size() == 1) {
                 throw new IllegalStateException("A resource of the job is closed.");
             }
         }
     }
 
     /** Releases the runs while Spring waits for its scheduler to stop. */
-    static class ReleaseAtShutdown extends Recording implements SmartLifecycle {
+    static class ReleaseAtShutdown extends RecordingBean implements SmartLifecycle {
 
         @Override
         public void start() {}
@@ -111,7 +111,7 @@ class JobLifecycleTests {
         }
     }
 
-    static class Frequent extends Recording {
+    static class Frequent extends RecordingBean {
 
         @Scheduled(fixedRate = 50)
         @SchedulerLock(name = "frequent")
@@ -121,10 +121,10 @@ class JobLifecycleTests {
     }
 
     private void assertOnlyRunsOn(JobInstance instance, String job) {
-        int before = runs.of(job).size();
+        int before = runs.runsOf(job).size();
         runs.awaitMore(job, 5);
-        assertThat(runs.of(job).stream().skip(before))
-                .extracting(Runs.Run::instance)
+        assertThat(runs.runsOf(job).stream().skip(before))
+                .extracting(RecordedRuns.Run::instance)
                 .containsOnly(instance.node());
     }
 
@@ -145,7 +145,7 @@ class JobLifecycleTests {
         assertThat(runs.ticks("frequent")).doesNotHaveDuplicates();
     }
 
-    static class LeaderOnlyJob extends Recording {
+    static class LeaderOnlyJob extends RecordingBean {
 
         @Scheduled(fixedRate = 50)
         @SchedulerLock(name = "led")
@@ -169,7 +169,7 @@ class JobLifecycleTests {
         assertThat(runs.ticks("led")).doesNotHaveDuplicates();
     }
 
-    static class Hanging extends Recording {
+    static class Hanging extends RecordingBean {
 
         @Scheduled(fixedRateString = "1d")
         @SchedulerLock(name = "hanging", lease = "1s", maximumHold = "1s", retriesAfterCrash = 1)
@@ -185,7 +185,7 @@ class JobLifecycleTests {
         JobInstance second = instances.start("H2", List.of(Hanging.class));
 
         assertThat(runs.await("hanging", 2).get(1))
-                .extracting(Runs.Run::instance, Runs.Run::tick)
+                .extracting(RecordedRuns.Run::instance, RecordedRuns.Run::tick)
                 .containsExactly("b", new JobTick(tick.time(), tick.cause(), 2));
         assertThat(second.history("hanging").get(0))
                 .extracting(JobRun::instance, JobRun::outcome)

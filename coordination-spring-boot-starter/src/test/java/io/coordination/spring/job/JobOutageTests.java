@@ -33,10 +33,10 @@ class JobOutageTests {
     @AutoClose
     private final JobInstances instances = new JobInstances();
 
-    private final Runs runs = instances.runs;
+    private final RecordedRuns runs = instances.runs;
 
     /** The leases are short, because a lock whose release was lost remains held until its lease expires. */
-    static class Jobs extends Recording {
+    static class Jobs extends RecordingBean {
 
         @Scheduled(cron = EACH_SECOND)
         @SchedulerLock(name = "skipping", lease = "4s")
@@ -64,7 +64,7 @@ class JobOutageTests {
     }
 
     private List<Instant> ticksOf(String instance, String job) {
-        return runs.of(job).stream()
+        return runs.runsOf(job).stream()
                 .filter(run -> run.instance().equals(instance))
                 .map(run -> run.tick().time())
                 .toList();
@@ -113,7 +113,7 @@ class JobOutageTests {
                 .anyMatch(run -> run.tick().time().isAfter(healed) && run.outcome() == JobRun.Outcome.SUCCEEDED));
     }
 
-    static class Frequent extends Recording {
+    static class Frequent extends RecordingBean {
 
         @Scheduled(fixedRate = 50)
         @SchedulerLock(name = "frequent")

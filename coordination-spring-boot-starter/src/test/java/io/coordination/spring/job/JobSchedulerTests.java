@@ -29,9 +29,9 @@ class JobSchedulerTests {
     @AutoClose
     private final JobInstances instances = new JobInstances();
 
-    private final Runs runs = instances.runs;
+    private final RecordedRuns runs = instances.runs;
 
-    static class Jobs extends Recording {
+    static class Jobs extends RecordingBean {
 
         @Scheduled(fixedDelay = 50)
         @SchedulerLock(name = "usual")
@@ -40,7 +40,7 @@ class JobSchedulerTests {
         }
     }
 
-    static class Reports extends Recording {
+    static class Reports extends RecordingBean {
 
         @Scheduled(fixedDelay = 50, scheduler = "reports")
         @SchedulerLock(name = "delay")
@@ -81,7 +81,7 @@ class JobSchedulerTests {
 
     private void assertRunsOn(String job, String threads, JobInstance instance) {
         instance.awaitHistory(job, 1);
-        assertThat(runs.of(job)).isNotEmpty().allMatch(run -> run.thread().startsWith(threads));
+        assertThat(runs.runsOf(job)).isNotEmpty().allMatch(run -> run.thread().startsWith(threads));
         assertThat(runs.ticks(job)).doesNotHaveDuplicates();
     }
 
@@ -115,7 +115,7 @@ class JobSchedulerTests {
         assertRunsOn("usual", "own", instance);
     }
 
-    static class Nightly extends Recording {
+    static class Nightly extends RecordingBean {
 
         @Scheduled(cron = "0 30 2 * * *", zone = "Europe/Berlin")
         @SchedulerLock(name = "lost")
@@ -154,13 +154,13 @@ class JobSchedulerTests {
                 "H2", List.of(Nightly.class), "clock.date=2131-03-26T12:00:00Z", "changed.cron=0 0 5 * * *");
         after.awaitHistory("withCatchUp", 3);
         // Daylight saving time starts on the 25th
-        assertThat(runs.of("withCatchUp"))
-                .extracting(Runs.Run::tick)
+        assertThat(runs.runsOf("withCatchUp"))
+                .extracting(RecordedRuns.Run::tick)
                 .containsExactlyElementsOf(Stream.of("24T01:30", "25T01:00", "26T00:30")
                         .map(time -> new JobTick(Instant.parse("2131-03-" + time + ":00Z"), JobTick.Cause.CATCH_UP, 1))
                         .toList());
-        assertThat(runs.of("lost")).isEmpty();
-        assertThat(runs.of("changed")).isEmpty();
+        assertThat(runs.runsOf("lost")).isEmpty();
+        assertThat(runs.runsOf("changed")).isEmpty();
         assertThat(after.jobs().statuses())
                 .filteredOn(status -> !status.name().equals("march"))
                 .extracting(JobStatus::name, JobStatus::overdue)

@@ -39,12 +39,12 @@ class JobTableTests {
     @AutoClose
     private final JobInstances instances = new JobInstances();
 
-    private final Runs runs = instances.runs;
+    private final RecordedRuns runs = instances.runs;
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
     private final DataSource database = new DriverManagerDataSource(url + ";DB_CLOSE_DELAY=-1", "sa", "");
     private final JdbcTemplate jdbc = new JdbcTemplate(database);
 
-    static class Jobs extends Recording {
+    static class Jobs extends RecordingBean {
 
         @Scheduled(fixedRate = 50)
         @SchedulerLock(name = "frequent")
@@ -83,7 +83,7 @@ class JobTableTests {
                 .extracting(JobRun::instance)
                 .containsOnly("b");
         second.awaitHistory("held", 1);
-        assertThat(runs.of("held")).hasSize(1);
+        assertThat(runs.runsOf("held")).hasSize(1);
         assertThat(second.jobs().warning().orElseThrow())
                 .contains("minimumHold", "coordination_job", "R__coordination_tables.sql");
         assertThat(output.getAll().lines().filter(line -> line.contains("R__coordination_tables.sql")))
@@ -150,7 +150,7 @@ class JobTableTests {
         assertThat(instance.jobs().warning().orElseThrow()).contains("shop_jobs");
     }
 
-    static class NoJobs extends Recording implements SchedulingConfigurer {
+    static class NoJobs extends RecordingBean implements SchedulingConfigurer {
 
         private volatile ScheduledTaskRegistrar tasks;
 

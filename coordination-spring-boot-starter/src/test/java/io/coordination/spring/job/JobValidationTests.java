@@ -23,22 +23,22 @@ class JobValidationTests {
 
     static class InvalidJobs {
 
-        @Scheduled(cron = Recording.NEVER)
+        @Scheduled(cron = RecordingBean.NEVER)
         @SchedulerLock(retriesAfterCrash = 101)
         public void manyRetries() {}
 
-        @Scheduled(cron = Recording.NEVER)
+        @Scheduled(cron = RecordingBean.NEVER)
         @SchedulerLock(catchUp = -1)
         public void negativeCatchUp() {}
 
         @SchedulerLock(catchUp = 1)
         public void unscheduled() {}
 
-        @Scheduled(cron = Recording.NEVER)
+        @Scheduled(cron = RecordingBean.NEVER)
         @SchedulerLock(key = "#tenant")
         public void unknownArgument() {}
 
-        @Scheduled(cron = Recording.NEVER)
+        @Scheduled(cron = RecordingBean.NEVER)
         @SchedulerLock(retriesAfterCrash = 100, catchUp = 1_000)
         public void atTheLimits() {}
     }
@@ -61,7 +61,7 @@ class JobValidationTests {
             return null;
         }
 
-        @Scheduled(cron = Recording.NEVER)
+        @Scheduled(cron = RecordingBean.NEVER)
         @SchedulerLock(name = "billing", key = "target.tenant")
         public void bill() {}
     }

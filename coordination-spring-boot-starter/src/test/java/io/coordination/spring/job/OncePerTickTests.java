@@ -22,9 +22,9 @@ class OncePerTickTests {
     @AutoClose
     private final JobInstances instances = new JobInstances();
 
-    private final Runs runs = instances.runs;
+    private final RecordedRuns runs = instances.runs;
 
-    static class Jobs extends Recording {
+    static class Jobs extends RecordingBean {
 
         @Scheduled(cron = EACH_SECOND)
         @SchedulerLock(name = "cron")
@@ -78,12 +78,12 @@ class OncePerTickTests {
         assertThat(runs.await("slow", 1)).as("runs never overlap").hasSize(1);
         assertThat(last.status("slow").running())
                 .extracting(JobRun::instance, JobRun::outcome)
-                .containsExactly(runs.of("slow").get(0).instance(), JobRun.Outcome.RUNNING);
+                .containsExactly(runs.runsOf("slow").get(0).instance(), JobRun.Outcome.RUNNING);
         runs.release("slow");
         started.subList(0, 2).forEach(instance -> instance.context().close());
         Stream.of("rate", "delay", "slow").forEach(job -> runs.awaitMore(job, 2));
 
-        assertThat(runs.of("daily")).as("one run for each schedule").hasSize(2);
+        assertThat(runs.runsOf("daily")).as("one run for each schedule").hasSize(2);
         for (String job : List.of("cron", "twoCrons")) {
             assertThat(runs.ticks(job))
                     .isSorted()
@@ -103,8 +103,8 @@ class OncePerTickTests {
         }
         assertThat(last.history("cron")).isNotEmpty().allSatisfy(stored -> {
             assertThat(stored.outcome()).isEqualTo(JobRun.Outcome.SUCCEEDED);
-            assertThat(runs.of("cron"))
-                    .extracting(Runs.Run::tick, Runs.Run::instance)
+            assertThat(runs.runsOf("cron"))
+                    .extracting(RecordedRuns.Run::tick, RecordedRuns.Run::instance)
                     .contains(tuple(stored.tick(), stored.instance()));
         });
         assertThat(last.jobs().warning()).isEmpty();

@@ -9,11 +9,11 @@ import org.springframework.beans.factory.annotation.Value;
 /** Records the job calls on one instance. */
 final class Recorder {
 
-    private final Runs runs;
+    private final RecordedRuns runs;
     private final ScheduledJobs jobs;
     private final String node;
 
-    Recorder(Runs runs, ScheduledJobs jobs, @Value("${coordination.node-id}") String node) {
+    Recorder(RecordedRuns runs, ScheduledJobs jobs, @Value("${coordination.node-id}") String node) {
         this.runs = runs;
         this.jobs = jobs;
         this.node = node;
@@ -25,8 +25,8 @@ final class Recorder {
     }
 
     int record(String job, @Nullable JobTick tick) {
-        runs.add(new Runs.Run(job, tick, node, Thread.currentThread().getName()));
-        return runs.of(job).size();
+        runs.add(new RecordedRuns.Run(job, tick, node, Thread.currentThread().getName()));
+        return runs.runsOf(job).size();
     }
 
     /** Records the call, and blocks until the test has released the job. */

@@ -28,7 +28,7 @@ class ShedLockJobTests {
     @AutoClose
     private final JobInstances instances = new JobInstances();
 
-    private final Runs runs = instances.runs;
+    private final RecordedRuns runs = instances.runs;
 
     @Configuration(proxyBeanMethods = false)
     @EnableAsync
@@ -47,7 +47,7 @@ class ShedLockJobTests {
     }
 
     @LockProviderToUse("ours")
-    static class Jobs extends Recording {
+    static class Jobs extends RecordingBean {
 
         @Scheduled(fixedRate = 100)
         @SchedulerLock(name = "${job.name}")
@@ -112,21 +112,21 @@ class ShedLockJobTests {
         assertThat(second.awaitHistory("failing", 1))
                 .extracting(JobRun::failure)
                 .containsExactly(IllegalStateException.class.getName());
-        assertThat(runs.of("failing")).hasSize(1);
+        assertThat(runs.runsOf("failing")).hasSize(1);
         assertThat(runs.await("held", 1)).hasSize(1);
 
         second.bean(Jobs.class).direct();
         assertThat(second.history("direct")).isEmpty();
-        assertThat(runs.await("elsewhere", 2)).extracting(Runs.Run::instance).containsExactly("a", "b");
+        assertThat(runs.await("elsewhere", 2)).extracting(RecordedRuns.Run::instance).containsExactly("a", "b");
         for (String task : List.of("direct", "expression", "elsewhere")) {
-            assertThat(runs.await(task, 1)).extracting(Runs.Run::tick).containsOnlyNulls();
+            assertThat(runs.await(task, 1)).extracting(RecordedRuns.Run::tick).containsOnlyNulls();
         }
     }
 
     @Configuration(proxyBeanMethods = false)
     @SuppressWarnings("removal") // Applications still use this mode
     @EnableSchedulerLock(defaultLockAtMostFor = "1m", interceptMode = EnableSchedulerLock.InterceptMode.PROXY_SCHEDULER)
-    static class AroundTheScheduler {
+    static class SchedulerProxyConfiguration {
 
         @Bean
         LockProvider ours(DistributedLockManager locks) {
@@ -134,7 +134,7 @@ class ShedLockJobTests {
         }
     }
 
-    static class Checked extends Recording {
+    static class LockAssertingJob extends RecordingBean {
 
         @Scheduled(fixedRate = 100)
         @SchedulerLock(name = "checked")
@@ -147,8 +147,8 @@ class ShedLockJobTests {
 
     @Test
     void methodKeepsLockWhenShedLockWrapsScheduler() {
-        instances.start("LOCAL", List.of(AroundTheScheduler.class, Checked.class));
+        instances.start("LOCAL", List.of(SchedulerProxyConfiguration.class, LockAssertingJob.class));
         runs.await("called", 2);
-        assertThat(runs.of("locked")).isNotEmpty();
+        assertThat(runs.runsOf("locked")).isNotEmpty();
     }
 }

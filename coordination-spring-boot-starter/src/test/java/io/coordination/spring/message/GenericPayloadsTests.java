@@ -59,8 +59,8 @@ class GenericPayloadsTests {
                 Arguments.of(Payment.class, Cash.EURO),
                 Arguments.of(Payment.class, new Voucher("17")),
                 Arguments.of(Payment.class, new Coins(List.of(1, 2))),
-                Arguments.of(InObject.class, new InObject.One(1)),
-                Arguments.of(InArray.class, new InArray.One(1)),
+                Arguments.of(ObjectWrapped.class, new ObjectWrapped.One(1)),
+                Arguments.of(ArrayWrapped.class, new ArrayWrapped.One(1)),
                 Arguments.of(External.class, new External.One(1)),
                 Arguments.of(Existing.class, new Existing.One("one")),
                 Arguments.of(Deduced.class, new Deduced.Two(2)),
@@ -94,7 +94,7 @@ class GenericPayloadsTests {
 
     @Test
     void plainMapperReadsEveryContainer() throws Exception {
-        for (TypedPayload payload : new TypedPayload(new InObject.One(1), InObject.class).inEveryContainer()) {
+        for (TypedPayload payload : new TypedPayload(new ObjectWrapped.One(1), ObjectWrapped.class).inEveryContainer()) {
             assertThat(PLAIN.<Object>readValue(json(payload.value()), PLAIN.constructType(payload.type())))
                     .usingRecursiveComparison()
                     .isEqualTo(payload.value());
@@ -130,10 +130,10 @@ class GenericPayloadsTests {
     }
 
     static Stream<Object> payloadsWithoutExtraTypeId() {
-        InObject value = new InObject.One(1);
+        ObjectWrapped value = new ObjectWrapped.One(1);
         return Stream.of(
                 value,
-                new InObject[] {value},
+                new ObjectWrapped[] {value},
                 new Envelope<>(new Plain(1)),
                 Map.of("numbers", List.of(1, 2.5, "three")),
                 new Declared(value, List.of(value), new Envelope<>(value)),
@@ -155,10 +155,10 @@ class GenericPayloadsTests {
 
     @Test
     void listenerWithItsOwnTypeIgnoresTheTypeId() throws Exception {
-        record OwnCard(String number) {}
+        record ListenerCard(String number) {}
 
-        assertThat(codec.read(codec.write(new Envelope<>(new Card("17"))), generic(Envelope.class, OwnCard.class)))
-                .isEqualTo(new Envelope<>(new OwnCard("17")));
+        assertThat(codec.read(codec.write(new Envelope<>(new Card("17"))), generic(Envelope.class, ListenerCard.class)))
+                .isEqualTo(new Envelope<>(new ListenerCard("17")));
     }
 
     String plainJson(Object payload) throws Exception {
@@ -246,11 +246,11 @@ class GenericPayloadsTests {
         record Ok<T>(T value) implements Result<T> {}
     }
 
-    record Declared(InObject one, List<InObject> several, Envelope<InObject> envelope) {}
+    record Declared(ObjectWrapped one, List<ObjectWrapped> several, Envelope<ObjectWrapped> envelope) {}
 
     record Untyped(Object one, Map<String, Object> byName, List<?> several) {}
 
-    record Bounded<T extends InObject>(T body) {}
+    record Bounded<T extends ObjectWrapped>(T body) {}
 
     record WithoutId<T>(
             @JsonTypeInfo(use = Id.NONE) T one,
@@ -325,14 +325,14 @@ class GenericPayloadsTests {
     }
 
     @JsonTypeInfo(use = Id.NAME, include = As.WRAPPER_OBJECT)
-    sealed interface InObject {
+    sealed interface ObjectWrapped {
         @JsonTypeName("one")
-        record One(int number) implements InObject {}
+        record One(int number) implements ObjectWrapped {}
     }
 
     @JsonTypeInfo(use = Id.SIMPLE_NAME, include = As.WRAPPER_ARRAY)
-    sealed interface InArray {
-        record One(int number) implements InArray {}
+    sealed interface ArrayWrapped {
+        record One(int number) implements ArrayWrapped {}
     }
 
     @JsonTypeInfo(use = Id.NAME, include = As.EXTERNAL_PROPERTY)

@@ -184,8 +184,8 @@ class JacksonVersionsTests {
 
     @ParameterizedTest
     @EnumSource
-    void alternativeEnumSpellingIsRecognized(JacksonVersion generation) throws Exception {
-        PayloadCodec lenient = generation.payloads(
+    void alternativeEnumSpellingIsRecognized(JacksonVersion version) throws Exception {
+        PayloadCodec lenient = version.payloads(
                 mapper -> mapper.enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE),
                 builder -> builder.enable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE));
 

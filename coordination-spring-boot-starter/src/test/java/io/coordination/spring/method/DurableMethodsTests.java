@@ -42,28 +42,28 @@ class DurableMethodsTests {
 
     record Order(long id, List<String> seats) {}
 
-    static class Calls {
-        final List<String> all = new CopyOnWriteArrayList<>();
+    static class CallLog {
+        final List<String> entries = new CopyOnWriteArrayList<>();
     }
 
     static class Steps {
 
-        final Calls calls;
+        final CallLog calls;
         private final CompletableFuture<String> never = new CompletableFuture<>();
 
-        Steps(Calls calls) {
+        Steps(CallLog calls) {
             this.calls = calls;
         }
 
         @AtomicOperation(name = "stage", id = "#order.id", rollback = "undo", durable = true)
         public CompletableFuture<String> stage(Order order) {
-            calls.all.add("stage " + order.id());
+            calls.entries.add("stage " + order.id());
             return order.id() < 0 ? never : CompletableFuture.supplyAsync(() -> "staged");
         }
 
         @AtomicOperation(name = "mono", id = "#order.id", rollback = "undo", durable = true)
         public Mono<String> mono(Order order) {
-            calls.all.add("mono " + order.id());
+            calls.entries.add("mono " + order.id());
             return order.id() < 0 ? Mono.never() : Mono.just("emitted").publishOn(Schedulers.parallel());
         }
 
@@ -74,7 +74,7 @@ class DurableMethodsTests {
 
         Mono<Void> undo(Order order, RollbackContext context) {
             return Mono.fromRunnable(
-                    () -> calls.all.add("undo " + context.name() + " " + order + " " + context.result()));
+                    () -> calls.entries.add("undo " + context.name() + " " + order + " " + context.result()));
         }
 
         @AtomicOperation(name = "plain", rollback = "undo")
@@ -109,11 +109,11 @@ class DurableMethodsTests {
     }
 
     private ConfigurableApplicationContext start(String... properties) {
-        return applications.start(List.of(Calls.class, Steps.class, Outer.class), properties);
+        return applications.start(List.of(CallLog.class, Steps.class, Outer.class), properties);
     }
 
     private static List<String> calls(ConfigurableApplicationContext application) {
-        return application.getBean(Calls.class).all;
+        return application.getBean(CallLog.class).entries;
     }
 
     private static Order order(long id) {

@@ -101,7 +101,7 @@ class FinishedCallsTests {
         public void sellAtomically() {}
 
         @SchedulerLock(name = "job")
-        public void tidy() {}
+        public void runJob() {}
     }
 
     @BeforeAll
@@ -132,7 +132,7 @@ class FinishedCallsTests {
                                 .isThrownBy(seats.refuseReactively()::blockLast)
                                 .withMessage("sold out")),
                 Named.of("an operation", seats::sellAtomically),
-                Named.of("a job", seats::tidy),
+                Named.of("a job", seats::runJob),
                 Named.of("a transaction", () -> transaction().executeWithoutResult(status -> seats.sell())),
                 Named.of(
                         "an operation in a transaction",
@@ -205,9 +205,9 @@ class FinishedCallsTests {
         @Override
         public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
             CompletableFuture.delayedExecutor(30, TimeUnit.MILLISECONDS)
-                    .execute(() -> store.release(resource, ticket, answer -> {
+                    .execute(() -> store.release(resource, ticket, response -> {
                         released.incrementAndGet();
-                        reply.accept(answer);
+                        reply.accept(response);
                     }));
         }
     }

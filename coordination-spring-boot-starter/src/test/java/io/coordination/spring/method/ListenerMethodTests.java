@@ -128,9 +128,9 @@ class ListenerMethodTests {
         ListenerContext.with(Configured.class)
                 .withPropertyValues("seats.topic=seats", "seats.timeout=3s")
                 .run(app -> {
-                    Subscriber<?> usual = synchronizer(app).subscriber("listenerMethodTests.Configured.defaults");
-                    assertThat(usual.topic()).isEqualTo("seats");
-                    assertThat(usual.options()).isEqualTo(SubscriberOptions.defaults());
+                    Subscriber<?> withDefaults = synchronizer(app).subscriber("listenerMethodTests.Configured.defaults");
+                    assertThat(withDefaults.topic()).isEqualTo("seats");
+                    assertThat(withDefaults.options()).isEqualTo(SubscriberOptions.defaults());
 
                     Subscriber<?> other = synchronizer(app).subscriber("board of seats");
                     assertThat(other.topic()).isEqualTo("seats");

@@ -12,35 +12,35 @@ import org.junit.jupiter.api.Test;
 
 class LockSettingsTests {
 
-    private static final Duration ONE = Duration.ofSeconds(1);
-    private static final Duration TWO = Duration.ofSeconds(2);
-    private static final Duration THREE = Duration.ofSeconds(3);
+    private static final Duration ONE_SECOND = Duration.ofSeconds(1);
+    private static final Duration TWO_SECONDS = Duration.ofSeconds(2);
+    private static final Duration THREE_SECONDS = Duration.ofSeconds(3);
 
     @Test
     void unsetValuesUseTheDefaults() {
-        assertThat(LockSettings.NONE.over(LockOptions.defaults())).isEqualTo(LockOptions.defaults());
+        assertThat(LockSettings.NONE.withDefaults(LockOptions.defaults())).isEqualTo(LockOptions.defaults());
     }
 
     @Test
     void namedPropertiesOverrideAnnotationAndGlobalSettings() {
-        ConfiguredLocks configured = new ConfiguredLocks(all(ONE), Map.of("named", lease(THREE)));
-        assertThat(configured.settings("named", all(TWO)).lease()).isEqualTo(THREE);
-        assertThat(configured.settings("named", all(TWO)).maximumHold()).isEqualTo(TWO);
-        assertThat(configured.settings("other", lease(TWO)).lease()).isEqualTo(TWO);
-        assertThat(configured.settings("other", lease(TWO)).maximumHold()).isEqualTo(ONE);
-        assertThat(configured.settings("other", LockSettings.NONE)).isEqualTo(all(ONE));
+        ConfiguredLocks configured = new ConfiguredLocks(allSettings(ONE_SECOND), Map.of("named", lease(THREE_SECONDS)));
+        assertThat(configured.settings("named", allSettings(TWO_SECONDS)).lease()).isEqualTo(THREE_SECONDS);
+        assertThat(configured.settings("named", allSettings(TWO_SECONDS)).maximumHold()).isEqualTo(TWO_SECONDS);
+        assertThat(configured.settings("other", lease(TWO_SECONDS)).lease()).isEqualTo(TWO_SECONDS);
+        assertThat(configured.settings("other", lease(TWO_SECONDS)).maximumHold()).isEqualTo(ONE_SECOND);
+        assertThat(configured.settings("other", LockSettings.NONE)).isEqualTo(allSettings(ONE_SECOND));
     }
 
     @Test
     void retrySettingsOverrideLessSpecificWait() {
-        LockSettings wait = new LockSettings(null, THREE, null, null, null, null, null, null, null, null);
+        LockSettings wait = new LockSettings(null, THREE_SECONDS, null, null, null, null, null, null, null, null);
         LockSettings retries = new LockSettings(null, null, null, 5, null, null, null, null, null, null);
-        LockSettings interval = new LockSettings(null, null, ONE, null, null, null, null, null, null, null);
-        assertThat(retries.over(wait).waitAtMost()).isNull();
-        assertThat(interval.over(wait).waitAtMost()).isNull();
-        assertThat(LockSettings.NONE.over(wait).waitAtMost()).isEqualTo(THREE);
-        assertThat(wait.over(retries).waitAtMost()).isEqualTo(THREE);
-        assertThat(retries.over(LockOptions.defaults().withWaitAtMost(THREE)).waitAtMost())
+        LockSettings interval = new LockSettings(null, null, ONE_SECOND, null, null, null, null, null, null, null);
+        assertThat(retries.withDefaults(wait).waitAtMost()).isNull();
+        assertThat(interval.withDefaults(wait).waitAtMost()).isNull();
+        assertThat(LockSettings.NONE.withDefaults(wait).waitAtMost()).isEqualTo(THREE_SECONDS);
+        assertThat(wait.withDefaults(retries).waitAtMost()).isEqualTo(THREE_SECONDS);
+        assertThat(retries.withDefaults(LockOptions.defaults().withWaitAtMost(THREE_SECONDS)).waitAtMost())
                 .isNull();
     }
 
@@ -48,7 +48,7 @@ class LockSettingsTests {
         return new LockSettings(lease, null, null, null, null, null, null, null, null, null);
     }
 
-    private static LockSettings all(Duration duration) {
+    private static LockSettings allSettings(Duration duration) {
         return new LockSettings(
                 duration,
                 duration,

@@ -52,7 +52,7 @@ class OperationWithOtherAdviceTests {
                 .run(app -> {
                     Worker worker = app.getBean(Worker.class);
                     CompletableFuture<Void> work = new CompletableFuture<>();
-                    CompletableFuture<Void> first = worker.holds(work);
+                    CompletableFuture<Void> first = worker.holdTurn(work);
                     CompletableFuture<String> result = worker.async();
                     AtomicOperationExecutor executor = app.getBean(AtomicOperationExecutor.class);
                     await().until(() -> executor.operations().size() == 2);
@@ -158,7 +158,7 @@ class OperationWithOtherAdviceTests {
         }
 
         @AtomicOperation
-        CompletableFuture<Void> holds(CompletableFuture<Void> work) {
+        CompletableFuture<Void> holdTurn(CompletableFuture<Void> work) {
             return work;
         }
 

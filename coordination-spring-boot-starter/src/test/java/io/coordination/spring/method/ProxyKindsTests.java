@@ -38,14 +38,14 @@ class ProxyKindsTests {
     enum ProxyKind {
         CLASS(Desk.class, true),
         GENERIC_INTERFACE(Desk.class, false),
-        LAZY_BEHIND_A_GENERIC_INTERFACE(LazyDesk.class, false),
+        LAZY_GENERIC_INTERFACE(LazyDesk.class, false),
         INHERITED_METHODS(InheritingDesk.class, false),
         ANNOTATED_INTERFACE(PlainDesk.class, true),
-        ANNOTATED_INTERFACE_OF_A_PROXY(PlainDesk.class, false),
-        SCOPE_WITH_A_PROXY_OF_THE_CLASS(ClassScoped.class, true),
-        SCOPE_WITH_A_PROXY_OF_INTERFACES(InterfaceScoped.class, false),
-        CLIENT_OF_SPRING(SpringClient.class, true),
-        CLIENT_OF_THE_JDK(JdkClient.class, false);
+        ANNOTATED_INTERFACE_JDK_PROXY(PlainDesk.class, false),
+        SCOPED_CLASS_PROXY(ClassScoped.class, true),
+        SCOPED_INTERFACE_PROXY(InterfaceScoped.class, false),
+        SPRING_CLIENT(SpringClient.class, true),
+        JDK_CLIENT(JdkClient.class, false);
 
         final Class<?> bean;
         final boolean proxyTargetClass;
@@ -82,7 +82,7 @@ class ProxyKindsTests {
                     port.lead(new Order(11));
                     app.getBean(CrossInstanceSynchronizer.class).publish("orders", new Order(12));
 
-                    await().untilAsserted(() -> assertThat(calls.all)
+                    await().untilAsserted(() -> assertThat(calls.entries)
                             .containsExactly(
                                     "lock 8 under \"order\" [8]",
                                     "operate 9 in pay:9",
@@ -126,7 +126,7 @@ class ProxyKindsTests {
     /** Records each call, with the lock and operation under which it ran. */
     static class CallRecorder {
 
-        final List<String> all = new CopyOnWriteArrayList<>();
+        final List<String> entries = new CopyOnWriteArrayList<>();
         private final DistributedLockManager locks;
         private final AtomicOperationExecutor operations;
 
@@ -142,7 +142,7 @@ class ProxyKindsTests {
                     .orElse("");
             String operation =
                     operations.current().map(context -> " in " + context.id()).orElse("");
-            all.add(method + " " + order.id() + lock + operation);
+            entries.add(method + " " + order.id() + lock + operation);
         }
     }
 

@@ -92,7 +92,7 @@ class ReactiveOperationTests {
             assertThat(executor.counts().running()).isEqualTo(1);
             subscriber.cancel();
             await().until(() -> executor.operations().isEmpty());
-            assertThat(feed.notes()).containsExactly("undone a CANCELLED");
+            assertThat(feed.events()).containsExactly("undone a CANCELLED");
         });
     }
 
@@ -100,14 +100,14 @@ class ReactiveOperationTests {
     void errorIsSignaledAfterRollback() {
         run((feed, executor) -> {
             assertThatThrownBy(() -> feed.mono("a", () -> Mono.error(new IOException("mono failed")))
-                            .doOnError(failure -> feed.notes().add("notified"))
+                            .doOnError(failure -> feed.events().add("notified"))
                             .block(TIMEOUT))
                     .hasRootCauseMessage("mono failed");
             assertThatThrownBy(() -> feed.flux(
                                     "b",
                                     () -> Flux.concat(Flux.just("value"), Flux.error(new IOException("flux failed"))))
-                            .doOnNext(feed.notes()::add)
-                            .doOnError(failure -> feed.notes().add("notified"))
+                            .doOnNext(feed.events()::add)
+                            .doOnError(failure -> feed.events().add("notified"))
                             .blockLast(TIMEOUT))
                     .hasRootCauseMessage("flux failed");
             assertThatThrownBy(() -> feed.mono("c", () -> {
@@ -115,7 +115,7 @@ class ReactiveOperationTests {
                             })
                             .block(TIMEOUT))
                     .hasMessage("thrown");
-            assertThat(feed.notes())
+            assertThat(feed.events())
                     .containsExactly(
                             "undone a FAILED", "notified", "value", "undone b FAILED", "notified", "undone c FAILED");
         });
@@ -129,18 +129,18 @@ class ReactiveOperationTests {
             AtomicOperationExecutor executor = app.getBean(AtomicOperationExecutor.class);
             VirtualTime time = app.getBean(VirtualTime.class);
             Mono<String> mono = work.asMono()
-                    .doOnRequest(any -> time.advance(Duration.ofMillis(50)))
-                    .doOnCancel(() -> feed.notes().add("mono cancelled"));
+                    .doOnRequest(demand -> time.advance(Duration.ofMillis(50)))
+                    .doOnCancel(() -> feed.events().add("mono cancelled"));
             Flux<String> flux = values.asFlux()
-                    .doOnRequest(any -> time.advance(Duration.ofMillis(50)))
-                    .doOnCancel(() -> feed.notes().add("flux cancelled"));
+                    .doOnRequest(demand -> time.advance(Duration.ofMillis(50)))
+                    .doOnCancel(() -> feed.events().add("flux cancelled"));
 
-            assertThatThrownBy(() -> feed.briefMono(() -> mono).block(TIMEOUT))
+            assertThatThrownBy(() -> feed.monoWithShortTimeout(() -> mono).block(TIMEOUT))
                     .isInstanceOf(OperationTimeoutException.class);
-            assertThatThrownBy(() -> feed.briefFlux(() -> flux).blockLast(TIMEOUT))
+            assertThatThrownBy(() -> feed.fluxWithShortTimeout(() -> flux).blockLast(TIMEOUT))
                     .isInstanceOf(OperationTimeoutException.class);
             await().until(() -> executor.operations().isEmpty());
-            assertThat(feed.notes()).containsExactly("mono cancelled", "undone", "flux cancelled", "undone");
+            assertThat(feed.events()).containsExactly("mono cancelled", "undone", "flux cancelled", "undone");
         });
     }
 
@@ -155,7 +155,7 @@ class ReactiveOperationTests {
                             () -> Mono.fromCallable(() -> {
                                         inside.countDown();
                                         awaitUninterruptibly(release);
-                                        feed.notes().add("call returned");
+                                        feed.events().add("call returned");
                                         return "late";
                                     })
                                     .subscribeOn(Schedulers.boundedElastic()))
@@ -163,9 +163,9 @@ class ReactiveOperationTests {
             inside.await();
             mono.dispose();
             await().until(() -> executor.operations().isEmpty());
-            assertThat(feed.notes()).containsExactly("undone a CANCELLED");
+            assertThat(feed.events()).containsExactly("undone a CANCELLED");
             release.countDown();
-            await().until(() -> feed.notes().size() == 2);
+            await().until(() -> feed.events().size() == 2);
         });
     }
 
@@ -186,19 +186,19 @@ class ReactiveOperationTests {
         run((feed, executor) -> {
             Disposable mono = feed.mono(
                             "a",
-                            () -> work.asMono().doOnCancel(() -> feed.notes().add("work cancelled")))
+                            () -> work.asMono().doOnCancel(() -> feed.events().add("work cancelled")))
                     .subscribe();
             await().until(() -> work.currentSubscriberCount() == 1);
             mono.dispose();
             await().until(() -> executor.operations().isEmpty());
             Disposable flux = feed.flux(
                             "b",
-                            () -> values.asFlux().doOnCancel(() -> feed.notes().add("work cancelled")))
+                            () -> values.asFlux().doOnCancel(() -> feed.events().add("work cancelled")))
                     .subscribe();
             await().until(() -> values.currentSubscriberCount() == 1);
             flux.dispose();
             await().until(() -> executor.operations().isEmpty());
-            assertThat(feed.notes())
+            assertThat(feed.events())
                     .containsExactly("work cancelled", "undone a CANCELLED", "work cancelled", "undone b CANCELLED");
         });
     }
@@ -208,16 +208,16 @@ class ReactiveOperationTests {
         run((feed, executor) -> {
             Disposable first = feed.mono("a", work::asMono).subscribe();
             await().until(() -> executor.counts().running() == 1);
-            Mono<String> noted = Mono.just("ran").doOnNext(feed.notes()::add);
-            Disposable mono = feed.mono("b", () -> noted).subscribe();
-            Disposable flux = feed.flux("c", noted::flux).subscribe();
+            Mono<String> recording = Mono.just("ran").doOnNext(feed.events()::add);
+            Disposable mono = feed.mono("b", () -> recording).subscribe();
+            Disposable flux = feed.flux("c", recording::flux).subscribe();
             assertThat(executor.operations()).hasSize(3);
             mono.dispose();
             flux.dispose();
             await().until(() -> executor.operations().size() == 1);
             work.tryEmitValue("done");
             await().until(() -> executor.operations().isEmpty());
-            assertThat(feed.notes()).isEmpty();
+            assertThat(feed.events()).isEmpty();
             assertThat(output).doesNotContain("onErrorDropped");
             await().until(first::isDisposed);
         });
@@ -236,7 +236,7 @@ class ReactiveOperationTests {
                                             .then(Mono.error(new IOException("outer failed"))))
                             .block(TIMEOUT))
                     .hasRootCauseMessage("outer failed");
-            assertThat(feed.notes())
+            assertThat(feed.events())
                     .containsExactly("undone outer FAILED", "undone values OUTER_FAILED", "undone inner OUTER_FAILED");
         });
     }
@@ -271,9 +271,9 @@ class ReactiveOperationTests {
             // subscriber
             Mono<String> holder = feed.keyed("k", work::asMono);
             Mono<String> waiter = feed.keyed("k", () -> Mono.just("keyed"));
-            Mono<Sinks.EmitResult> end = Mono.fromCallable(() -> work.tryEmitValue("first"));
-            Mono<String> all = Mono.zip(holder, waiter, end).map(each -> each.getT1() + " " + each.getT2());
-            assertThat(feed.mono("outer", () -> all).block(TIMEOUT)).isEqualTo("first keyed");
+            Mono<Sinks.EmitResult> releaseHolder = Mono.fromCallable(() -> work.tryEmitValue("first"));
+            Mono<String> combined = Mono.zip(holder, waiter, releaseHolder).map(tuple -> tuple.getT1() + " " + tuple.getT2());
+            assertThat(feed.mono("outer", () -> combined).block(TIMEOUT)).isEqualTo("first keyed");
         });
     }
 
@@ -281,9 +281,9 @@ class ReactiveOperationTests {
     void nestedPublishersWithSameKeyDoNotOverlap() {
         run((feed, executor) -> {
             Supplier<Mono<String>> part = () -> Mono.just("part")
-                    .doOnNext(value -> feed.notes().add("begins"))
+                    .doOnNext(value -> feed.events().add("begins"))
                     .delayElement(Duration.ofMillis(20))
-                    .doOnNext(value -> feed.notes().add("ends"));
+                    .doOnNext(value -> feed.events().add("ends"));
             feed.mono(
                             "outer",
                             () -> Mono.zip(
@@ -291,7 +291,7 @@ class ReactiveOperationTests {
                                             feed.proxy().keyed("k", part))
                                     .map(Object::toString))
                     .block(TIMEOUT);
-            assertThat(feed.notes()).containsExactly("begins", "ends", "begins", "ends");
+            assertThat(feed.events()).containsExactly("begins", "ends", "begins", "ends");
         });
     }
 
@@ -317,7 +317,7 @@ class ReactiveOperationTests {
                             .contextWrite(context -> context.put("user", "ann"))
                             .block(TIMEOUT))
                     .hasRootCauseMessage("failed for ann");
-            assertThat(feed.notes()).containsExactly("undone for ann");
+            assertThat(feed.events()).containsExactly("undone for ann");
         });
     }
 
@@ -342,26 +342,26 @@ class ReactiveOperationTests {
         });
     }
 
-    private interface Check {
+    private interface Scenario {
         void run(Feed feed, AtomicOperationExecutor executor) throws Exception;
     }
 
-    private static void run(Check check) {
+    private static void run(Scenario scenario) {
         OperationContexts.with(Feed.class)
-                .run(app -> check.run(app.getBean(Feed.class), app.getBean(AtomicOperationExecutor.class)));
+                .run(app -> scenario.run(app.getBean(Feed.class), app.getBean(AtomicOperationExecutor.class)));
     }
 
     static class Feed {
 
-        private final List<String> notes = new CopyOnWriteArrayList<>();
+        private final List<String> events = new CopyOnWriteArrayList<>();
         private final ObjectProvider<Feed> self;
 
         Feed(ObjectProvider<Feed> self) {
             this.self = self;
         }
 
-        List<String> notes() {
-            return notes;
+        List<String> events() {
+            return events;
         }
 
         Feed proxy() {
@@ -379,21 +379,21 @@ class ReactiveOperationTests {
         }
 
         void undo(String name, Object body, io.coordination.operation.RollbackContext context) {
-            notes.add("undone " + name + " " + context.reason());
+            events.add("undone " + name + " " + context.reason());
         }
 
         @AtomicOperation(timeout = "50ms", rollback = "undoAfterTimeout")
-        Mono<String> briefMono(Supplier<Mono<String>> body) {
+        Mono<String> monoWithShortTimeout(Supplier<Mono<String>> body) {
             return body.get();
         }
 
         @AtomicOperation(timeout = "50ms", rollback = "undoAfterTimeout")
-        Flux<String> briefFlux(Supplier<Flux<String>> body) {
+        Flux<String> fluxWithShortTimeout(Supplier<Flux<String>> body) {
             return body.get();
         }
 
         private void undoAfterTimeout() {
-            notes.add("undone");
+            events.add("undone");
         }
 
         @AtomicOperation
@@ -418,7 +418,7 @@ class ReactiveOperationTests {
 
         Mono<Void> undoContextual() {
             return Mono.deferContextual(context -> {
-                notes.add("undone for " + context.get("user"));
+                events.add("undone for " + context.get("user"));
                 return Mono.empty();
             });
         }

@@ -24,58 +24,58 @@ class RollbackMethodTests {
 
     @Test
     void rollbackReceivesArgumentsAndReason() {
-        OperationContexts.with(Till.class).run(app -> {
-            Till till = app.getBean(Till.class);
-            assertThatThrownBy(() -> till.withArguments("a", 1)).hasMessage("failed a");
-            assertThatThrownBy(() -> till.withContext("b", 2)).hasMessage("failed b");
-            assertThatThrownBy(() -> till.withCause("c", 3)).hasMessage("failed c");
-            assertThatThrownBy(() -> till.withContextOnly("d", 4)).hasMessage("failed d");
-            assertThatThrownBy(() -> till.withNothing("e", 5)).hasMessage("failed e");
-            assertThat(till.notes())
+        OperationContexts.with(Checkout.class).run(app -> {
+            Checkout checkout = app.getBean(Checkout.class);
+            assertThatThrownBy(() -> checkout.withArguments("a", 1)).hasMessage("failed a");
+            assertThatThrownBy(() -> checkout.withContext("b", 2)).hasMessage("failed b");
+            assertThatThrownBy(() -> checkout.withCause("c", 3)).hasMessage("failed c");
+            assertThatThrownBy(() -> checkout.withContextOnly("d", 4)).hasMessage("failed d");
+            assertThatThrownBy(() -> checkout.withNothing("e", 5)).hasMessage("failed e");
+            assertThat(checkout.events())
                     .containsExactly("a1", "b2 FAILED 1", "c3 failed c", "Checkout.withContextOnly", "nothing");
         });
     }
 
     @Test
     void successfulMethodIsNotRolledBack() {
-        OperationContexts.with(Till.class).run(app -> {
-            assertThat(app.getBean(Till.class).succeeds("a")).isEqualTo("a");
-            assertThat(app.getBean(Till.class).notes()).isEmpty();
+        OperationContexts.with(Checkout.class).run(app -> {
+            assertThat(app.getBean(Checkout.class).succeeds("a")).isEqualTo("a");
+            assertThat(app.getBean(Checkout.class).events()).isEmpty();
         });
     }
 
     @Test
     void failingRollbackIsRetriedAndDoesNotHideOriginalFailure() {
-        OperationContexts.with(Till.class).run(app -> {
-            Till till = app.getBean(Till.class);
-            assertThatThrownBy(() -> till.undoneOnSecondAttempt("a")).hasMessage("failed a");
-            assertThat(till.notes()).containsExactly("attempt 1", "attempt 2");
-            assertThatThrownBy(() -> till.neverUndone("b"))
+        OperationContexts.with(Checkout.class).run(app -> {
+            Checkout checkout = app.getBean(Checkout.class);
+            assertThatThrownBy(() -> checkout.undoneOnSecondAttempt("a")).hasMessage("failed a");
+            assertThat(checkout.events()).containsExactly("attempt 1", "attempt 2");
+            assertThatThrownBy(() -> checkout.neverUndone("b"))
                     .hasMessage("failed b")
                     .satisfies(failure -> assertThat(failure.getSuppressed())
-                            .anySatisfy(undone -> assertThat(undone).hasMessageContaining("cannot undo b")));
+                            .anySatisfy(suppressed -> assertThat(suppressed).hasMessageContaining("cannot undo b")));
         });
     }
 
     @Test
     void asynchronousRollbackIsAwaited() {
-        OperationContexts.with(Till.class).run(app -> {
-            Till till = app.getBean(Till.class);
-            assertThatThrownBy(() -> till.undoneByStage("a")).hasMessage("failed a");
-            assertThatThrownBy(() -> till.undoneByMono("b")).hasMessage("failed b");
-            assertThatThrownBy(() -> till.undoneByFailedStage("c"))
+        OperationContexts.with(Checkout.class).run(app -> {
+            Checkout checkout = app.getBean(Checkout.class);
+            assertThatThrownBy(() -> checkout.undoneByStage("a")).hasMessage("failed a");
+            assertThatThrownBy(() -> checkout.undoneByMono("b")).hasMessage("failed b");
+            assertThatThrownBy(() -> checkout.undoneByFailedStage("c"))
                     .satisfies(failure -> assertThat(failure.getSuppressed())
-                            .anySatisfy(undone -> assertThat(undone).hasMessageContaining("stage of c")));
-            assertThat(till.notes()).containsExactly("stage of a", "mono of b");
+                            .anySatisfy(suppressed -> assertThat(suppressed).hasMessageContaining("stage of c")));
+            assertThat(checkout.events()).containsExactly("stage of a", "mono of b");
         });
     }
 
     @Test
     void nestedOperationsAreRolledBackInReverseOrder() {
-        OperationContexts.with(Till.class, Order.class).run(app -> {
+        OperationContexts.with(Checkout.class, Order.class).run(app -> {
             assertThatThrownBy(() -> app.getBean(Order.class).failsAfter("1", "2"))
                     .hasMessage("order failed");
-            assertThat(app.getBean(Till.class).notes())
+            assertThat(app.getBean(Checkout.class).events())
                     .containsExactly("order", "2 OUTER_FAILED 2", "1 OUTER_FAILED 1");
             assertThat(app.getBean(AtomicOperationExecutor.class).operations()).isEmpty();
         });
@@ -104,25 +104,25 @@ class RollbackMethodTests {
             assertThat(AopUtils.isJdkDynamicProxy(book)).isTrue();
             assertThatThrownBy(book::writeUndoneByInterface).hasMessage("failed");
             assertThatThrownBy(book::writeUndoneByClass).hasMessage("failed");
-            assertThat(book.notes()).containsExactly("in a transaction: true", "in a transaction: false");
+            assertThat(book.events()).containsExactly("in a transaction: true", "in a transaction: false");
         });
     }
 
     @Test
     void finalRollbackMethodRunsOnTarget() {
-        OperationContexts.with(Till.class).run(app -> {
-            Till till = app.getBean(Till.class);
-            assertThatThrownBy(() -> till.undoneByFinal("a")).hasMessage("failed a");
-            assertThat(till.notes()).containsExactly("final a");
+        OperationContexts.with(Checkout.class).run(app -> {
+            Checkout checkout = app.getBean(Checkout.class);
+            assertThatThrownBy(() -> checkout.undoneByFinal("a")).hasMessage("failed a");
+            assertThat(checkout.events()).containsExactly("final a");
         });
     }
 
-    static class Till {
+    static class Checkout {
 
-        private final List<String> notes = new ArrayList<>();
+        private final List<String> events = new ArrayList<>();
 
-        List<String> notes() {
-            return notes;
+        List<String> events() {
+            return events;
         }
 
         @AtomicOperation(rollback = "undoArguments")
@@ -131,7 +131,7 @@ class RollbackMethodTests {
         }
 
         void undoArguments(String id, int amount) {
-            notes.add(id + amount);
+            events.add(id + amount);
         }
 
         @AtomicOperation(rollback = "undoContext")
@@ -140,7 +140,7 @@ class RollbackMethodTests {
         }
 
         void undoContext(String id, int amount, RollbackContext context) {
-            notes.add(id + amount + " " + context.reason() + " " + context.attempt());
+            events.add(id + amount + " " + context.reason() + " " + context.attempt());
         }
 
         @AtomicOperation(rollback = "undoCause")
@@ -149,7 +149,7 @@ class RollbackMethodTests {
         }
 
         void undoCause(String id, Number amount, Throwable cause) {
-            notes.add(id + amount + " " + cause.getMessage());
+            events.add(id + amount + " " + cause.getMessage());
         }
 
         @AtomicOperation(rollback = "undoContextOnly")
@@ -158,7 +158,7 @@ class RollbackMethodTests {
         }
 
         private void undoContextOnly(RollbackContext context) {
-            notes.add(context.name());
+            events.add(context.name());
         }
 
         @AtomicOperation(rollback = "undoNothing")
@@ -167,7 +167,7 @@ class RollbackMethodTests {
         }
 
         private String undoNothing() {
-            notes.add("nothing");
+            events.add("nothing");
             return "ignored";
         }
 
@@ -182,7 +182,7 @@ class RollbackMethodTests {
         }
 
         void undoSecondTime(RollbackContext context) {
-            notes.add("attempt " + context.attempt());
+            events.add("attempt " + context.attempt());
             if (context.attempt() < 2) {
                 throw new IllegalStateException("not yet");
             }
@@ -203,7 +203,7 @@ class RollbackMethodTests {
         }
 
         CompletionStage<Void> undoByStage(String id) {
-            return CompletableFuture.runAsync(() -> notes.add("stage of " + id));
+            return CompletableFuture.runAsync(() -> events.add("stage of " + id));
         }
 
         @AtomicOperation(rollback = "undoByMono")
@@ -212,7 +212,7 @@ class RollbackMethodTests {
         }
 
         Mono<Void> undoByMono(String id) {
-            return Mono.fromRunnable(() -> notes.add("mono of " + id));
+            return Mono.fromRunnable(() -> events.add("mono of " + id));
         }
 
         @AtomicOperation(rollback = "undoByFailedStage", rollbackAttempts = 1)
@@ -230,7 +230,7 @@ class RollbackMethodTests {
         }
 
         final void undoFinal(String id) {
-            notes.add("final " + id);
+            events.add("final " + id);
         }
 
         @AtomicOperation(id = "#id", rollback = "undoPart")
@@ -239,27 +239,27 @@ class RollbackMethodTests {
         }
 
         void undoPart(String id, RollbackContext context) {
-            notes.add(id + " " + context.reason() + " " + context.result());
+            events.add(id + " " + context.reason() + " " + context.result());
         }
     }
 
     static class Order {
 
-        private final Till till;
+        private final Checkout checkout;
 
-        Order(Till till) {
-            this.till = till;
+        Order(Checkout checkout) {
+            this.checkout = checkout;
         }
 
         @AtomicOperation(rollback = "undo")
         void failsAfter(String first, String second) {
-            till.part(first);
-            till.part(second);
+            checkout.part(first);
+            checkout.part(second);
             throw new IllegalStateException("order failed");
         }
 
         void undo() {
-            till.notes().add("order");
+            checkout.events().add("order");
         }
     }
 
@@ -273,11 +273,11 @@ class RollbackMethodTests {
 
         @Transactional
         protected void undoInSuperclass(String id) {
-            note("undone " + id);
+            record("undone " + id);
         }
 
         /** Records the text together with the name of the method whose transaction is active. */
-        void note(String text) {
+        void record(String text) {
             String transaction = TransactionSynchronizationManager.getCurrentTransactionName();
             String method = transaction == null ? null : transaction.substring(transaction.lastIndexOf('.') + 1);
             jdbc.update("insert into entry values (?)", text + " in " + method);
@@ -293,31 +293,31 @@ class RollbackMethodTests {
         @AtomicOperation(rollback = "undo")
         @Transactional
         public void transfer(String id) {
-            note("done " + id);
+            record("done " + id);
             throw new IllegalStateException("failed " + id);
         }
 
         @Transactional
         void undo(String id, RollbackContext context) {
             assertThat(context.reason()).isEqualTo(Reason.FAILED);
-            note("undone " + id);
+            record("undone " + id);
         }
 
         @AtomicOperation(rollback = "undoPrivately")
         @Transactional
         public void transferUndoneByPrivateMethod(String id) {
-            note("done " + id);
+            record("done " + id);
             throw new IllegalStateException("failed " + id);
         }
 
         private void undoPrivately(String id) {
-            note("undone " + id);
+            record("undone " + id);
         }
 
         @AtomicOperation(rollback = "undoInSuperclass")
         @Transactional
         public void transferUndoneInSuperclass(String id) {
-            note("done " + id);
+            record("done " + id);
             throw new IllegalStateException("failed " + id);
         }
 
@@ -335,12 +335,12 @@ class RollbackMethodTests {
 
         void undoByInterface();
 
-        List<String> notes();
+        List<String> events();
     }
 
     static class Ledger implements Book {
 
-        private final List<String> notes = new ArrayList<>();
+        private final List<String> events = new ArrayList<>();
 
         @Override
         @AtomicOperation(rollback = "undoByInterface")
@@ -357,21 +357,21 @@ class RollbackMethodTests {
         @Override
         @Transactional
         public void undoByInterface() {
-            note();
+            record();
         }
 
         @Transactional
         public void undoByClass() {
-            note();
+            record();
         }
 
         @Override
-        public List<String> notes() {
-            return notes;
+        public List<String> events() {
+            return events;
         }
 
-        private void note() {
-            notes.add("in a transaction: " + TransactionSynchronizationManager.isActualTransactionActive());
+        private void record() {
+            events.add("in a transaction: " + TransactionSynchronizationManager.isActualTransactionActive());
         }
     }
 }

@@ -16,8 +16,8 @@ class SchedulerLockTests {
     @Test
     void callIsSkippedWhileLockIsHeld() {
         LockContext.with(Jobs.class).run(app -> {
-            try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.named("invoices"))) {
-                elsewhere.ensureHeld();
+            try (Lease competingLease = app.getBean(DistributedLockManager.class).acquire(Resource.named("invoices"))) {
+                competingLease.ensureHeld();
                 app.getBean(Jobs.class).sendInvoices();
             }
             assertThat(app.getBean(Jobs.class).runs()).isZero();

@@ -48,12 +48,12 @@ class SeveralLocksCallTests {
     void blockingCallReentersKeysAndFailsIfOneIsLost() {
         run((bank, locks) -> {
             bank.blocking("b", "a", () -> {
-                Lease both = locks.current().orElseThrow();
+                Lease lease = locks.current().orElseThrow();
                 bank.blocking(
                         "b",
                         "c",
                         () -> assertThat(locks.current().orElseThrow().token())
-                                .isEqualTo(both.byResource().get(B).token()));
+                                .isEqualTo(lease.byResource().get(B).token()));
                 assertThat(held(locks)).containsExactlyInAnyOrder(A, B);
             });
             assertThatExceptionOfType(LeaseLostException.class)
@@ -188,11 +188,11 @@ class SeveralLocksCallTests {
                     for (Resource stale : List.of(A, B)) {
                         assertThatExceptionOfType(StaleTokenException.class)
                                 .isThrownBy(() -> app.getBean(Bank.class).blocking("a", "b", () -> {
-                                    Lease both = locks.current().orElseThrow();
+                                    Lease lease = locks.current().orElseThrow();
                                     guard.shutOut(
-                                            stale, both.byResource().get(stale).token());
+                                            stale, lease.byResource().get(stale).token());
                                     app.getBean(TransactionTemplate.class)
-                                            .executeWithoutResult(status -> guard.check(both));
+                                            .executeWithoutResult(status -> guard.check(lease));
                                 }))
                                 .withMessageContaining(stale.toString());
                     }

@@ -139,8 +139,8 @@ class StageCallTests {
     @Test
     void busyLockFailsOrSkipsAsConfigured() {
         run((app, jobs, locks) -> {
-            try (Lease elsewhere = locks.acquire(Resource.named("job"))) {
-                elsewhere.ensureHeld();
+            try (Lease competingLease = locks.acquire(Resource.named("job"))) {
+                competingLease.ensureHeld();
                 assertThatThrownBy(() -> jobs.future(() -> work)).isInstanceOf(LockNotAcquiredException.class);
                 assertThat(jobs.skippedVoid()).isCompletedWithValue(null);
                 assertThat(jobs.skippedOptional().toCompletableFuture()).isCompletedWithValue(Optional.empty());
@@ -153,12 +153,12 @@ class StageCallTests {
         return work;
     }
 
-    private static void run(Check check) {
+    private static void run(Scenario scenario) {
         LockContext.with(Jobs.class, JumpingTime.class)
-                .run(app -> check.run(app, app.getBean(Jobs.class), app.getBean(DistributedLockManager.class)));
+                .run(app -> scenario.run(app, app.getBean(Jobs.class), app.getBean(DistributedLockManager.class)));
     }
 
-    private interface Check {
+    private interface Scenario {
         void run(AssertableApplicationContext app, Jobs jobs, DistributedLockManager locks) throws Exception;
     }
 

@@ -56,7 +56,7 @@ class StageOperationTests {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.future(() -> work);
             List<String> seen = new CopyOnWriteArrayList<>();
-            CompletableFuture<String> notified = result.whenComplete((value, failure) -> seen.addAll(jobs.notes()));
+            CompletableFuture<String> notified = result.whenComplete((value, failure) -> seen.addAll(jobs.events()));
             IOException failure = new IOException("failed");
             work.completeExceptionally(failure);
             assertThat(OperationContexts.failureOf(notified)).isSameAs(failure);
@@ -71,7 +71,7 @@ class StageOperationTests {
                 throw new IllegalStateException("thrown");
             });
             assertThat(OperationContexts.failureOf(result)).hasMessage("thrown");
-            assertThat(jobs.notes()).containsExactly("undone");
+            assertThat(jobs.events()).containsExactly("undone");
             assertThat(OperationContexts.failureOf(jobs.future(() -> null)))
                     .hasMessageContaining("returned null instead of a stage");
         });
@@ -81,22 +81,22 @@ class StageOperationTests {
     void canceledOperationIsRolledBackAfterWorkEnds() {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.future(() -> {
-                executor.current().orElseThrow().onCancel(() -> jobs.notes().add("cancel requested"));
+                executor.current().orElseThrow().onCancel(() -> jobs.events().add("cancel requested"));
                 return work;
             });
             assertThat(result.cancel(true)).isTrue();
             assertThatThrownBy(result::get).isInstanceOf(OperationCancelledException.class);
-            await().untilAsserted(() -> assertThat(jobs.notes()).containsExactly("cancel requested"));
+            await().untilAsserted(() -> assertThat(jobs.events()).containsExactly("cancel requested"));
             assertThat(executor.counts().running()).isEqualTo(1);
             work.complete("late");
-            await().untilAsserted(() -> assertThat(jobs.notes()).containsExactly("cancel requested", "undone"));
+            await().untilAsserted(() -> assertThat(jobs.events()).containsExactly("cancel requested", "undone"));
         });
     }
 
     @Test
     void slowStageTimesOut() {
         run((jobs, executor) -> {
-            CompletableFuture<String> result = jobs.brief(() -> work);
+            CompletableFuture<String> result = jobs.withShortTimeout(() -> work);
             assertThat(OperationContexts.failureOf(result)).isInstanceOf(OperationTimeoutException.class);
             work.complete("late");
             await().until(() -> executor.operations().isEmpty());
@@ -115,26 +115,26 @@ class StageOperationTests {
         });
     }
 
-    private interface Check {
+    private interface Scenario {
         void run(Jobs jobs, AtomicOperationExecutor executor) throws Exception;
     }
 
-    private static void run(Check check) {
+    private static void run(Scenario scenario) {
         OperationContexts.with(Jobs.class)
-                .run(app -> check.run(app.getBean(Jobs.class), app.getBean(AtomicOperationExecutor.class)));
+                .run(app -> scenario.run(app.getBean(Jobs.class), app.getBean(AtomicOperationExecutor.class)));
     }
 
     static class Jobs {
 
-        private final List<String> notes = new CopyOnWriteArrayList<>();
+        private final List<String> events = new CopyOnWriteArrayList<>();
         private final ObjectProvider<Jobs> self;
 
         Jobs(ObjectProvider<Jobs> self) {
             this.self = self;
         }
 
-        List<String> notes() {
-            return notes;
+        List<String> events() {
+            return events;
         }
 
         Jobs proxy() {
@@ -152,12 +152,12 @@ class StageOperationTests {
         }
 
         @AtomicOperation(timeout = "50ms")
-        CompletableFuture<String> brief(Supplier<CompletableFuture<String>> body) {
+        CompletableFuture<String> withShortTimeout(Supplier<CompletableFuture<String>> body) {
             return body.get();
         }
 
         private void undo() {
-            notes.add("undone");
+            events.add("undone");
         }
     }
 }

@@ -43,8 +43,8 @@ class SynchronousCallTests {
     @Test
     void busyLockFailsCallWithoutRunningMethod() {
         LockContext.with(Desk.class).run(app -> {
-            try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.of("desk", "1"))) {
-                elsewhere.ensureHeld();
+            try (Lease competingLease = app.getBean(DistributedLockManager.class).acquire(Resource.of("desk", "1"))) {
+                competingLease.ensureHeld();
                 assertThatThrownBy(() -> app.getBean(Desk.class).run("1", () -> "ran"))
                         .isInstanceOf(LockNotAcquiredException.class)
                         .hasMessageContaining("desk");
@@ -65,7 +65,7 @@ class SynchronousCallTests {
                             desk.run("1", () -> locks.current().orElseThrow().token())));
             assertThat((List<?>) tokens)
                     .hasSize(2)
-                    .satisfies(both -> assertThat(both.get(0)).isEqualTo(both.get(1)));
+                    .satisfies(pair -> assertThat(pair.get(0)).isEqualTo(pair.get(1)));
             assertThat(locks.locks()).isEmpty();
         });
     }
@@ -101,8 +101,8 @@ class SynchronousCallTests {
     void composedAnnotationIsSupported() {
         LockContext.with(Desk.class).run(app -> {
             assertThat(app.getBean(Desk.class).composed("7")).isEqualTo(Resource.of("order", "7"));
-            try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.of("order", "7"))) {
-                elsewhere.ensureHeld();
+            try (Lease competingLease = app.getBean(DistributedLockManager.class).acquire(Resource.of("order", "7"))) {
+                competingLease.ensureHeld();
                 assertThat(app.getBean(Desk.class).composedOrSkipped("7")).isEmpty();
             }
         });
@@ -111,8 +111,8 @@ class SynchronousCallTests {
     @Test
     void busyLockSkipsCallIfConfigured() {
         LockContext.with(Desk.class).run(app -> {
-            try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.named("skipped"))) {
-                elsewhere.ensureHeld();
+            try (Lease competingLease = app.getBean(DistributedLockManager.class).acquire(Resource.named("skipped"))) {
+                competingLease.ensureHeld();
                 assertThat(app.getBean(Desk.class).skippedOptional()).isEmpty();
                 app.getBean(Desk.class).skippedVoid();
                 assertThat(app.getBean(Desk.class).hasRun()).isFalse();
@@ -136,8 +136,8 @@ class SynchronousCallTests {
     @Test
     void interruptIsThrownIfMethodDeclaresIt() {
         LockContext.with(Desk.class).run(app -> {
-            try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.named("wait"))) {
-                elsewhere.ensureHeld();
+            try (Lease competingLease = app.getBean(DistributedLockManager.class).acquire(Resource.named("wait"))) {
+                competingLease.ensureHeld();
                 Thread.currentThread().interrupt();
                 assertThatThrownBy(() -> app.getBean(Desk.class).interruptible())
                         .isInstanceOf(InterruptedException.class);
@@ -149,8 +149,8 @@ class SynchronousCallTests {
     @Test
     void interruptStatusIsKeptIfMethodDoesNotDeclareIt() {
         LockContext.with(Desk.class).run(app -> {
-            try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.named("wait"))) {
-                elsewhere.ensureHeld();
+            try (Lease competingLease = app.getBean(DistributedLockManager.class).acquire(Resource.named("wait"))) {
+                competingLease.ensureHeld();
                 Thread.currentThread().interrupt();
                 assertThatThrownBy(() -> app.getBean(Desk.class).uninterruptible())
                         .isInstanceOf(CallInterruptedException.class)

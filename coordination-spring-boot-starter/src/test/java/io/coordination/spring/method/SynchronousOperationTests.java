@@ -135,7 +135,7 @@ class SynchronousOperationTests {
     @Test
     void slowMethodIsInterruptedAndTimesOut() {
         run((app, desk, executor) -> {
-            assertThatThrownBy(() -> desk.brief(() -> {
+            assertThatThrownBy(() -> desk.withShortTimeout(() -> {
                         new CountDownLatch(1).await();
                         return "";
                     }))
@@ -297,14 +297,14 @@ class SynchronousOperationTests {
         });
     }
 
-    private static void run(Check check) {
+    private static void run(Scenario scenario) {
         OperationContexts.with(Desk.class).withPropertyValues("desk.timeout=1h").run(app -> {
             assertThat(app).hasNotFailed();
-            check.run(app, app.getBean(Desk.class), app.getBean(AtomicOperationExecutor.class));
+            scenario.run(app, app.getBean(Desk.class), app.getBean(AtomicOperationExecutor.class));
         });
     }
 
-    private interface Check {
+    private interface Scenario {
         void run(AssertableApplicationContext app, Desk desk, AtomicOperationExecutor executor) throws Exception;
     }
 
@@ -398,7 +398,7 @@ class SynchronousOperationTests {
         }
 
         @AtomicOperation(timeout = "50ms")
-        Object brief(Callable<?> body) throws Exception {
+        Object withShortTimeout(Callable<?> body) throws Exception {
             return body.call();
         }
 

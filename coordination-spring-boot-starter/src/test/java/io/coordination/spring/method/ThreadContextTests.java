@@ -35,23 +35,23 @@ class ThreadContextTests {
 
     @Test
     void contextReachesMethodAndRollbackOnAnotherThread() {
-        OperationContexts.with(VirtualTime.class, Till.class).run(app -> {
-            Till till = app.getBean(Till.class);
-            assertThatThrownBy(till::charge).isInstanceOf(OperationTimeoutException.class);
-            assertThat(till.charged().get(30, TimeUnit.SECONDS)).isEqualTo("ada on " + Thread.currentThread());
-            assertThat(till.refunded().get(30, TimeUnit.SECONDS))
+        OperationContexts.with(VirtualTime.class, Checkout.class).run(app -> {
+            Checkout checkout = app.getBean(Checkout.class);
+            assertThatThrownBy(checkout::charge).isInstanceOf(OperationTimeoutException.class);
+            assertThat(checkout.charged().get(30, TimeUnit.SECONDS)).isEqualTo("ada on " + Thread.currentThread());
+            assertThat(checkout.refunded().get(30, TimeUnit.SECONDS))
                     .startsWith("ada on ")
-                    .isNotEqualTo(till.charged().join());
+                    .isNotEqualTo(checkout.charged().join());
         });
     }
 
-    static class Till {
+    static class Checkout {
 
         private final CompletableFuture<String> charged = new CompletableFuture<>();
         private final CompletableFuture<String> refunded = new CompletableFuture<>();
         private final VirtualTime time;
 
-        Till(VirtualTime time) {
+        Checkout(VirtualTime time) {
             this.time = time;
         }
 

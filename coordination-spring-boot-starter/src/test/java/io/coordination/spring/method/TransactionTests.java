@@ -84,7 +84,7 @@ class TransactionTests {
                     Sales sales = prepareSales(app);
                     JumpingTime time = app.getBean(JumpingTime.class);
                     DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-                    assertThatThrownBy(() -> app.getBean(Office.class).briefly(() -> {
+                    assertThatThrownBy(() -> app.getBean(Office.class).runLocked(() -> {
                                 Lease outer = locks.current().orElseThrow();
                                 sales.sellWithLongLease(() -> time.expire(outer));
                             }))
@@ -168,8 +168,8 @@ class TransactionTests {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             CompletableFuture<String> work = new CompletableFuture<>();
             CompletableFuture<String> result = transaction(app).execute(status -> {
-                CompletableFuture<String> pending = sales.later(work);
-                CompletableFuture<String> quick = sales.later(CompletableFuture.completedFuture("quick"));
+                CompletableFuture<String> pending = sales.sellAsync(work);
+                CompletableFuture<String> quick = sales.sellAsync(CompletableFuture.completedFuture("quick"));
                 assertThat(quick).isCompletedWithValue("quick");
                 assertThat(locks.locks()).hasSize(1);
                 return pending;
@@ -213,7 +213,7 @@ class TransactionTests {
     static class Office {
 
         @WithLock("office")
-        void briefly(Runnable body) {
+        void runLocked(Runnable body) {
             body.run();
         }
     }
@@ -228,30 +228,30 @@ class TransactionTests {
 
         @WithLock(name = "probed", key = "@probe.moment()")
         @Transactional
-        public void sellProbed(Runnable andThen) {
-            andThen.run();
+        public void sellProbed(Runnable callback) {
+            callback.run();
         }
 
         // This lease is long enough to survive the time jump that expires the other leases
         @WithLock(name = "long", lease = "300d", maximumHold = "300d")
         @Transactional
-        public void sellWithLongLease(Runnable andThen) {
+        public void sellWithLongLease(Runnable callback) {
             insert();
-            andThen.run();
+            callback.run();
         }
 
         @WithLock("sale")
         @Transactional
-        public void sell(Runnable andThen) {
+        public void sell(Runnable callback) {
             insert();
-            andThen.run();
+            callback.run();
         }
 
         @WithLock("brief")
         @Transactional
-        public void sellBriefly(Runnable andThen) {
+        public void sellBriefly(Runnable callback) {
             insert();
-            andThen.run();
+            callback.run();
         }
 
         @WithLock("sale")
@@ -260,7 +260,7 @@ class TransactionTests {
         }
 
         @WithLock("sale")
-        public CompletableFuture<String> later(CompletableFuture<String> work) {
+        public CompletableFuture<String> sellAsync(CompletableFuture<String> work) {
             return work;
         }
 

@@ -35,7 +35,7 @@ class JournalMetersTests {
         try (ConfigurableApplicationContext beans = new SpringApplicationBuilder(Application.class)
                         .web(WebApplicationType.NONE)
                         .run();
-                DurableOperations operations = inVirtualTime(beans)) {
+                DurableOperations operations = createWithVirtualTime(beans)) {
             JournalMeters.bind(operations, registry);
             Object unused =
                     operations.define("charge", String.class, Void.class).register();
@@ -53,7 +53,7 @@ class JournalMetersTests {
         }
     }
 
-    private DurableOperations inVirtualTime(ApplicationContext beans) {
+    private DurableOperations createWithVirtualTime(ApplicationContext beans) {
         Duration second = Duration.ofSeconds(1);
         return new DurableOperations(new JournalContext(
                 new JournalSettings(Duration.ofSeconds(10), second, 1_024, 1, second, second),

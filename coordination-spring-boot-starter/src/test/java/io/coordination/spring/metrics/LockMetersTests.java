@@ -26,7 +26,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 class LockMetersTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
-    private static final LockOptions ONCE = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
+    private static final LockOptions NO_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
 
     private final MeterRegistry registry = new SimpleMeterRegistry();
     private final LockMeters meters = new LockMeters();
@@ -102,7 +102,7 @@ class LockMetersTests {
         meters.bindTo(registry);
 
         Lease lease = locks.acquire(SEAT);
-        assertThat(locks.tryAcquire(SEAT, ONCE)).isEmpty();
+        assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isEmpty();
         lease.close();
 
         assertThat(acquired("busy")).isEqualTo(1);

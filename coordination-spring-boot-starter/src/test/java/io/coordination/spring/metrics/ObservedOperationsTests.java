@@ -58,7 +58,7 @@ class ObservedOperationsTests {
                         .withId("order-7")
                         .withPriority(Priority.HIGH));
 
-        OperationObservationContext context = recording.only();
+        OperationObservationContext context = recording.singleStopped();
         Observation observation = current.get();
         assertThat(observation).isNotNull();
         assertThat(observation.getContext()).isSameAs(context);
@@ -89,7 +89,7 @@ class ObservedOperationsTests {
         }
         request.stop();
 
-        assertThat(recording.only().getParentObservation()).isSameAs(request);
+        assertThat(recording.singleStopped().getParentObservation()).isSameAs(request);
     }
 
     @Test
@@ -117,7 +117,7 @@ class ObservedOperationsTests {
 
         assertThatThrownBy(() -> operations().execute(failing)).hasMessage("no truck");
 
-        OperationObservationContext context = recording.only();
+        OperationObservationContext context = recording.singleStopped();
         assertThat(current).hasSize(3).allSatisfy(actual -> {
             assertThat(actual).isNotNull();
             assertThat(actual.getContext()).isSameAs(context);
@@ -162,8 +162,8 @@ class ObservedOperationsTests {
 
         operations(custom).execute(ship());
 
-        assertThat(recording.only().getName()).isEqualTo("work");
-        assertThat(recording.only().getLowCardinalityKeyValue("region")).isEqualTo(KeyValue.of("region", "eu"));
+        assertThat(recording.singleStopped().getName()).isEqualTo("work");
+        assertThat(recording.singleStopped().getLowCardinalityKeyValue("region")).isEqualTo(KeyValue.of("region", "eu"));
     }
 
     @Test
@@ -174,7 +174,7 @@ class ObservedOperationsTests {
         operations().execute(ship());
 
         await().untilAsserted(() -> assertThat(timerCount()).isEqualTo(1));
-        assertThat(recording.only().operation()).isEqualTo("ship");
+        assertThat(recording.singleStopped().operation()).isEqualTo("ship");
         assertThat(timerCount()).isEqualTo(1);
         assertThat(registry.get("coordination.operation.active")
                         .tags("executor", "box", "name", "ship", "priority", "medium")
@@ -215,7 +215,7 @@ class ObservedOperationsTests {
         queued.settled().join();
         release.countDown();
 
-        assertThat(recording.only().operation()).isEqualTo("first");
+        assertThat(recording.singleStopped().operation()).isEqualTo("first");
         assertThat(recording.started).isEqualTo(recording.stopped);
     }
 
@@ -253,7 +253,7 @@ class ObservedOperationsTests {
         final List<OperationObservationContext> started = new CopyOnWriteArrayList<>();
         final List<OperationObservationContext> stopped = new CopyOnWriteArrayList<>();
 
-        OperationObservationContext only() {
+        OperationObservationContext singleStopped() {
             await().until(() -> !stopped.isEmpty());
             assertThat(stopped).hasSize(1);
             return stopped.get(0);

@@ -3,8 +3,8 @@ package io.coordination.spring.websocket;
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.spring.websocket.Chats.Browser;
-import io.coordination.spring.websocket.Chats.Links;
+import io.coordination.spring.websocket.ChatInstances.Browser;
+import io.coordination.spring.websocket.ChatInstances.LinkMode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,14 +22,14 @@ import org.springframework.messaging.simp.user.SimpUserRegistry;
 @ExtendWith(OutputCaptureExtension.class)
 class FirstFramesTests {
     @RegisterExtension
-    final Chats chats = new Chats();
+    final ChatInstances chats = new ChatInstances();
 
     @ParameterizedTest
     @EnumSource
-    void newInstanceKnowsRemoteUsersWhenReady(Links links, CapturedOutput output) throws Exception {
-        Browser ada = browserOfFirstInstance(links);
+    void newInstanceKnowsRemoteUsersWhenReady(LinkMode linkMode, CapturedOutput output) throws Exception {
+        Browser ada = browserOfFirstInstance(linkMode);
 
-        chats.start("b", links, Runner.class);
+        chats.start("b", linkMode, Runner.class);
 
         eventually(() -> assertThat(ada.received).containsExactlyInAnyOrder("1 user", "for ada"));
         assertThat(output).doesNotContain("has not received the subscriptions");
@@ -37,15 +37,15 @@ class FirstFramesTests {
 
     @Test
     void frameSentDuringStartupWaitsForSubscriptions() throws Exception {
-        Browser ada = browserOfFirstInstance(Links.THROUGH_STORE);
+        Browser ada = browserOfFirstInstance(LinkMode.THROUGH_STORE);
 
-        chats.start("b", Links.THROUGH_STORE, EarlySender.class);
+        chats.start("b", LinkMode.THROUGH_STORE, EarlySender.class);
 
         eventually(() -> assertThat(ada.received).containsExactly("early"));
     }
 
-    private Browser browserOfFirstInstance(Links links) throws Exception {
-        var a = chats.start("a", links, Object.class);
+    private Browser browserOfFirstInstance(LinkMode linkMode) throws Exception {
+        var a = chats.start("a", linkMode, Object.class);
         Browser ada = chats.connect(a, "ada").subscribe("/topic/news").subscribe("/user/queue/notes");
         ada.awaitProbe(a, "/topic/news");
         ada.awaitProbe(a, "/user/ada/queue/notes");

@@ -4,8 +4,8 @@ import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.channel.Channel;
-import io.coordination.spring.websocket.Chats.Browser;
-import io.coordination.spring.websocket.Chats.Links;
+import io.coordination.spring.websocket.ChatInstances.Browser;
+import io.coordination.spring.websocket.ChatInstances.LinkMode;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -33,15 +33,15 @@ class LastFramesTests {
     private static final String PADDING = " ".repeat(4_000);
 
     @RegisterExtension
-    final Chats chats = new Chats();
+    final ChatInstances chats = new ChatInstances();
 
     @ParameterizedTest
     @CsvSource({"DIRECT,graceful,false", "THROUGH_STORE,immediate,false", "LISTED,immediate,true"})
-    void framesAboutClosedSessionsReachAnotherInstance(Links links, String shutdown, boolean hasBrokerExecutor)
+    void framesAboutClosedSessionsReachAnotherInstance(LinkMode linkMode, String shutdown, boolean hasBrokerExecutor)
             throws Exception {
-        var remaining = chats.start("a", links, Object.class);
+        var remaining = chats.start("a", linkMode, Object.class);
         var stopping = chats.start(
-                "b", links, Presence.class, "server.shutdown=" + shutdown, "chat.broker-executor=" + hasBrokerExecutor);
+                "b", linkMode, Presence.class, "server.shutdown=" + shutdown, "chat.broker-executor=" + hasBrokerExecutor);
         Browser ada = chats.connect(remaining, "ada").subscribe("/topic/presence");
         ada.awaitProbe(stopping, "/topic/presence");
         for (int i = 0; i < SESSIONS; i++) {
@@ -55,8 +55,8 @@ class LastFramesTests {
 
     @Test
     void shutdownWaitsForAsyncListener() throws Exception {
-        var remaining = chats.start("a", Links.DIRECT, Object.class);
-        var stopping = chats.start("b", Links.DIRECT, SlowPresence.class);
+        var remaining = chats.start("a", LinkMode.DIRECT, Object.class);
+        var stopping = chats.start("b", LinkMode.DIRECT, SlowPresence.class);
         Browser ada = chats.connect(remaining, "ada").subscribe("/topic/presence");
         ada.awaitProbe(stopping, "/topic/presence");
         chats.connect(stopping, "bob");

@@ -8,8 +8,8 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Guarantee;
 import io.coordination.causal.PublishOptions;
 import io.coordination.causal.Subscriber;
-import io.coordination.spring.websocket.Chats.Browser;
-import io.coordination.spring.websocket.Chats.Links;
+import io.coordination.spring.websocket.ChatInstances.Browser;
+import io.coordination.spring.websocket.ChatInstances.LinkMode;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -29,15 +29,15 @@ class ListenerFramesTests {
     private static final String DURABLE = "coordination.messages.topics.orders.publish=durable";
 
     @RegisterExtension
-    final Chats chats = new Chats();
+    final ChatInstances chats = new ChatInstances();
 
     private ConfigurableApplicationContext a;
     private ConfigurableApplicationContext b;
     private Browser ada;
 
     private void start(Class<?> listeners) throws Exception {
-        a = chats.start("a", Links.DIRECT, listeners, DURABLE);
-        b = chats.start("b", Links.DIRECT, listeners, DURABLE);
+        a = chats.start("a", LinkMode.DIRECT, listeners, DURABLE);
+        b = chats.start("b", LinkMode.DIRECT, listeners, DURABLE);
         ada = browser(a);
     }
 
@@ -73,13 +73,13 @@ class ListenerFramesTests {
 
     @Test
     void duplicatingListenerIsReportedOnce(CapturedOutput output) throws Exception {
-        start(Duplicating.class);
+        start(DuplicatingListeners.class);
         for (var instance : List.of(a, b)) {
             var unused = instance.getBean(CrossInstanceSynchronizer.class)
                     .subscribe(Subscriber.of(
                                     "sales",
                                     String.class,
-                                    message -> Chats.template(instance).convertAndSend("/topic/sales", "api"))
+                                    message -> ChatInstances.template(instance).convertAndSend("/topic/sales", "api"))
                             .withName("api"));
         }
 
@@ -95,7 +95,7 @@ class ListenerFramesTests {
 
     @Test
     void nonDuplicatingSendersCauseNoWarning(CapturedOutput output) throws Exception {
-        start(SendingOnce.class);
+        start(NonDuplicatingListeners.class);
         Browser secondTab = browser(b);
 
         publish("sales", "sale");
@@ -110,7 +110,7 @@ class ListenerFramesTests {
         assertThat(warnedListeners(output)).isEmpty();
     }
 
-    record Duplicating(SimpMessagingTemplate template) {
+    record DuplicatingListeners(SimpMessagingTemplate template) {
         @CausalListener(topic = "sales", name = "board")
         public void show(String sale) {
             template.convertAndSend("/topic/sales", sale);
@@ -122,7 +122,7 @@ class ListenerFramesTests {
         }
     }
 
-    record SendingOnce(SimpMessagingTemplate template, Environment environment) {
+    record NonDuplicatingListeners(SimpMessagingTemplate template, Environment environment) {
         @CausalListener("sales")
         public void show(String sale) {
             template.convertAndSend("/topic/sales", sale, LocalBrowsers.ONLY);

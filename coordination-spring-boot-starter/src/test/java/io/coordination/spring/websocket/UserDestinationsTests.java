@@ -3,8 +3,8 @@ package io.coordination.spring.websocket;
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.spring.websocket.Chats.Browser;
-import io.coordination.spring.websocket.Chats.Links;
+import io.coordination.spring.websocket.ChatInstances.Browser;
+import io.coordination.spring.websocket.ChatInstances.LinkMode;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,7 +12,7 @@ import org.springframework.util.StringUtils;
 
 class UserDestinationsTests {
     @RegisterExtension
-    final Chats chats = new Chats();
+    final ChatInstances chats = new ChatInstances();
 
     /**
      * The broker sees the browser's destination and Spring's translation of it in any order, so a test with a single
@@ -28,8 +28,8 @@ class UserDestinationsTests {
             "chat.separator=" + separator,
             "chat.receive-in-order=" + isOrdered
         };
-        var a = chats.start("a", Links.DIRECT, Object.class, properties);
-        var b = chats.start("b", Links.DIRECT, Object.class, properties);
+        var a = chats.start("a", LinkMode.DIRECT, Object.class, properties);
+        var b = chats.start("b", LinkMode.DIRECT, Object.class, properties);
         String users = StringUtils.trimTrailingCharacter(prefix, '/');
         Browser eavesdropper =
                 chats.connect(a, "eve").subscribe(users + "/user0" + queue).subscribe("/end");
@@ -38,7 +38,7 @@ class UserDestinationsTests {
             String user = "user" + i;
             Browser browser = chats.connect(a, user).subscribe(users + queue);
             browser.awaitProbe(b, users + "/" + user + queue);
-            Chats.template(b).convertAndSendToUser(user, queue, "for " + user);
+            ChatInstances.template(b).convertAndSendToUser(user, queue, "for " + user);
             eventually(() -> assertThat(browser.received).containsExactly("for " + user));
         }
 

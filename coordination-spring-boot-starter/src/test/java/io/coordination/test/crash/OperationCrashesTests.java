@@ -114,7 +114,7 @@ class OperationCrashesTests {
 
         /** This operation is not durable; only its steps are. */
         @AtomicOperation(name = "buyIgnoringFailures")
-        public void insist(Order order) {
+        public void buyIgnoringFailures(Order order) {
             Throwable unused = catchThrowable(() -> steps.reserve(order));
             unused = catchThrowable(() -> steps.charge(order));
             unused = catchThrowable(() -> transactions.executeWithoutResult(
@@ -207,7 +207,7 @@ class OperationCrashesTests {
     @ParameterizedTest
     @CsvSource({"reserve, reserve release", "charge, reserve charge refund release"})
     void bodyThatCatchesTheCrashCannotContinue(String step, String expected) {
-        crashes.crashAfter(step, () -> shop.insist(order));
+        crashes.crashAfter(step, () -> shop.buyIgnoringFailures(order));
         crashes.recover();
 
         assertThat(events).containsExactly(expected.split(" "));

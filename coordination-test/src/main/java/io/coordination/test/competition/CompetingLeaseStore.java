@@ -86,20 +86,20 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
         LeaseRequest request = original.permit() == null ? original : original.only(original.permit());
         LeaseRelease acquisition = new LeaseRelease(request.resource(), request.ticket());
         ApplicationLease lease = new ApplicationLease(request, reply);
-        AcquireAnswer answer = monitor.within(() -> {
+        AcquireAnswer answer = monitor.call(() -> {
             waiting.add(acquisition);
             if (isDisconnected) {
                 return new AcquireAnswer.Unknown(outageError());
             }
-            HeldLock whole = wholeLockOf(request.resource());
-            AcquireAnswer result = whole == null || whole.resource.equals(request.resource())
+            HeldLock wholeLock = wholeLockOf(request.resource());
+            AcquireAnswer result = wholeLock == null || wholeLock.resource.equals(request.resource())
                     ? acquireFromStore(request)
                     : new AcquireAnswer.Busy(LockOptions.LONGEST, OTHER.toString());
             if (result instanceof AcquireAnswer.Granted) {
                 waiting.remove(acquisition);
                 applicationLeases.put(request.resource(), lease);
             } else {
-                yieldLock(whole != null ? whole : otherInstanceLocks.get(request.resource()));
+                yieldLock(wholeLock != null ? wholeLock : otherInstanceLocks.get(request.resource()));
             }
             return result;
         });
@@ -112,7 +112,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
 
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-        if (monitor.within(() -> isDisconnected)) {
+        if (monitor.call(() -> isDisconnected)) {
             reply.accept(new RenewAnswer.Unknown(outageError()));
         } else {
             store.renew(request, reply);
@@ -123,7 +123,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
         store.release(resource, ticket, reply);
-        monitor.change(() -> {
+        monitor.run(() -> {
             waiting.remove(new LeaseRelease(resource, ticket));
             applicationLeases.computeIfPresent(
                     resource, (key, lease) -> lease.request.ticket().equals(ticket) ? null : lease);
@@ -173,7 +173,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     void holdPermits(Resource lock, int count) {
         List<Resource> permits = Permits.first(count, lock);
         releaseAll(lock);
-        monitor.change(() -> {
+        monitor.run(() -> {
             awaitReleaseOf(lock);
             partiallyHeld.add(lock);
             permits.forEach(permit -> otherInstanceLocks.put(permit, claim(permit, List.of(), true)));
@@ -181,7 +181,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     }
 
     private void awaitReleaseOf(Resource lock) {
-        if (!monitor.await(() -> applicationLeases.keySet().stream().noneMatch(Permits.of(lock)))) {
+        if (!monitor.await(() -> applicationLeases.keySet().stream().noneMatch(Permits.matcher(lock)))) {
             throw new IllegalStateException("The application holds the lock " + lock
                     + " and does not release it, so the other instance cannot hold it."
                     + " Let the other instance hold the lock before the application requests it, or take it away.");
@@ -191,11 +191,11 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     /** Takes the lock away once the application holds it. */
     HeldLock takeAway(Resource resource) {
         return take(resource, true, () -> {
-            if (!monitor.await(() -> applicationLeases.keySet().stream().anyMatch(Permits.of(resource))
+            if (!monitor.await(() -> applicationLeases.keySet().stream().anyMatch(Permits.matcher(resource))
                     || wholeLockOf(resource) != null)) {
                 throw new IllegalStateException("The application does not hold the lock " + resource
                         + ", so the other instance cannot take it away. The application holds "
-                        + TakenLocks.describe(applicationLeases.keySet())
+                        + LockRecorder.describe(applicationLeases.keySet())
                         + ". Take it away while the method runs: from code that the method calls, or on another"
                         + " thread.");
             }
@@ -210,12 +210,12 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
 
     private HeldLock take(Resource resource, boolean failsFast, Runnable precondition) {
         List<ApplicationLease> revokedLeases = new ArrayList<>();
-        HeldLock held = monitor.within(() -> {
+        HeldLock held = monitor.call(() -> {
             precondition.run();
             applicationLeases.keySet().stream()
-                    .filter(Permits.of(resource))
+                    .filter(Permits.matcher(resource))
                     .toList()
-                    .forEach(each -> revokedLeases.add(applicationLeases.remove(each)));
+                    .forEach(leased -> revokedLeases.add(applicationLeases.remove(leased)));
             revokedLeases.forEach(revoked -> revoked.isRevoked = true);
             HeldLock taken =
                     otherInstanceLocks.computeIfAbsent(resource, free -> claim(resource, revokedLeases, failsFast));
@@ -248,29 +248,29 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     }
 
     void release(HeldLock held) {
-        if (monitor.within(() -> otherInstanceLocks.remove(held.resource, held))) {
+        if (monitor.call(() -> otherInstanceLocks.remove(held.resource, held))) {
             store.release(held.resource, held.ticket, released -> {});
             // The store does not know the waiters for the lock's other permits
-            monitor.within(this::awaitedResources).stream()
-                    .filter(Permits.of(held.resource))
+            monitor.call(this::awaitedResources).stream()
+                    .filter(Permits.matcher(held.resource))
                     .forEach(this::notifyListeners);
         }
     }
 
     /** Releases a lock and all its permits. */
     void releaseAll(Resource lock) {
-        monitor.within(() -> List.copyOf(otherInstanceLocks.values())).stream()
-                .filter(held -> Permits.of(lock).test(held.resource))
+        monitor.call(() -> List.copyOf(otherInstanceLocks.values())).stream()
+                .filter(held -> Permits.matcher(lock).test(held.resource))
                 .forEach(this::release);
-        monitor.change(() -> partiallyHeld.remove(lock));
+        monitor.run(() -> partiallyHeld.remove(lock));
     }
 
     /** Releases the lock as soon as the application waits for it, after running a final action. */
     void releaseWhenRequested(HeldLock held, Executable beforeRelease) {
-        monitor.change(() -> {
+        monitor.run(() -> {
             held.failsFast = false;
             held.beforeRelease = beforeRelease;
-            if (awaitedResources().stream().anyMatch(Permits.of(held.resource))) {
+            if (awaitedResources().stream().anyMatch(Permits.matcher(held.resource))) {
                 yieldLock(held);
             }
         });
@@ -292,12 +292,12 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
 
     /** Makes the store unavailable to the application. */
     void disconnect() {
-        monitor.change(() -> isDisconnected = true);
+        monitor.run(() -> isDisconnected = true);
     }
 
     /** Ends the outage, and wakes all waiters. */
     void reconnect() {
-        Set<Resource> awaitedResources = monitor.within(() -> {
+        Set<Resource> awaitedResources = monitor.call(() -> {
             isDisconnected = false;
             return awaitedResources();
         });
@@ -306,8 +306,8 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
 
     /** Releases all locks of the other instance, and waits for its running tasks. */
     void end() {
-        monitor.within(() -> List.copyOf(otherInstanceLocks.values())).forEach(this::release);
-        monitor.change(partiallyHeld::clear);
+        monitor.call(() -> List.copyOf(otherInstanceLocks.values())).forEach(this::release);
+        monitor.run(partiallyHeld::clear);
         tasks.awaitAll();
     }
 
@@ -318,7 +318,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
      * no caller, and are not counted.
      */
     boolean isWaitFutile(Resource resource, int permits) {
-        return monitor.within(() -> {
+        return monitor.call(() -> {
             if (partiallyHeld.contains(resource)) {
                 return isDisconnected || otherInstanceLocks.keySet().containsAll(Permits.first(permits, resource));
             }
@@ -330,6 +330,6 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     }
 
     Set<Resource> heldByApplication() {
-        return monitor.within(() -> Set.copyOf(applicationLeases.keySet()));
+        return monitor.call(() -> Set.copyOf(applicationLeases.keySet()));
     }
 }

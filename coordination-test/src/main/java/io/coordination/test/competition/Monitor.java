@@ -21,7 +21,7 @@ final class Monitor {
         this.timeout = timeout;
     }
 
-    <T extends @Nullable Object> T within(Supplier<T> step) {
+    <T extends @Nullable Object> T call(Supplier<T> step) {
         lock.lock();
         try {
             return step.get();
@@ -31,8 +31,8 @@ final class Monitor {
         }
     }
 
-    void change(Runnable step) {
-        boolean unused = within(() -> {
+    void run(Runnable step) {
+        boolean unused = call(() -> {
             step.run();
             return true;
         });
@@ -40,7 +40,7 @@ final class Monitor {
 
     /** Waits for a condition, and returns whether it was met before the timeout. */
     boolean await(BooleanSupplier condition) {
-        return within(() -> {
+        return call(() -> {
             long remaining = timeout.toNanos();
             try {
                 while (!condition.getAsBoolean() && remaining > 0) {

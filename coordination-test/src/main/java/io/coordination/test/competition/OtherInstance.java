@@ -31,7 +31,7 @@ import org.junit.jupiter.api.function.Executable;
 public final class OtherInstance {
 
     private final CompetingLeaseStore leaseStore;
-    private final TakenLocks taken;
+    private final LockRecorder recorder;
     private final Supplier<@Nullable InstanceCoordinator> coordinator;
     private final Set<String> ledGroups = ConcurrentHashMap.newKeySet();
 
@@ -41,9 +41,9 @@ public final class OtherInstance {
      * @param coordinator supplies the application's coordinator, or null if it is not known
      */
     OtherInstance(
-            CompetingLeaseStore leaseStore, TakenLocks taken, Supplier<@Nullable InstanceCoordinator> coordinator) {
+            CompetingLeaseStore leaseStore, LockRecorder recorder, Supplier<@Nullable InstanceCoordinator> coordinator) {
         this.leaseStore = leaseStore;
-        this.taken = taken;
+        this.recorder = recorder;
         this.coordinator = coordinator;
     }
 
@@ -214,7 +214,7 @@ public final class OtherInstance {
      * @param call the code to run; its exception is rethrown if the assertion holds
      */
     public void assertLocked(String name, Object key, Executable call) {
-        taken.verify(Resource.of(name, key.toString()), call);
+        recorder.verify(Resource.of(name, key.toString()), call);
     }
 
     /**
@@ -236,9 +236,9 @@ public final class OtherInstance {
     public void assertLocked(String name, Object key) {
         Resource expected = Resource.of(name, key.toString());
         Set<Resource> held = leaseStore.heldByApplication();
-        if (held.stream().noneMatch(Permits.of(expected))) {
+        if (held.stream().noneMatch(Permits.matcher(expected))) {
             throw new AssertionError("Expected the application to have the lock " + expected + " now, but it has "
-                    + TakenLocks.describe(held) + ".");
+                    + LockRecorder.describe(held) + ".");
         }
     }
 
@@ -247,6 +247,6 @@ public final class OtherInstance {
         reconnects();
         Set.copyOf(ledGroups).forEach(this::stepsDown);
         leaseStore.end();
-        taken.reset();
+        recorder.reset();
     }
 }

@@ -27,27 +27,27 @@ class OtherInstanceConfiguration {
     }
 
     @Bean
-    TakenLocks otherInstanceTakenLocks() {
-        return new TakenLocks(Monitor.DEFAULT_TIMEOUT);
+    LockRecorder otherInstanceTakenLocks() {
+        return new LockRecorder(Monitor.DEFAULT_TIMEOUT);
     }
 
     @Bean
     OtherInstance otherInstance(
-            CompetingLeaseStore arbiter,
-            TakenLocks taken,
+            CompetingLeaseStore leaseStore,
+            LockRecorder recorder,
             ObjectProvider<InstanceCoordinator> coordinators,
             ConfigurableApplicationContext application) {
         // A test may close its application before the other instance is reset.
-        return new OtherInstance(arbiter, taken, () -> application.isActive() ? coordinators.getIfUnique() : null);
+        return new OtherInstance(leaseStore, recorder, () -> application.isActive() ? coordinators.getIfUnique() : null);
     }
 
     @Bean
-    static BeanPostProcessor otherInstanceImpatience(ObjectProvider<CompetingLeaseStore> arbiter) {
+    static BeanPostProcessor otherInstanceImpatience(ObjectProvider<CompetingLeaseStore> leaseStore) {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
                 return bean instanceof DistributedLockManager locks
-                        ? FailFastInvocationHandler.decorate(locks, arbiter.getObject())
+                        ? FailFastInvocationHandler.decorate(locks, leaseStore.getObject())
                         : bean;
             }
         };

@@ -24,12 +24,12 @@ final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallb
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        Object unused = participant(OtherInstance.class, context);
+        Object unused = getOrCreate(OtherInstance.class, context);
     }
 
     @Override
     public void afterEach(ExtensionContext context) {
-        participant(OtherInstance.class, context).reset();
+        getOrCreate(OtherInstance.class, context).reset();
     }
 
     /**
@@ -51,27 +51,27 @@ final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallb
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return participant(parameter.getParameter().getType(), context);
+        return getOrCreate(parameter.getParameter().getType(), context);
     }
 
     /**
      * Returns one object per test, unless the test class already has one. With Spring, there is one per application
      * context.
      */
-    private static <T> T participant(Class<T> type, ExtensionContext context) {
+    private static <T> T getOrCreate(Class<T> type, ExtensionContext context) {
         Store store = context.getStore(NAMESPACE);
         if (store.get(OtherInstance.class) == null) {
             if (usesSpring(context)) {
                 store.put(OtherInstance.class, OtherInstanceConfiguration.otherInstance(context));
             } else {
                 CompetingLeaseStore leaseStore = new CompetingLeaseStore(Monitor.DEFAULT_TIMEOUT);
-                TakenLocks taken = new TakenLocks(Monitor.DEFAULT_TIMEOUT);
+                LockRecorder recorder = new LockRecorder(Monitor.DEFAULT_TIMEOUT);
                 DistributedLockManager locks = new LockManagerBuilder()
                         .nodeId("application")
                         .store(leaseStore)
-                        .observer(taken)
+                        .observer(recorder)
                         .build();
-                store.put(OtherInstance.class, new OtherInstance(leaseStore, taken, () -> null));
+                store.put(OtherInstance.class, new OtherInstance(leaseStore, recorder, () -> null));
                 // Closed together with the extension store.
                 store.put(DistributedLockManager.class, FailFastInvocationHandler.decorate(locks, leaseStore));
             }

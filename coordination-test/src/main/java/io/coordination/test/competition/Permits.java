@@ -20,7 +20,7 @@ final class Permits {
     }
 
     /** Returns a predicate that matches the given lock and its permits. */
-    static Predicate<Resource> of(Resource lock) {
+    static Predicate<Resource> matcher(Resource lock) {
         return resource -> resource.equals(lock) || lockOf(resource).equals(lock);
     }
 

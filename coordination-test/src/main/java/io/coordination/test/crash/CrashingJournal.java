@@ -213,8 +213,8 @@ final class CrashingJournal implements Journal {
         }
 
         @Override
-        public boolean endWithCommit(End end, Consumer<Commit> sent) {
-            return !isCrashedAt(end) && transaction.endWithCommit(end, sent);
+        public boolean endWithCommit(End end, Consumer<Commit> onCommitResult) {
+            return !isCrashedAt(end) && transaction.endWithCommit(end, onCommitResult);
         }
 
         @Override

@@ -21,7 +21,7 @@ enum Exemption {
     WALL_CLOCKS(false, true) {
         @Override
         boolean applies(OccurredFaults faults) {
-            return faults.wallClocksTooFarApart && faults.floorsForgotten;
+            return faults.wallClocksTooFarApart && faults.floorsLost;
         }
     },
 
@@ -32,7 +32,7 @@ enum Exemption {
     BOTH_CLOCKS_LIE(true, false) {
         @Override
         boolean applies(OccurredFaults faults) {
-            return faults.setBackAndStoodStill;
+            return faults.clockSetBackAndStopped;
         }
     },
 
@@ -40,7 +40,7 @@ enum Exemption {
     TWO_LIVE_PROCESSES(true, true) {
         @Override
         boolean applies(OccurredFaults faults) {
-            return faults.twoLiveProcessesOfAVoter && !faults.fresh;
+            return faults.duplicateVoterProcess && !faults.fresh;
         }
     },
 
@@ -48,16 +48,16 @@ enum Exemption {
     FRESH_WITH_SURVIVOR(true, true) {
         @Override
         boolean applies(OccurredFaults faults) {
-            return faults.twoLiveProcessesOfAVoter && faults.fresh;
+            return faults.duplicateVoterProcess && faults.fresh;
         }
     };
 
     final boolean allowsTwoHolders;
-    final boolean allowsFallingTokens;
+    final boolean allowsDecreasingTokens;
 
-    Exemption(boolean allowsTwoHolders, boolean allowsFallingTokens) {
+    Exemption(boolean allowsTwoHolders, boolean allowsDecreasingTokens) {
         this.allowsTwoHolders = allowsTwoHolders;
-        this.allowsFallingTokens = allowsFallingTokens;
+        this.allowsDecreasingTokens = allowsDecreasingTokens;
     }
 
     abstract boolean applies(OccurredFaults faults);
@@ -66,18 +66,18 @@ enum Exemption {
     static final class OccurredFaults {
         boolean rateBeyondOnePercent;
         boolean wallClocksTooFarApart;
-        boolean floorsForgotten;
-        boolean setBackAndStoodStill;
-        boolean twoLiveProcessesOfAVoter;
+        boolean floorsLost;
+        boolean clockSetBackAndStopped;
+        boolean duplicateVoterProcess;
         boolean fresh;
 
         boolean allowsTwoHolders() {
             return Arrays.stream(values()).anyMatch(exemption -> exemption.allowsTwoHolders && exemption.applies(this));
         }
 
-        boolean allowsFallingTokens() {
+        boolean allowsDecreasingTokens() {
             return Arrays.stream(values())
-                    .anyMatch(exemption -> exemption.allowsFallingTokens && exemption.applies(this));
+                    .anyMatch(exemption -> exemption.allowsDecreasingTokens && exemption.applies(this));
         }
     }
 }

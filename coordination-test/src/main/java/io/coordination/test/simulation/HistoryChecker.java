@@ -34,11 +34,11 @@ final class HistoryChecker {
     private final Map<Resource, FencedRegister> registers = new HashMap<>();
     private @Nullable String violation;
 
-    private final Agenda agenda;
+    private final EventQueue eventQueue;
     private final @Nullable StringBuilder trace;
 
-    HistoryChecker(Agenda agenda, boolean traced) {
-        this.agenda = agenda;
+    HistoryChecker(EventQueue eventQueue, boolean traced) {
+        this.eventQueue = eventQueue;
         this.trace = traced ? new StringBuilder() : null;
     }
 
@@ -55,18 +55,18 @@ final class HistoryChecker {
         waiting.remove(process);
     }
 
-    void waits(SimulatedProcess process, Resource resource) {
-        waiting.put(process, new Wait(resource, agenda.now()));
+    void startedWaiting(SimulatedProcess process, Resource resource) {
+        waiting.put(process, new Wait(resource, eventQueue.now()));
     }
 
-    void stopsWaiting(SimulatedProcess process) {
+    void stoppedWaiting(SimulatedProcess process) {
         waiting.remove(process);
     }
 
     void granted(SimulatedProcess process, Lease lease, long requestedAt) {
         count("grants");
         log("%s acquires %s", process, lease);
-        history(lease.resource()).granted(lease.token(), requestedAt, agenda.now());
+        history(lease.resource()).granted(lease.token(), requestedAt, eventQueue.now());
         List<Lease> leases = held.get(process);
         if (leases != null) {
             leases.add(lease);
@@ -78,8 +78,8 @@ final class HistoryChecker {
         }
         Long last = lastToken.put(lease.resource(), lease.token().value());
         if (last != null && last >= lease.token().value()) {
-            reportUnlessExcused(
-                    occurredFaults.allowsFallingTokens(),
+            reportUnlessExempt(
+                    occurredFaults.allowsDecreasingTokens(),
                     "tokens that fell",
                     "the token of " + lease.resource() + " did not increase: " + lease.token() + " of " + process + " after " + last);
         }
@@ -90,7 +90,7 @@ final class HistoryChecker {
         boolean isHeld = lease.state() == LeaseState.HELD || lease.state() == LeaseState.AT_RISK;
         lease.close();
         if (isHeld) {
-            history(lease.resource()).released(lease.token(), agenda.now(), agenda.now());
+            history(lease.resource()).released(lease.token(), eventQueue.now(), eventQueue.now());
         }
     }
 
@@ -101,7 +101,7 @@ final class HistoryChecker {
         count(accepted ? "writes" : "writes fenced off");
     }
 
-    void violated(String message) {
+    void recordViolation(String message) {
         // A callback cannot throw, as its caller would catch the exception
         if (violation == null) {
             violation = message;
@@ -113,7 +113,7 @@ final class HistoryChecker {
     void check() {
         Map<Resource, Lease> holders = new HashMap<>();
         held.forEach((process, leases) -> {
-            if (process.machine.canAct()) {
+            if (process.machine.isRunning()) {
                 leases.removeIf(lease -> checkLease(lease, holders));
             }
         });
@@ -132,7 +132,7 @@ final class HistoryChecker {
         }
         Lease other = holders.put(lease.resource(), lease);
         if (other != null && !other.token().equals(lease.token())) {
-            reportUnlessExcused(
+            reportUnlessExempt(
                     occurredFaults.allowsTwoHolders(), "two holders", "two holders: " + other + " and " + lease);
         }
         return false;
@@ -144,7 +144,7 @@ final class HistoryChecker {
                 count("runs with " + exemption);
             }
         }
-        if (occurredFaults.allowsTwoHolders() || occurredFaults.allowsFallingTokens()) {
+        if (occurredFaults.allowsTwoHolders() || occurredFaults.allowsDecreasingTokens()) {
             return;
         }
         histories.forEach((resource, history) -> {
@@ -155,11 +155,11 @@ final class HistoryChecker {
         });
     }
 
-    private void reportUnlessExcused(boolean excused, String counter, String message) {
-        if (excused) {
+    private void reportUnlessExempt(boolean exempt, String counter, String message) {
+        if (exempt) {
             count(counter + ", not guaranteed");
         } else {
-            violated(message);
+            recordViolation(message);
         }
     }
 
@@ -173,7 +173,7 @@ final class HistoryChecker {
 
     void log(String format, @Nullable Object... arguments) {
         if (trace != null) {
-            trace.append(String.format("%,12d ms  ", agenda.now() / 1_000_000))
+            trace.append(String.format("%,12d ms  ", eventQueue.now() / 1_000_000))
                     .append(String.format(format, arguments))
                     .append('\n');
         }

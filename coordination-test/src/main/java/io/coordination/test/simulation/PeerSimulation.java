@@ -14,19 +14,19 @@ import java.util.SplittableRandom;
 public final class PeerSimulation {
 
     private static final long MILLIS = 1_000_000;
-    private static final long GRANT = SimulatedNodes.GRANT;
-    private static final long FAULTY_TIME = 40 * GRANT;
+    private static final long GRANT = SimulatedNodes.GRANT_NANOS;
+    private static final long FAULT_PHASE_NANOS = 40 * GRANT;
 
     /** Enough time to serve all waiters in turn, after the leases of dead processes have expired. */
-    private static final long HEALED_TIME = 60 * GRANT;
+    private static final long RECOVERY_PHASE_NANOS = 60 * GRANT;
 
     /** Voters retain unused records for up to four times the clock difference after the lease has expired. */
-    private static final long DRAINED_TIME = 4 * GRANT;
+    private static final long DRAIN_PHASE_NANOS = 4 * GRANT;
 
     private static final List<Resource> RESOURCES = List.of(Resource.named("report"), Resource.of("seat", "1"));
 
     private final SplittableRandom random;
-    private final Agenda agenda = new Agenda();
+    private final EventQueue eventQueue = new EventQueue();
     private final SimulatedNetwork network;
     private final HistoryChecker checker;
     private final SimulatedNodes nodes;
@@ -43,13 +43,13 @@ public final class PeerSimulation {
     public PeerSimulation(long seed, boolean traced) {
         this.random = new SplittableRandom(seed);
         SimulationSetting setting = SimulationSetting.draw(random);
-        this.checker = new HistoryChecker(agenda, traced);
+        this.checker = new HistoryChecker(eventQueue, traced);
         checker.occurredFaults.fresh = setting.fresh();
         checker.log("%s", setting);
         this.network = new SimulatedNetwork(
-                agenda, random.split(), setting.loss(), setting.duplication(), MILLIS * setting.delayMillis());
-        this.nodes = new SimulatedNodes(agenda, random.split(), setting, network, checker, this::scheduleNextRequest);
-        this.faults = new SimulatedFaults(agenda, random.split(), setting, network, nodes, checker);
+                eventQueue, random.split(), setting.loss(), setting.duplication(), MILLIS * setting.delayMillis());
+        this.nodes = new SimulatedNodes(eventQueue, random.split(), setting, network, checker, this::scheduleNextRequest);
+        this.faults = new SimulatedFaults(eventQueue, random.split(), setting, network, nodes, checker);
     }
 
     /**
@@ -59,7 +59,7 @@ public final class PeerSimulation {
     public void run() {
         nodes.names.forEach(nodes::start);
         faults.begin();
-        runUntil(FAULTY_TIME);
+        runUntil(FAULT_PHASE_NANOS);
         heal();
         checker.finish();
     }
@@ -67,7 +67,7 @@ public final class PeerSimulation {
     /** {@return the number of occurrences of each kind of event} */
     public Map<String, Integer> counts() {
         checker.counts.put("messages", (int) network.messages());
-        checker.counts.put("simulated seconds", (int) (agenda.now() / (1_000 * MILLIS)));
+        checker.counts.put("simulated seconds", (int) (eventQueue.now() / (1_000 * MILLIS)));
         return checker.counts;
     }
 
@@ -79,7 +79,7 @@ public final class PeerSimulation {
     // ---- phases
 
     private void runUntil(long end) {
-        while (agenda.next(end)) {
+        while (eventQueue.next(end)) {
             checker.check();
         }
     }
@@ -94,19 +94,19 @@ public final class PeerSimulation {
                 serveOnce(process, resource);
             }
         }
-        long end = agenda.now() + HEALED_TIME;
-        while (unserved > 0 && agenda.next(end)) {
+        long end = eventQueue.now() + RECOVERY_PHASE_NANOS;
+        while (unserved > 0 && eventQueue.next(end)) {
             checker.check();
         }
         if (unserved > 0) {
-            throw new SimulationViolation(unserved + " waiters were not served within " + HEALED_TIME / GRANT
+            throw new SimulationViolation(unserved + " waiters were not served within " + RECOVERY_PHASE_NANOS / GRANT
                     + " lease lengths after the faults had stopped");
         }
-        runUntil(agenda.now() + DRAINED_TIME);
-        nodes.running.values().forEach(PeerSimulation::requireNothingLeft);
+        runUntil(eventQueue.now() + DRAIN_PHASE_NANOS);
+        nodes.running.values().forEach(PeerSimulation::requireNoLeftoverState);
     }
 
-    private static void requireNothingLeft(SimulatedProcess process) {
+    private static void requireNoLeftoverState(SimulatedProcess process) {
         if (!process.locks.locks().isEmpty() || process.member.claims() > 0 || process.member.records() > 0) {
             throw new SimulationViolation(process + " has leftover state: " + process.locks.locks() + ", "
                     + process.member.claims() + " claims, " + process.member.records() + " records");
@@ -117,16 +117,16 @@ public final class PeerSimulation {
     private void serveOnce(SimulatedProcess process, Resource resource) {
         LockOptions longWait = LockOptions.defaults()
                 .withLease(Duration.ofNanos(GRANT))
-                .withWaitAtMost(Duration.ofNanos(2 * HEALED_TIME));
-        long requestedAt = agenda.now();
+                .withWaitAtMost(Duration.ofNanos(2 * RECOVERY_PHASE_NANOS));
+        long requestedAt = eventQueue.now();
         process.locks.acquireAsync(resource, longWait).whenComplete((lease, refused) -> {
             if (lease == null) {
-                checker.violated(process + " was refused after the faults had stopped: " + refused);
+                checker.recordViolation(process + " was refused after the faults had stopped: " + refused);
                 return;
             }
             unserved--;
             checker.granted(process, lease, requestedAt);
-            agenda.schedule(5 * MILLIS, () -> process.machine.act(() -> checker.close(lease)));
+            eventQueue.schedule(5 * MILLIS, () -> process.machine.execute(() -> checker.close(lease)));
         });
     }
 
@@ -136,7 +136,7 @@ public final class PeerSimulation {
         if (healed) {
             return;
         }
-        agenda.schedule(random.nextInt(3_000) * MILLIS, () -> process.machine.act(() -> requestLock(process)));
+        eventQueue.schedule(random.nextInt(3_000) * MILLIS, () -> process.machine.execute(() -> requestLock(process)));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a failure in the stage is recorded, and thrown by the next check
@@ -149,10 +149,10 @@ public final class PeerSimulation {
                 .withLease(Duration.ofNanos(GRANT + random.nextInt(2) * GRANT))
                 .withWaitAtMost(Duration.ofMillis(random.nextInt(4) == 0 ? 0 : random.nextInt(20_000)));
         checker.log("%s requests %s", process, resource);
-        long requestedAt = agenda.now();
-        checker.waits(process, resource);
+        long requestedAt = eventQueue.now();
+        checker.startedWaiting(process, resource);
         process.locks.acquireAsync(resource, options).whenComplete((lease, refused) -> {
-            checker.stopsWaiting(process);
+            checker.stoppedWaiting(process);
             if (lease == null) {
                 checker.count("refused");
                 checker.log("%s is refused %s: %s", process, resource, refused.getMessage());
@@ -162,13 +162,13 @@ public final class PeerSimulation {
                 long work = random.nextInt(6) == 0 ? random.nextInt(6_000) : random.nextInt(300);
                 // One of the writes may come long after the lease has ended.
                 for (int i = 0; i < 2; i++) {
-                    agenda.schedule(
+                    eventQueue.schedule(
                             random.nextLong(2 * work + 1) * MILLIS,
-                            () -> process.machine.act(() -> checker.write(lease)));
+                            () -> process.machine.execute(() -> checker.write(lease)));
                 }
-                agenda.schedule(
+                eventQueue.schedule(
                         work * MILLIS,
-                        () -> process.machine.act(() -> {
+                        () -> process.machine.execute(() -> {
                             checker.log("%s releases %s", process, lease);
                             lease.close();
                             scheduleNextRequest(process);

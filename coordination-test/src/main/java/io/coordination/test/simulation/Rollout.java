@@ -32,7 +32,7 @@ final class Rollout {
         return voters;
     }
 
-    boolean knows(PeerGroup group) {
+    boolean hasCurrentVoters(PeerGroup group) {
         return group.voters().equals(voters);
     }
 
@@ -48,7 +48,7 @@ final class Rollout {
     }
 
     boolean isComplete(Collection<SimulatedProcess> running) {
-        return running.stream().allMatch(process -> knows(process.group) && process.member.state() == PeerState.READY);
+        return running.stream().allMatch(process -> hasCurrentVoters(process.group) && process.member.state() == PeerState.READY);
     }
 
     /**

@@ -12,11 +12,11 @@ final class SimulatedDisk {
 
     private static final long WRITE_NANOS = 3_000_000;
 
-    private final Agenda agenda;
+    private final EventQueue eventQueue;
     private long stored;
 
-    SimulatedDisk(Agenda agenda) {
-        this.agenda = agenda;
+    SimulatedDisk(EventQueue eventQueue) {
+        this.eventQueue = eventQueue;
     }
 
     /** Returns the view that one process of the instance has of this disk. */
@@ -30,9 +30,9 @@ final class SimulatedDisk {
             @Override
             public CompletionStage<?> raise(long ceiling) {
                 CompletableFuture<Void> done = new CompletableFuture<>();
-                agenda.schedule(
+                eventQueue.schedule(
                         WRITE_NANOS,
-                        () -> machine.act(() -> {
+                        () -> machine.execute(() -> {
                             stored = Math.max(stored, ceiling);
                             done.complete(null);
                         }));

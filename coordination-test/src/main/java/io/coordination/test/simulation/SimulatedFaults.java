@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedFaults {
 
     private static final long MILLIS = 1_000_000;
-    private static final long RECENT_WINDOW = 3 * SimulatedNodes.GRANT;
+    private static final long RECENT_WINDOW = 3 * SimulatedNodes.GRANT_NANOS;
 
-    private final Agenda agenda;
+    private final EventQueue eventQueue;
     private final SplittableRandom random;
     private final SimulationSetting setting;
     private final SimulatedNetwork network;
@@ -18,13 +18,13 @@ final class SimulatedFaults {
     private boolean ended;
 
     SimulatedFaults(
-            Agenda agenda,
+            EventQueue eventQueue,
             SplittableRandom random,
             SimulationSetting setting,
             SimulatedNetwork network,
             SimulatedNodes nodes,
             HistoryChecker checker) {
-        this.agenda = agenda;
+        this.eventQueue = eventQueue;
         this.random = random;
         this.setting = setting;
         this.network = network;
@@ -33,7 +33,7 @@ final class SimulatedFaults {
     }
 
     void begin() {
-        agenda.schedule(random.nextInt(1_000) * MILLIS, this::plan);
+        eventQueue.schedule(random.nextInt(1_000) * MILLIS, this::scheduleFaults);
     }
 
     void end() {
@@ -42,21 +42,21 @@ final class SimulatedFaults {
         nodes.heal();
     }
 
-    private void plan() {
+    private void scheduleFaults() {
         if (ended) {
             return;
         }
         for (int i = 0; i < setting.faultsPerGrant(); i++) {
-            agenda.schedule(random.nextLong(SimulatedNodes.GRANT), this::injectFault);
+            eventQueue.schedule(random.nextLong(SimulatedNodes.GRANT_NANOS), this::injectFault);
         }
-        agenda.schedule(SimulatedNodes.GRANT, this::plan);
+        eventQueue.schedule(SimulatedNodes.GRANT_NANOS, this::scheduleFaults);
     }
 
     private void injectFault() {
         if (ended) {
             return;
         }
-        String node = nodes.any();
+        String node = nodes.randomNode();
         SimulatedProcess process = nodes.running.get(node);
         if (setting.rollouts() && random.nextInt(3) == 0) {
             nodes.rollOut();
@@ -67,23 +67,23 @@ final class SimulatedFaults {
             case 8 -> startTwice(node, process);
             case 2 -> pause(process, false);
             case 3 -> pause(process, true);
-            case 4 -> cutOneWay(node, nodes.any());
+            case 4 -> cutOneWay(node, nodes.randomNode());
             case 5 -> isolate(node);
-            case 6 -> step(process);
+            case 6 -> stepWallClock(process);
             default -> slow(node);
         }
     }
 
     private void crash(String node, @Nullable SimulatedProcess process) {
-        if (process == null || !process.machine.canAct()) {
+        if (process == null || !process.machine.isRunning()) {
             return;
         }
         checker.count("crashes");
         checker.log("%s crashes", process);
-        nodes.die(process);
+        nodes.kill(process);
         nodes.running.remove(node);
         maybeLoseDataDirectory(node);
-        agenda.schedule(random.nextLong(2 * SimulatedNodes.GRANT), () -> {
+        eventQueue.schedule(random.nextLong(2 * SimulatedNodes.GRANT_NANOS), () -> {
             if (!nodes.running.containsKey(node)) {
                 nodes.start(node);
             }
@@ -95,7 +95,7 @@ final class SimulatedFaults {
         if (setting.dataDirectories() && random.nextInt(4) == 0) {
             checker.count("data directories lost");
             nodes.disk(node).lose();
-            checker.occurredFaults.floorsForgotten = true;
+            checker.occurredFaults.floorsLost = true;
         }
     }
 
@@ -109,32 +109,32 @@ final class SimulatedFaults {
             return;
         }
         checker.count("started twice");
-        checker.occurredFaults.twoLiveProcessesOfAVoter |=
+        checker.occurredFaults.duplicateVoterProcess |=
                 process.group.voters().contains(node);
         checker.log("%s keeps running while another process with its node id starts", process);
         nodes.older.put(node, process);
         nodes.start(node);
-        agenda.schedule(SimulatedNodes.GRANT + random.nextLong(4 * SimulatedNodes.GRANT), () -> {
+        eventQueue.schedule(SimulatedNodes.GRANT_NANOS + random.nextLong(4 * SimulatedNodes.GRANT_NANOS), () -> {
             if (nodes.older.remove(node, process)) {
                 checker.log("%s ends", process);
-                nodes.die(process);
+                nodes.kill(process);
             }
         });
     }
 
     private void pause(@Nullable SimulatedProcess process, boolean suspended) {
-        if (process == null || !process.machine.canAct()) {
+        if (process == null || !process.machine.isRunning()) {
             return;
         }
         if (suspended && process.machine.wasSetBack(RECENT_WINDOW) && !allowsBothClockFaults()) {
             return;
         }
-        long length = random.nextLong(SimulatedNodes.GRANT + SimulatedNodes.GRANT / 2);
+        long length = random.nextLong(SimulatedNodes.GRANT_NANOS + SimulatedNodes.GRANT_NANOS / 2);
         checker.count(suspended ? "suspensions" : "pauses");
         checker.log("%s is %s for %s ms", process, suspended ? "suspended" : "paused", length / MILLIS);
         process.machine.stop();
-        agenda.schedule(length, () -> {
-            if (!process.machine.canAct() && nodes.running.get(process.id.nodeId()) == process) {
+        eventQueue.schedule(length, () -> {
+            if (!process.machine.isRunning() && nodes.running.get(process.id.nodeId()) == process) {
                 checker.log("%s resumes", process);
                 process.machine.resume(suspended ? length : 0);
             }
@@ -145,7 +145,7 @@ final class SimulatedFaults {
         checker.count("one-way cuts");
         checker.log("%s cannot reach %s", from, to);
         network.cut(from, to);
-        agenda.schedule(random.nextLong(3 * SimulatedNodes.GRANT), () -> network.restore(from, to));
+        eventQueue.schedule(random.nextLong(3 * SimulatedNodes.GRANT_NANOS), () -> network.restore(from, to));
     }
 
     private void isolate(String node) {
@@ -155,7 +155,7 @@ final class SimulatedFaults {
             network.cut(node, other);
             network.cut(other, node);
         }
-        agenda.schedule(random.nextLong(3 * SimulatedNodes.GRANT), () -> {
+        eventQueue.schedule(random.nextLong(3 * SimulatedNodes.GRANT_NANOS), () -> {
             for (String other : nodes.names) {
                 network.restore(node, other);
                 network.restore(other, node);
@@ -163,10 +163,10 @@ final class SimulatedFaults {
         });
     }
 
-    private void step(@Nullable SimulatedProcess process) {
-        boolean standsStill =
-                process != null && (!process.machine.canAct() || process.machine.wasClockStopped(RECENT_WINDOW));
-        if (process != null && (!standsStill || allowsBothClockFaults())) {
+    private void stepWallClock(@Nullable SimulatedProcess process) {
+        boolean isClockStopped =
+                process != null && (!process.machine.isRunning() || process.machine.wasClockStopped(RECENT_WINDOW));
+        if (process != null && (!isClockStopped || allowsBothClockFaults())) {
             checker.count("clock steps");
             process.machine.setWallOffset(nodes.wallOffset());
         }
@@ -174,14 +174,14 @@ final class SimulatedFaults {
 
     private boolean allowsBothClockFaults() {
         boolean injected = setting.injects(Exemption.BOTH_CLOCKS_LIE);
-        checker.occurredFaults.setBackAndStoodStill |= injected;
+        checker.occurredFaults.clockSetBackAndStopped |= injected;
         return injected;
     }
 
     private void slow(String node) {
         checker.count("slow links");
-        String other = nodes.any();
+        String other = nodes.randomNode();
         network.slow(node, other, 20);
-        agenda.schedule(random.nextLong(2 * SimulatedNodes.GRANT), () -> network.slow(node, other, 1));
+        eventQueue.schedule(random.nextLong(2 * SimulatedNodes.GRANT_NANOS), () -> network.slow(node, other, 1));
     }
 }

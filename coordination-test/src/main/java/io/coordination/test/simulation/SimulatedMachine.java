@@ -14,7 +14,7 @@ final class SimulatedMachine implements TimeSource, Scheduler {
 
     private static final long WALL_START_MICROS = 1_700_000_000_000_000L;
 
-    private final Agenda agenda;
+    private final EventQueue eventQueue;
     private final double rate;
     private final long startedAt;
     private final Queue<Runnable> deferred = new ArrayDeque<>();
@@ -31,29 +31,29 @@ final class SimulatedMachine implements TimeSource, Scheduler {
      * @param rate the nanoseconds that pass on its monotonic clock per nanosecond of true time
      * @param wallOffsetMicros how far its wall clock, which is synchronized with the others, is ahead
      */
-    SimulatedMachine(Agenda agenda, double rate, long wallOffsetMicros) {
-        this.agenda = agenda;
+    SimulatedMachine(EventQueue eventQueue, double rate, long wallOffsetMicros) {
+        this.eventQueue = eventQueue;
         this.rate = rate;
         this.wallOffsetMicros = wallOffsetMicros;
-        this.startedAt = agenda.now();
+        this.startedAt = eventQueue.now();
     }
 
     @Override
     public Moment now() {
-        long elapsed = (long) ((agenda.now() - startedAt) * rate);
+        long elapsed = (long) ((eventQueue.now() - startedAt) * rate);
         return new Moment(
-                1_000_000 + elapsed - suspendedNanos, WALL_START_MICROS + wallOffsetMicros + agenda.now() / 1_000);
+                1_000_000 + elapsed - suspendedNanos, WALL_START_MICROS + wallOffsetMicros + eventQueue.now() / 1_000);
     }
 
     @Override
     public Scheduled at(long nanos, Runnable task) {
         boolean[] cancelled = {false};
-        plan(nanos, task, cancelled);
+        schedule(nanos, task, cancelled);
         return () -> cancelled[0] = true;
     }
 
     /** Runs the action now, or when the process resumes. Never runs it if the process is dead. */
-    void act(Runnable action) {
+    void execute(Runnable action) {
         if (stopped) {
             deferred.add(action);
         } else if (!dead) {
@@ -69,26 +69,26 @@ final class SimulatedMachine implements TimeSource, Scheduler {
     /** Resumes the process. If the machine was suspended, its monotonic clock may have been stopped in the meantime. */
     void resume(long clockStoppedNanos) {
         suspendedNanos += clockStoppedNanos;
-        clockStoppedAt = clockStoppedNanos > 0 ? agenda.now() : clockStoppedAt;
+        clockStoppedAt = clockStoppedNanos > 0 ? eventQueue.now() : clockStoppedAt;
         stopped = false;
         for (int i = deferred.size(); i > 0; i--) {
-            act(deferred.remove());
+            execute(deferred.remove());
         }
     }
 
     void setWallOffset(long micros) {
-        setBackAt = micros < wallOffsetMicros ? agenda.now() : setBackAt;
+        setBackAt = micros < wallOffsetMicros ? eventQueue.now() : setBackAt;
         wallOffsetMicros = micros;
     }
 
     /** Returns whether the monotonic clock was stopped within the given time. */
     boolean wasClockStopped(long within) {
-        return agenda.now() - clockStoppedAt < within;
+        return eventQueue.now() - clockStoppedAt < within;
     }
 
     /** Returns whether the wall clock was set back within the given time. */
     boolean wasSetBack(long within) {
-        return agenda.now() - setBackAt < within;
+        return eventQueue.now() - setBackAt < within;
     }
 
     void die() {
@@ -97,23 +97,23 @@ final class SimulatedMachine implements TimeSource, Scheduler {
         deferred.clear();
     }
 
-    boolean canAct() {
+    boolean isRunning() {
         return !stopped && !dead;
     }
 
     @Override
     public void close() {}
 
-    private void plan(long nanos, Runnable task, boolean[] cancelled) {
+    private void schedule(long nanos, Runnable task, boolean[] cancelled) {
         long remaining = (long) Math.ceil((nanos - now().nanos()) / rate);
-        agenda.schedule(
+        eventQueue.schedule(
                 remaining,
-                () -> act(() -> {
+                () -> execute(() -> {
                     if (cancelled[0]) {
                         return;
                     }
                     if (now().nanos() < nanos) {
-                        plan(nanos, task, cancelled);
+                        schedule(nanos, task, cancelled);
                     } else {
                         task.run();
                     }

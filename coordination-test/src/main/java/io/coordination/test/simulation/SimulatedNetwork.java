@@ -9,7 +9,7 @@ final class SimulatedNetwork {
 
     private static final long MILLIS = 1_000_000;
 
-    private final Agenda agenda;
+    private final EventQueue eventQueue;
     private final SplittableRandom random;
     private final Map<String, Link> links = new HashMap<>();
     private final double loss;
@@ -18,8 +18,8 @@ final class SimulatedNetwork {
     private boolean healed;
     private long messages;
 
-    SimulatedNetwork(Agenda agenda, SplittableRandom random, double loss, double duplication, long typicalDelay) {
-        this.agenda = agenda;
+    SimulatedNetwork(EventQueue eventQueue, SplittableRandom random, double loss, double duplication, long typicalDelay) {
+        this.eventQueue = eventQueue;
         this.random = random;
         this.loss = loss;
         this.duplication = duplication;
@@ -32,9 +32,9 @@ final class SimulatedNetwork {
         if (!healed && (link.cut || random.nextDouble() < loss)) {
             return;
         }
-        agenda.schedule(delay(link), arrival);
+        eventQueue.schedule(delay(link), arrival);
         if (!healed && random.nextDouble() < duplication) {
-            agenda.schedule(delay(link), arrival);
+            eventQueue.schedule(delay(link), arrival);
         }
     }
 
@@ -48,7 +48,7 @@ final class SimulatedNetwork {
     }
 
     void slow(String from, String to, long factor) {
-        link(from, to).slowness = factor;
+        link(from, to).delayFactor = factor;
     }
 
     /** Ends all faults, and minimizes the delay. */
@@ -67,7 +67,7 @@ final class SimulatedNetwork {
         }
         // Mostly short, with a long tail, so that messages overtake each other.
         double tail = random.nextInt(20) == 0 ? 20 : 1;
-        return (long) (typicalDelay * (0.5 + random.nextDouble()) * tail * link.slowness);
+        return (long) (typicalDelay * (0.5 + random.nextDouble()) * tail * link.delayFactor);
     }
 
     private Link link(String from, String to) {
@@ -76,6 +76,6 @@ final class SimulatedNetwork {
 
     private static final class Link {
         private boolean cut;
-        private long slowness = 1;
+        private long delayFactor = 1;
     }
 }

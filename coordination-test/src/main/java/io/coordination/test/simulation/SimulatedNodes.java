@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The instances of a run: their processes, their clocks, and the state that survives their crashes. */
 final class SimulatedNodes {
 
-    static final long GRANT = 2_000_000_000L;
+    static final long GRANT_NANOS = 2_000_000_000L;
 
     /**
      * The maximum difference between wall clocks. The rest of the configured second is left for hybrid clocks that run
@@ -34,7 +34,7 @@ final class SimulatedNodes {
     /** The processes that are still running although their instance has a newer process. */
     final Map<String, SimulatedProcess> older = new LinkedHashMap<>();
 
-    private final Agenda agenda;
+    private final EventQueue eventQueue;
     private final SplittableRandom random;
     private final SimulationSetting setting;
     private final SimulatedNetwork network;
@@ -50,13 +50,13 @@ final class SimulatedNodes {
      * @param onStart starts the workload of a new process
      */
     SimulatedNodes(
-            Agenda agenda,
+            EventQueue eventQueue,
             SplittableRandom random,
             SimulationSetting setting,
             SimulatedNetwork network,
             HistoryChecker checker,
             Consumer<SimulatedProcess> onStart) {
-        this.agenda = agenda;
+        this.eventQueue = eventQueue;
         this.random = random;
         this.setting = setting;
         this.network = network;
@@ -72,7 +72,7 @@ final class SimulatedNodes {
         }
     }
 
-    String any() {
+    String randomNode() {
         return names.get(random.nextInt(names.size()));
     }
 
@@ -91,7 +91,7 @@ final class SimulatedNodes {
     void start(String node, boolean rollsOut) {
         long incarnation = incarnations.merge(node, 1L, Long::sum);
         List<String> voters = rollout.listFor(node, rollsOut);
-        SimulatedMachine machine = new SimulatedMachine(agenda, rate(), wallOffset());
+        SimulatedMachine machine = new SimulatedMachine(eventQueue, rate(), wallOffset());
         SimulatedProcess process =
                 new SimulatedProcess(new ProcessId(node, incarnation), group(voters), machine, this::send, member -> {
                     member.previousVoters(rollout.previousOf(voters)).fresh(setting.fresh());
@@ -106,16 +106,16 @@ final class SimulatedNodes {
     }
 
     private PeerGroup group(List<String> voters) {
-        return new PeerGroup(voters, Duration.ofNanos(GRANT), Duration.ofSeconds(1), !setting.fresh());
+        return new PeerGroup(voters, Duration.ofNanos(GRANT_NANOS), Duration.ofSeconds(1), !setting.fresh());
     }
 
     private double rate() {
-        double offBy = 0.01;
+        double maxDrift = 0.01;
         if (setting.injects(Exemption.CLOCK_RATES) && random.nextInt(3) == 0) {
-            offBy = 0.2;
+            maxDrift = 0.2;
             checker.occurredFaults.rateBeyondOnePercent = true;
         }
-        return 1 - offBy + 2 * offBy * random.nextDouble();
+        return 1 - maxDrift + 2 * maxDrift * random.nextDouble();
     }
 
     int wallOffset() {
@@ -127,7 +127,7 @@ final class SimulatedNodes {
     }
 
     SimulatedDisk disk(String node) {
-        return disks.computeIfAbsent(node, name -> new SimulatedDisk(agenda));
+        return disks.computeIfAbsent(node, name -> new SimulatedDisk(eventQueue));
     }
 
     private void send(Envelope envelope) {
@@ -135,7 +135,7 @@ final class SimulatedNodes {
             Envelope arrived = roundTrip(envelope);
             SimulatedProcess to = recipientOf(arrived);
             if (to != null) {
-                to.machine.act(() -> to.member.receive(arrived));
+                to.machine.execute(() -> to.member.receive(arrived));
             }
         });
     }
@@ -162,8 +162,8 @@ final class SimulatedNodes {
         return isForOther ? other : newest;
     }
 
-    void die(SimulatedProcess process) {
-        checker.occurredFaults.floorsForgotten |= !setting.dataDirectories();
+    void kill(SimulatedProcess process) {
+        checker.occurredFaults.floorsLost |= !setting.dataDirectories();
         process.machine.die();
         process.member.close();
         checker.died(process);
@@ -177,8 +177,8 @@ final class SimulatedNodes {
      */
     void rollOut() {
         for (SimulatedProcess process : List.copyOf(running.values())) {
-            if (!rollout.knows(process.group) && process.machine.canAct()) {
-                die(process);
+            if (!rollout.hasCurrentVoters(process.group) && process.machine.isRunning()) {
+                kill(process);
                 start(process.id.nodeId(), true);
                 return;
             }
@@ -195,18 +195,18 @@ final class SimulatedNodes {
 
     /** Leaves each instance with exactly one process, which is not paused and has the current list. */
     void heal() {
-        older.values().forEach(this::die);
+        older.values().forEach(this::kill);
         older.clear();
         for (String node : names) {
             SimulatedProcess process = running.get(node);
-            if (process != null && rollout.knows(process.group)) {
-                if (!process.machine.canAct()) {
+            if (process != null && rollout.hasCurrentVoters(process.group)) {
+                if (!process.machine.isRunning()) {
                     process.machine.resume(0);
                 }
                 continue;
             }
             if (process != null) {
-                die(process);
+                kill(process);
             }
             start(node, true);
         }

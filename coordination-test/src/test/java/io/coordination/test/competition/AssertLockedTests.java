@@ -18,11 +18,11 @@ class AssertLockedTests {
     private static final Duration SHORT = Duration.ofMillis(20);
     private static final Resource SEAT = Resource.of("seat", "12");
 
-    private final CompetingLeaseStore arbiter = new CompetingLeaseStore(SHORT);
-    private final TakenLocks taken = new TakenLocks(SHORT);
+    private final CompetingLeaseStore store = new CompetingLeaseStore(SHORT);
+    private final LockRecorder recorder = new LockRecorder(SHORT);
     private final DistributedLockManager locks = FailFastInvocationHandler.decorate(
-            new LockManagerBuilder().store(arbiter).observer(taken).build(), arbiter);
-    private final OtherInstance other = new OtherInstance(arbiter, taken, () -> null);
+            new LockManagerBuilder().store(store).observer(recorder).build(), store);
+    private final OtherInstance other = new OtherInstance(store, recorder, () -> null);
 
     @AfterEach
     void close() {

@@ -28,7 +28,7 @@ class InstanceController {
      * @param ready whether its readiness probe succeeds
      * @param report its {@code actuator/coordination}; null if it does not respond
      */
-    record View(
+    record InstanceView(
             String name,
             URI address,
             boolean self,
@@ -36,15 +36,15 @@ class InstanceController {
             @Nullable JsonNode report) {}
 
     @GetMapping("/api/instances")
-    CompletableFuture<List<View>> all() {
+    CompletableFuture<List<InstanceView>> list() {
         var reports = client.getFromAll("/actuator/coordination?limit=24", JsonNode.class);
         var ready = client.getFromAll("/actuator/health/readiness", JsonNode.class);
         return reports.thenCombine(ready, this::views);
     }
 
-    private List<View> views(Map<String, JsonNode> reports, Map<String, JsonNode> ready) {
+    private List<InstanceView> views(Map<String, JsonNode> reports, Map<String, JsonNode> ready) {
         return instances.addresses().entrySet().stream()
-                .map(instance -> new View(
+                .map(instance -> new InstanceView(
                         instance.getKey(),
                         instance.getValue(),
                         instance.getKey().equals(instances.self()),

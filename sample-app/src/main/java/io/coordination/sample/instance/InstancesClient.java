@@ -41,7 +41,7 @@ public class InstancesClient implements DisposableBean {
         Map<String, CompletableFuture<HttpResponse<String>>> responses = new TreeMap<>();
         instances.addresses().keySet().forEach(instance -> responses.put(instance, get(instance, pathAndQuery)));
         return CompletableFuture.allOf(responses.values().toArray(CompletableFuture<?>[]::new))
-                .handle((all, failure) -> {
+                .handle((ignored, failure) -> {
                     Map<String, T> bodies = new TreeMap<>();
                     responses.forEach((instance, response) -> {
                         if (!response.isCompletedExceptionally()

@@ -32,9 +32,9 @@ class NewsBoard {
 
     synchronized List<Line> lines() {
         Map<Long, SeatNews> latest = new HashMap<>();
-        news.forEach(each -> latest.merge(each.seatId(), each, NewsBoard::later));
+        news.forEach(item -> latest.merge(item.seatId(), item, NewsBoard::later));
         return news.stream()
-                .map(each -> new Line(each, each.equals(latest.get(each.seatId()))))
+                .map(item -> new Line(item, item.equals(latest.get(item.seatId()))))
                 .toList();
     }
 

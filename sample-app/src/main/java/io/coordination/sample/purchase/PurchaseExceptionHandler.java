@@ -32,7 +32,7 @@ class PurchaseExceptionHandler {
     @ExceptionHandler
     ProblemDetail refusedByJournal(DurableOperationException e) {
         return ProblemDetail.forStatusAndDetail(
-                hasOtherArguments(e) ? HttpStatus.UNPROCESSABLE_CONTENT : HttpStatus.SERVICE_UNAVAILABLE, message(e));
+                hasDifferentArguments(e) ? HttpStatus.UNPROCESSABLE_CONTENT : HttpStatus.SERVICE_UNAVAILABLE, message(e));
     }
 
     static String message(Throwable e) {
@@ -44,7 +44,7 @@ class PurchaseExceptionHandler {
         if (isDuplicate(e)) {
             return "A purchase with this Idempotency-Key is still running. Retry later.";
         }
-        if (hasOtherArguments(e)) {
+        if (hasDifferentArguments(e)) {
             return "This Idempotency-Key belongs to another purchase. Each purchase must have its own key.";
         }
         return e instanceof OperationRejectedException
@@ -57,7 +57,7 @@ class PurchaseExceptionHandler {
                 && rejected.reason() == OperationRejectedException.Reason.DUPLICATE;
     }
 
-    private static boolean hasOtherArguments(Throwable e) {
+    private static boolean hasDifferentArguments(Throwable e) {
         return e instanceof DurableOperationException refused
                 && refused.reason() == DurableOperationException.Reason.OTHER_ARGUMENTS;
     }

@@ -26,8 +26,8 @@ final class PurchaseRefusedException extends RuntimeException {
         if (outcome instanceof Refused refused) {
             throw new PurchaseRefusedException(HttpStatus.CONFLICT, refused.reason());
         }
-        if (outcome instanceof NoSuchSeat none) {
-            throw new PurchaseRefusedException(HttpStatus.NOT_FOUND, none.reason());
+        if (outcome instanceof NoSuchSeat noSuchSeat) {
+            throw new PurchaseRefusedException(HttpStatus.NOT_FOUND, noSuchSeat.reason());
         }
     }
 }

@@ -14,15 +14,15 @@ record ContestedSeat(Seat seat, List<String> buyers) {
     /** Assigns the same number of buyers to each seat, and about the same number of seats to each buyer. */
     static List<ContestedSeat> of(List<Seat> seats, int buyers) {
         int buyersPerSeat = Math.min(MAX_BUYERS_PER_SEAT, buyers);
-        List<ContestedSeat> all = new ArrayList<>();
+        List<ContestedSeat> contested = new ArrayList<>();
         for (int i = 0; i < seats.size(); i++) {
             int first = i * buyersPerSeat;
-            all.add(new ContestedSeat(
+            contested.add(new ContestedSeat(
                     seats.get(i),
                     IntStream.range(first, first + buyersPerSeat)
                             .mapToObj(buyer -> "buyer " + (buyer % buyers + 1))
                             .toList()));
         }
-        return all;
+        return contested;
     }
 }

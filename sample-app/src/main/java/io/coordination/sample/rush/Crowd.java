@@ -50,7 +50,7 @@ class Crowd implements DisposableBean {
         var workers = Stream.generate(() -> requestNextSeat(kind, remaining, targets, attempts))
                 .limit(CONCURRENT_SEATS)
                 .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(workers).thenApply(all -> List.copyOf(attempts));
+        return CompletableFuture.allOf(workers).thenApply(requests -> List.copyOf(attempts));
     }
 
     @Override
@@ -66,11 +66,11 @@ class Crowd implements DisposableBean {
             return CompletableFuture.completedFuture(null);
         }
         List<String> buyers = next.buyers();
-        var all = IntStream.range(0, buyers.size())
+        var requests = IntStream.range(0, buyers.size())
                 .mapToObj(i -> requestSeat(kind, targets.get(i % targets.size()), buyers.get(i), next.seat())
                         .thenAccept(attempts::add))
                 .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(all).thenCompose(done -> requestNextSeat(kind, seats, targets, attempts));
+        return CompletableFuture.allOf(requests).thenCompose(done -> requestNextSeat(kind, seats, targets, attempts));
     }
 
     private CompletableFuture<Attempt> requestSeat(RushKind kind, String instance, String buyer, Seat seat) {

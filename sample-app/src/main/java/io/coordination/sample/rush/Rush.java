@@ -61,7 +61,7 @@ class Rush {
         long start = System.nanoTime();
         List<Attempt> attempts = crowd.send(kind, seats, targets).join();
         Duration duration = Duration.ofNanos(System.nanoTime() - start);
-        Show afterwards = shows.find(show.id()).orElseThrow();
-        return RushResult.of(kind, afterwards, startedAt, buyers, attempts, duration);
+        Show finalShow = shows.find(show.id()).orElseThrow();
+        return RushResult.of(kind, finalShow, startedAt, buyers, attempts, duration);
     }
 }

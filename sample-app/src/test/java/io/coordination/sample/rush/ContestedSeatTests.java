@@ -14,9 +14,9 @@ class ContestedSeatTests {
 
     @Test
     void eachSeatGetsDistinctBuyers() {
-        List<ContestedSeat> all = ContestedSeat.of(seats(10), 64);
+        List<ContestedSeat> contested = ContestedSeat.of(seats(10), 64);
 
-        assertThat(all)
+        assertThat(contested)
                 .hasSize(10)
                 .allSatisfy(seat -> assertThat(seat.buyers()).hasSize(32).doesNotHaveDuplicates());
     }

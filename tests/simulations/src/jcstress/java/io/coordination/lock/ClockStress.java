@@ -14,34 +14,34 @@ import org.openjdk.jcstress.infra.results.JJ_Result;
 public class ClockStress {
 
     @JCStressTest
-    @Outcome(id = "1, 2, 3", expect = Expect.ACCEPTABLE, desc = "first actor ran first")
-    @Outcome(id = "2, 1, 3", expect = Expect.ACCEPTABLE, desc = "second actor ran first")
-    @Outcome(expect = Expect.FORBIDDEN, desc = "a duplicate value, or a later value that is lower")
+    @WaitOutcome(id = "1, 2, 3", expect = Expect.ACCEPTABLE, desc = "first actor ran first")
+    @WaitOutcome(id = "2, 1, 3", expect = Expect.ACCEPTABLE, desc = "second actor ran first")
+    @WaitOutcome(expect = Expect.FORBIDDEN, desc = "a duplicate value, or a later value that is lower")
     @State
     public static class TwoThreadsNeverGetTheSameValue {
 
         private final HybridClock clock = new HybridClock();
 
         @Actor
-        public void one(JJJ_Result r) {
+        public void actor1(JJJ_Result r) {
             r.r1 = clock.next(0);
         }
 
         @Actor
-        public void two(JJJ_Result r) {
+        public void actor2(JJJ_Result r) {
             r.r2 = clock.next(0);
         }
 
         @Arbiter
-        public void later(JJJ_Result r) {
+        public void arbiter(JJJ_Result r) {
             r.r3 = clock.next(0);
         }
     }
 
     @JCStressTest
-    @Outcome(id = "5, 11", expect = Expect.ACCEPTABLE, desc = "read before the observation")
-    @Outcome(id = "11, 12", expect = Expect.ACCEPTABLE, desc = "read after the observation")
-    @Outcome(expect = Expect.FORBIDDEN, desc = "an observation was lost, or the clock went backwards")
+    @WaitOutcome(id = "5, 11", expect = Expect.ACCEPTABLE, desc = "read before the observation")
+    @WaitOutcome(id = "11, 12", expect = Expect.ACCEPTABLE, desc = "read after the observation")
+    @WaitOutcome(expect = Expect.FORBIDDEN, desc = "an observation was lost, or the clock went backwards")
     @State
     public static class NextValueExceedsObservedValue {
 
@@ -58,7 +58,7 @@ public class ClockStress {
         }
 
         @Arbiter
-        public void later(JJ_Result r) {
+        public void arbiter(JJ_Result r) {
             r.r2 = clock.next(0);
         }
     }

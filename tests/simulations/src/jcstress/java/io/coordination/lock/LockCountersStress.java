@@ -14,34 +14,34 @@ import org.openjdk.jcstress.infra.results.Z_Result;
 public class LockCountersStress {
 
     @JCStressTest
-    @Outcome(id = "true, false, true", expect = Expect.ACCEPTABLE, desc = "the first was admitted")
-    @Outcome(id = "false, true, true", expect = Expect.ACCEPTABLE, desc = "the second was admitted")
-    @Outcome(expect = Expect.FORBIDDEN, desc = "more or fewer than the limit were admitted, or capacity was leaked")
+    @WaitOutcome(id = "true, false, true", expect = Expect.ACCEPTABLE, desc = "the first was admitted")
+    @WaitOutcome(id = "false, true, true", expect = Expect.ACCEPTABLE, desc = "the second was admitted")
+    @WaitOutcome(expect = Expect.FORBIDDEN, desc = "more or fewer than the limit were admitted, or capacity was leaked")
     @State
     public static class AdmissionRespectsTheLimit {
 
         private final LockCounters counters = new LockCounters(1, 10);
 
         @Actor
-        public void one(ZZZ_Result r) {
+        public void actor1(ZZZ_Result r) {
             r.r1 = counters.admit() == null;
         }
 
         @Actor
-        public void two(ZZZ_Result r) {
+        public void actor2(ZZZ_Result r) {
             r.r2 = counters.admit() == null;
         }
 
         @Arbiter
         public void next(ZZZ_Result r) {
-            counters.settled();
+            counters.waiterSettled();
             r.r3 = counters.admit() == null;
         }
     }
 
     @JCStressTest
-    @Outcome(id = "true", expect = Expect.ACCEPTABLE, desc = "one of the two threads saw that no entries remain")
-    @Outcome(id = "false", expect = Expect.FORBIDDEN, desc = "the shutdown never completes")
+    @WaitOutcome(id = "true", expect = Expect.ACCEPTABLE, desc = "one of the two threads saw that no entries remain")
+    @WaitOutcome(id = "false", expect = Expect.FORBIDDEN, desc = "the shutdown never completes")
     @State
     public static class ShutdownCompletesWithTheLastEntry {
 
@@ -64,7 +64,7 @@ public class LockCountersStress {
         }
 
         @Arbiter
-        public void later(Z_Result r) {
+        public void arbiter(Z_Result r) {
             r.r1 = idle.isDone();
         }
     }

@@ -26,37 +26,37 @@ final class CausalMutations {
                         "causal dependencies are not awaited",
                         OUT_OF_ORDER,
                         Mutant.of(
-                                Deliveries.class,
+                                DeliveryTracker.class,
                                 "processes.delivered(dependency.sender()) < dependency.number()",
                                 "false")),
                 new Mutation(
                         "duplicate messages are accepted",
                         ".* retains state .*",
-                        Mutant.of(Arrivals.class, "number <= log.delivered() || log.has(number)", "false")),
+                        Mutant.of(IncomingMessageHandler.class, "number <= log.delivered() || log.has(number)", "false")),
                 new Mutation(
                         "a restarted process is mistaken for its predecessor",
                         ".*The number of handled messages must not exceed the number of delivered"
                                 + " messages.*|.* cannot publish .*|.* that does not exist.*|.* has not handled"
                                 + " .*|.* although it has already handled it",
                         Mutant.of(
-                                        Arrivals.class,
+                                        IncomingMessageHandler.class,
                                         "sender = message.id().sender()",
                                         "sender = new ProcessId(message.id().sender().nodeId(), 1)")
                                 .and(
-                                        Arrivals.class,
+                                        IncomingMessageHandler.class,
                                         "advance(message.id().sender()",
                                         "advance(new ProcessId(message.id().sender().nodeId(), 1)")),
                 new Mutation(
                         "a departed process is forgotten before its messages are handled everywhere",
                         MISSING + "|" + OUT_OF_ORDER,
                         Mutant.of(
-                                Membership.class,
+                                MembershipTracker.class,
                                 "log.forgotten() == log.delivered() && known == log.delivered()",
                                 "true")),
                 new Mutation(
                         "unlinked processes are not waited for",
                         ".* stopped waiting for .*",
-                        Mutant.of(Membership.class, "now - remote.unlinkedAt < maxUnlinkedTime", "false")),
+                        Mutant.of(MembershipTracker.class, "now - remote.unlinkedAt < maxUnlinkedTime", "false")),
                 new Mutation(
                         "delivered messages are reported as handled",
                         CONFIRMED,
@@ -77,7 +77,7 @@ final class CausalMutations {
                         Mutant.of(
                                 KnownProcesses.class,
                                 "handledByAll(SenderLog log) {",
-                                "$0 if (log != own) return log.handled();")),
+                                "$0 if (log != ownLog) return log.handled();")),
                 new Mutation(
                         "a locally delivered message counts as delivered to all",
                         CONFIRMED,

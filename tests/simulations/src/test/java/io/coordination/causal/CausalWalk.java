@@ -33,7 +33,7 @@ final class CausalWalk {
     private static final int INBOX_EVERY = 4;
 
     /** The maximum number of handlers that may advance the time simultaneously. */
-    private static final int MAX_LINGERING = 4;
+    private static final int MAX_SLOW_HANDLERS = 4;
 
     /** How long a process with no capacity left waits for unresponsive processes. */
     private static final long SHORT_TIMEOUT = 1_000 * MILLIS;
@@ -52,7 +52,7 @@ final class CausalWalk {
     final double failureRate;
 
     /** Processes that lagged behind in handling for too long. */
-    final Set<ProcessId> wereBehind = new HashSet<>();
+    final Set<ProcessId> laggingProcesses = new HashSet<>();
 
     /** How often a process continued without another process that had not announced its departure. */
     int departures;
@@ -70,7 +70,7 @@ final class CausalWalk {
     private final Map<String, Long> incarnations = new HashMap<>();
     private final List<String> trace = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
-    private int lingering;
+    private int slowHandlers;
     private boolean werePartitioned;
     private boolean isHealed;
 
@@ -114,7 +114,7 @@ final class CausalWalk {
         nodes.forEach(this::start);
         for (int i = 0; i < steps; i++) {
             step();
-            pass(random.nextInt(10) == 0 ? random.nextInt(2_000) : random.nextInt(30));
+            advanceTime(random.nextInt(10) == 0 ? random.nextInt(2_000) : random.nextInt(30));
         }
         heal();
     }
@@ -148,7 +148,7 @@ final class CausalWalk {
         } else if (roll < 92) {
             cut(node, nodes.get(random.nextInt(nodes.size())));
         } else {
-            mend(node, nodes.get(random.nextInt(nodes.size())));
+            restoreLink(node, nodes.get(random.nextInt(nodes.size())));
         }
     }
 
@@ -192,7 +192,7 @@ final class CausalWalk {
         }
     }
 
-    private void mend(String node, String other) {
+    private void restoreLink(String node, String other) {
         log(node + " and " + other + " are linked again");
         links.restore(node, other);
     }
@@ -202,7 +202,7 @@ final class CausalWalk {
         isHealed = true;
         links.heal();
         nodes.stream().filter(node -> !running.containsKey(node)).forEach(this::start);
-        pass(settings.patience().toMillis() * 4 + 30_000);
+        advanceTime(settings.patience().toMillis() * 4 + 30_000);
         int first = history.messages();
         for (WalkProcess process : running.values()) {
             if (!process.publish()) {
@@ -210,13 +210,13 @@ final class CausalWalk {
                         process.self + " cannot publish after all faults were healed: " + process.synchronizer.status());
             }
         }
-        pass(settings.patience().toMillis() * 4 + 30_000);
+        advanceTime(settings.patience().toMillis() * 4 + 30_000);
         for (int message = 0; message < history.messages(); message++) {
             checkHandled(message, message >= first);
         }
         running.values().forEach(this::checkQuiescent);
         long before = links.messages;
-        pass(60_000);
+        advanceTime(60_000);
         long idle = links.messages - before;
         if (idle > 10L * nodes.size() * nodes.size()) {
             throw violation(idle + " messages were sent during an idle minute");
@@ -233,11 +233,11 @@ final class CausalWalk {
             return;
         }
         for (WalkProcess process : running.values()) {
-            boolean isExcused = process.hasHandled(message)
+            boolean isAccountedFor = process.hasHandled(message)
                     || process.hasSkipped(message)
                     || mayHaveMissedMessages() && process.hasLost(message);
             int before = process.handledBefore(message);
-            if (!isExcused && (process.wasJoinedAt(message) || before >= 0)) {
+            if (!isAccountedFor && (process.wasJoinedAt(message) || before >= 0)) {
                 throw violation(process.self + (before < 0 ? " was present" : " has handled " + before)
                         + ", but has not handled message " + message + " of " + history.sender(message));
             }
@@ -258,7 +258,7 @@ final class CausalWalk {
         }
     }
 
-    private void pass(long millis) {
+    private void advanceTime(long millis) {
         long before = links.messages;
         time.advance(Duration.ofMillis(millis));
         if (!problems.isEmpty()) {
@@ -272,11 +272,11 @@ final class CausalWalk {
     // ---- queries and callbacks for processes
 
     /** Simulates a slow handler while other work continues. */
-    void linger(long millis) {
-        if (lingering < MAX_LINGERING) {
-            lingering++;
+    void simulateSlowHandler(long millis) {
+        if (slowHandlers < MAX_SLOW_HANDLERS) {
+            slowHandlers++;
             time.advance(Duration.ofMillis(millis));
-            lingering--;
+            slowHandlers--;
         }
     }
 
@@ -302,7 +302,7 @@ final class CausalWalk {
      * capacity.
      */
     boolean mayHaveMissedMessages() {
-        return maxPadding > 1 || links.wereCut || werePartitioned || !wereBehind.isEmpty();
+        return maxPadding > 1 || links.hasBeenCut || werePartitioned || !laggingProcesses.isEmpty();
     }
 
     /** Returns the number of padding bytes to add to a message's number. */
@@ -314,7 +314,7 @@ final class CausalWalk {
         boolean hasCapacity = history.messages() < settings.window() && maxPadding == 1;
         long timeout = hasCapacity ? settings.patience().toNanos() : SHORT_TIMEOUT;
         if (left.reason() == Reason.BEHIND) {
-            wereBehind.add(left.process());
+            laggingProcesses.add(left.process());
             long waited = time.now().nanos() - history.publishedAt(new MessageId(observer.self, left.firstUnhandled()));
             if (hasCapacity && waited < timeout) {
                 problem(observer.self + " reports after " + waited + " ns that " + left.process() + " is behind");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 class CausalWitnessTests {
 
-    private static final Duration CUT = Duration.ofMillis(2_500);
+    private static final Duration PARTITION_DURATION = Duration.ofMillis(2_500);
 
     /** The state that a subscriber builds from its messages: their concatenated text. */
     private static final class Story implements MessageHandler<String>, StateTransfer<String> {
@@ -45,7 +45,7 @@ class CausalWitnessTests {
     @Test
     void stateTransferAfterPartitionKeepsOwnMessages() {
         assertThat(storyAfterPartition()).contains("own");
-        assertThat(Mutant.of(CutRequests.class, ">= each.getValue()", ">= 0")
+        assertThat(Mutant.of(CutRequestHandler.class, ">= entry.getValue()", ">= 0")
                         .run(CausalWitnessTests::storyAfterPartition))
                 .doesNotContain("own");
     }
@@ -67,16 +67,16 @@ class CausalWitnessTests {
         for (int i = 0; i < 33; i++) {
             a.publish("story", "a" + i + " ");
             b.publish("story", "b" + i + " ");
-            cluster.pass(Duration.ofMillis(20));
+            cluster.advance(Duration.ofMillis(20));
         }
-        cluster.pass(CUT);
+        cluster.advance(PARTITION_DURATION);
         long lossEndsAt = cluster.time.now().nanos() + 100_000_000;
         cluster.links.extraLoss = (from, to, body) -> from.equals(c.self)
                 && body.bytes()[0] == SyncWriter.PUBLISHED
                 && cluster.time.now().nanos() < lossEndsAt;
         cluster.links.restore("a", "c");
         cluster.links.restore("b", "c");
-        cluster.pass(Duration.ofSeconds(5));
+        cluster.advance(Duration.ofSeconds(5));
         assertThat(c.events).contains("skipped 1 to 33 of a/1");
         assertThat(story.text).contains("a0", "a32", "b0", "b32");
         return story.text;
@@ -107,14 +107,14 @@ class CausalWitnessTests {
         d.publish("story", "effect ");
         cluster.settle();
         s.crash();
-        cluster.pass(Duration.ofSeconds(5));
+        cluster.advance(Duration.ofSeconds(5));
         cluster.links.cut("d", "v");
         Instance v = cluster.start("v", withoutTransfer(new Story()));
         cluster.links.extraLoss = (from, to, body) -> false;
         e.synchronizer.close();
         e.crash();
         cluster.links.restore("d", "v");
-        cluster.pass(Duration.ofMillis(2));
+        cluster.advance(Duration.ofMillis(2));
         cluster.links.extraLoss = (from, to, body) -> from.equals(v.self) && to.equals(d.self);
         cluster.links.cut("v", "x");
         Story story = new Story();
@@ -125,7 +125,7 @@ class CausalWitnessTests {
     @Test
     void instancesStartingTogetherWaitForARegisteredOne() {
         assertThat(eventsOfInstanceWithSlowLink()).isEmpty();
-        assertThat(Mutant.of(Joining.class, "if (running == null", "$0 || startedAt >= 0")
+        assertThat(Mutant.of(JoinProtocol.class, "if (running == null", "$0 || startedAt >= 0")
                         .run(CausalWitnessTests::eventsOfInstanceWithSlowLink))
                 .contains("skipped 1 to 1 of old/1");
     }
@@ -142,7 +142,7 @@ class CausalWitnessTests {
             instance.start();
             starting.add(instance);
         }
-        cluster.pass(CUT);
+        cluster.advance(PARTITION_DURATION);
         cluster.links.heal();
         cluster.awaitJoin();
         return starting.get(0).events;
@@ -181,7 +181,7 @@ class CausalWitnessTests {
             publishers.forEach(member -> {
                 Object unused = member.synchronizer.publish("story", "text");
             });
-            cluster.pass(Duration.ofMillis(20));
+            cluster.advance(Duration.ofMillis(20));
         }
     }
 

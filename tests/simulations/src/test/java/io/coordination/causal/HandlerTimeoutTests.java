@@ -54,10 +54,10 @@ class HandlerTimeoutTests {
         });
         CompletableFuture<MessageId> confirmed = instance.publishUntil(Guarantee.HANDLED, "topic", "first");
         entered.await();
-        cluster.pass(SECOND.minusNanos(1));
+        cluster.advance(SECOND.minusNanos(1));
         assertThat(confirmed).isNotDone();
         while (!confirmed.isDone()) {
-            cluster.pass(Duration.ofMillis(1));
+            cluster.advance(Duration.ofMillis(1));
         }
         assertThat(log).containsExactly("first 1", "first 2");
     }
@@ -74,9 +74,9 @@ class HandlerTimeoutTests {
         instance.publish("topic", "first");
         CompletableFuture<MessageId> confirmed = instance.publishUntil(Guarantee.HANDLED, "topic", "second");
         entered.await();
-        cluster.pass(SECOND);
+        cluster.advance(SECOND);
         interrupted.await();
-        cluster.pass(Duration.ofSeconds(20));
+        cluster.advance(Duration.ofSeconds(20));
         assertThat(log).isEmpty();
         assertThat(instance.synchronizer.status().subscribers()).singleElement().satisfies(subscriber -> {
             assertThat(subscriber.running()).isEqualTo(1);
@@ -103,7 +103,7 @@ class HandlerTimeoutTests {
         instance.publish("topic", "slow");
         allPublished.countDown();
         entered.await();
-        cluster.pass(Duration.ofMillis(20));
+        cluster.advance(Duration.ofMillis(20));
         assertThat(instance.synchronizer.status().unhandledMessages()).isEqualTo(1);
     }
 
@@ -122,7 +122,7 @@ class HandlerTimeoutTests {
         release.countDown();
         threads.shutdown();
         while (!threads.isTerminated()) {
-            cluster.pass(SECOND);
+            cluster.advance(SECOND);
         }
         assertThat(log).containsExactly("first");
     }
@@ -141,7 +141,7 @@ class HandlerTimeoutTests {
         CompletableFuture<?> finished = instance.synchronizer.finish().toCompletableFuture();
         instance.publish("topic", "third");
         assertThat(finished).isNotDone();
-        cluster.pass(SECOND);
+        cluster.advance(SECOND);
         interrupted.await();
         release.countDown();
 

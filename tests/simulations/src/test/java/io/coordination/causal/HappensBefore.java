@@ -26,7 +26,7 @@ final class HappensBefore {
     private record Message(ProcessId sender, String topic, long publishedAt, BitSet causalPast) {}
 
     /** Records a published message and returns its number in the history. */
-    int published(ProcessId sender, String topic, long publishedAt) {
+    int recordPublished(ProcessId sender, String topic, long publishedAt) {
         int message = messages.size();
         BitSet knownMessages = knownTo(sender);
         messages.add(new Message(sender, topic, publishedAt, (BitSet) knownMessages.clone()));
@@ -60,15 +60,15 @@ final class HappensBefore {
     }
 
     /** Records that a message was delivered to a process, which therefore knows its whole causal past. */
-    void learns(ProcessId process, int message) {
+    void recordDelivery(ProcessId process, int message) {
         BitSet knownMessages = knownTo(process);
         knownMessages.or(causalPast(message));
         knownMessages.set(message);
     }
 
     /** Records that a process received state that another process built from the given messages. */
-    void learns(ProcessId process, BitSet handledMessages) {
-        handledMessages.stream().forEach(message -> learns(process, message));
+    void recordDelivery(ProcessId process, BitSet handledMessages) {
+        handledMessages.stream().forEach(message -> recordDelivery(process, message));
     }
 
     BitSet causalPast(int message) {

@@ -70,12 +70,12 @@ class HostileMemberTests {
         for (int i = 0; i < MESSAGES; i++) {
             Instance victim = i % 2 == 0 ? first : second;
             victim.end.inject(hostile.self, SyncWriter.write(hostile.self, messages.next(victim.self)));
-            cluster.pass(Duration.ofMillis(5));
+            cluster.advance(Duration.ofMillis(5));
             check(victim, seed);
         }
         for (Instance victim : List.of(first, second)) {
             long before = cluster.links.messages;
-            cluster.pass(TIMEOUT);
+            cluster.advance(TIMEOUT);
             assertThat(cluster.links.messages - before)
                     .as("messages, seed " + seed)
                     .isLessThan(2_000);
@@ -106,7 +106,7 @@ class HostileMemberTests {
             return switch (random.nextInt(8)) {
                 case 0, 1 ->
                     new Published(
-                            new MessageId(ownOrUnknown(), positive()),
+                            new MessageId(hostileOrUnknownProcess(), positive()),
                             ids(),
                             "honest".substring(random.nextInt(3)),
                             text(),
@@ -176,7 +176,7 @@ class HostileMemberTests {
          * Never returns one of the honest instances: messages relayed in their name are trusted, because the sender
          * knows the cluster secret.
          */
-        private ProcessId ownOrUnknown() {
+        private ProcessId hostileOrUnknownProcess() {
             return random.nextInt(4) == 0 ? unknownProcess() : known.get(known.size() - 1);
         }
 

@@ -37,7 +37,7 @@ public final class Instances {
 
     /** Advances the time until started instances have joined, even if no other instance is present. */
     public void awaitJoin() {
-        pass(Duration.ofSeconds(6));
+        advance(Duration.ofSeconds(6));
     }
 
     /** Creates an instance without starting it. */
@@ -72,13 +72,13 @@ public final class Instances {
                 .withOptions(SubscriberOptions.defaults().withInbox(inbox));
     }
 
-    public void pass(Duration duration) {
+    public void advance(Duration duration) {
         time.advance(duration);
     }
 
     /** Advances the time far enough for messages to be handled and for all instances to learn that. */
     public void settle() {
-        pass(SETTLE_TIME);
+        advance(SETTLE_TIME);
     }
 
     /** A single simulated instance. */

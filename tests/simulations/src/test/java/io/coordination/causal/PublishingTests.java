@@ -30,7 +30,7 @@ class PublishingTests {
     private boolean isFailing = true;
 
     /** Returns a subscriber that fails until {@code isFailing} is cleared, and then succeeds within a second. */
-    private Subscriber<String> slow() {
+    private Subscriber<String> initiallyFailingSubscriber() {
         return Subscriber.of("topic", String.class, message -> {
                     if (isFailing) {
                         throw new IOException("not yet");
@@ -42,7 +42,7 @@ class PublishingTests {
                         .withBackoff(Duration.ofSeconds(1), Duration.ofSeconds(1)));
     }
 
-    private static Reason refusal(Instance instance, String topic, Object payload) {
+    private static Reason refusalReason(Instance instance, String topic, Object payload) {
         AtomicReference<Reason> reason = new AtomicReference<>();
         PublishOptions noWait = PublishOptions.defaults().withWaitAtMost(Duration.ZERO);
         assertThatExceptionOfType(MessageRefusedException.class)
@@ -56,27 +56,27 @@ class PublishingTests {
     void everyRefusalHasAReason() {
         cluster.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
         Instance publisher = cluster.create("one", builder -> builder);
-        assertThat(refusal(publisher, "topic", "early")).isEqualTo(Reason.NOT_JOINED);
-        publisher.subscribe(slow());
+        assertThat(refusalReason(publisher, "topic", "early")).isEqualTo(Reason.NOT_JOINED);
+        publisher.subscribe(initiallyFailingSubscriber());
         publisher.start();
         cluster.awaitJoin();
-        assertThat(refusal(publisher, "", "text")).isEqualTo(Reason.INVALID);
-        assertThat(refusal(publisher, "two\nlines", "text")).isEqualTo(Reason.INVALID);
-        assertThat(refusal(publisher, "topic", 7)).isEqualTo(Reason.INVALID);
-        assertThat(refusal(publisher, "topic", "x".repeat(MessageSettings.LARGEST_PAYLOAD + 1)))
+        assertThat(refusalReason(publisher, "", "text")).isEqualTo(Reason.INVALID);
+        assertThat(refusalReason(publisher, "two\nlines", "text")).isEqualTo(Reason.INVALID);
+        assertThat(refusalReason(publisher, "topic", 7)).isEqualTo(Reason.INVALID);
+        assertThat(refusalReason(publisher, "topic", "x".repeat(MessageSettings.LARGEST_PAYLOAD + 1)))
                 .isEqualTo(Reason.TOO_LARGE);
         for (int i = 0; i < MessageSettings.SMALLEST_WINDOW; i++) {
             publisher.publish("topic", "x".repeat(MessageSettings.LARGEST_PAYLOAD));
         }
-        assertThat(refusal(publisher, "topic", "text")).isEqualTo(Reason.NO_ROOM);
+        assertThat(refusalReason(publisher, "topic", "text")).isEqualTo(Reason.NO_ROOM);
         publisher.synchronizer.close();
-        assertThat(refusal(publisher, "topic", "late")).isEqualTo(Reason.CLOSED);
+        assertThat(refusalReason(publisher, "topic", "late")).isEqualTo(Reason.CLOSED);
     }
 
     @Test
     void publishersWaitForCapacityInOrder() throws InterruptedException {
         cluster.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
-        Instance publisher = cluster.start("one", slow());
+        Instance publisher = cluster.start("one", initiallyFailingSubscriber());
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < MessageSettings.SMALLEST_WINDOW; i++) {
             publisher.publish("topic", "early " + i);
@@ -101,7 +101,7 @@ class PublishingTests {
     @Test
     void blockedPublisherStopsOnTimeoutOrInterrupt() throws Exception {
         cluster.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
-        Instance publisher = cluster.start("one", slow());
+        Instance publisher = cluster.start("one", initiallyFailingSubscriber());
         for (int i = 0; i < MessageSettings.SMALLEST_WINDOW; i++) {
             publisher.publish("topic", "early");
         }
@@ -109,14 +109,14 @@ class PublishingTests {
         CompletableFuture<Throwable> stopped = new CompletableFuture<>();
         Thread first = startBlockedPublisher(publisher, "late", Duration.ofSeconds(1), late);
         Thread second = startBlockedPublisher(publisher, "stopped", HOUR, stopped);
-        cluster.pass(Duration.ofMillis(999));
+        cluster.advance(Duration.ofMillis(999));
         assertThat(first.getState()).isNotEqualTo(Thread.State.TERMINATED);
-        cluster.pass(Duration.ofMillis(1));
+        cluster.advance(Duration.ofMillis(1));
         assertThat(late.get()).isInstanceOf(MessageRefusedException.class).hasMessageContaining("waited PT1S");
         second.interrupt();
         assertThat(stopped.get()).isInstanceOf(MessageRefusedException.class).hasMessageContaining("interrupted");
         isFailing = false;
-        cluster.pass(Duration.ofSeconds(5));
+        cluster.advance(Duration.ofSeconds(5));
         assertThat(handled).containsOnly("early").hasSize(MessageSettings.SMALLEST_WINDOW);
     }
 
@@ -125,11 +125,11 @@ class PublishingTests {
      * accepted.
      */
     private static Thread startBlockedPublisher(
-            Instance instance, String payload, Duration atMost, CompletableFuture<Throwable> refused) {
+            Instance instance, String payload, Duration maxWait, CompletableFuture<Throwable> refused) {
         Thread thread = new Thread(() -> {
             try {
                 Object unused = instance.synchronizer.publish(
-                        "topic", payload, PublishOptions.defaults().withWaitAtMost(atMost));
+                        "topic", payload, PublishOptions.defaults().withWaitAtMost(maxWait));
                 refused.complete(null);
             } catch (MessageRefusedException failure) {
                 refused.complete(Thread.interrupted() == failure.getMessage().contains("interrupted") ? failure : null);
@@ -145,7 +145,7 @@ class PublishingTests {
     @Test
     void publisherIsNotifiedOfDeliveryAndHandling() {
         Instance publisher = cluster.start("one");
-        Instance other = cluster.start("other", slow());
+        Instance other = cluster.start("other", initiallyFailingSubscriber());
         cluster.links.extraLoss = (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
         CompletableFuture<MessageId> delivered = publisher.publishUntil(Guarantee.DELIVERED, "topic", "text");
         CompletableFuture<MessageId> whenHandled = publisher.publishUntil(Guarantee.HANDLED, "topic", "text");
@@ -153,11 +153,11 @@ class PublishingTests {
         cluster.settle();
         assertThat(delivered).isNotDone();
         cluster.links.extraLoss = (from, to, body) -> false;
-        cluster.pass(Duration.ofSeconds(1));
+        cluster.advance(Duration.ofSeconds(1));
         assertThat(delivered).isCompletedWithValue(new MessageId(publisher.self, 1));
         assertThat(whenHandled).isNotDone();
         isFailing = false;
-        cluster.pass(Duration.ofSeconds(2));
+        cluster.advance(Duration.ofSeconds(2));
         assertThat(whenHandled).isCompletedWithValue(new MessageId(publisher.self, 2));
     }
 
@@ -165,7 +165,7 @@ class PublishingTests {
     @EnumSource(names = {"DELIVERED", "HANDLED"})
     void confirmationTimeoutNamesTheLaggingInstance(Guarantee guarantee) {
         Instance publisher = cluster.start("one");
-        Instance other = cluster.start("other", slow());
+        Instance other = cluster.start("other", initiallyFailingSubscriber());
         if (guarantee == Guarantee.DELIVERED) {
             cluster.links.extraLoss =
                     (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
@@ -177,9 +177,9 @@ class PublishingTests {
                         "text",
                         PublishOptions.defaults().withGuarantee(guarantee).withConfirmWithin(Duration.ofSeconds(2)))
                 .toCompletableFuture();
-        cluster.pass(Duration.ofMillis(1_999));
+        cluster.advance(Duration.ofMillis(1_999));
         assertThat(confirmed).isNotDone();
-        cluster.pass(Duration.ofMillis(1));
+        cluster.advance(Duration.ofMillis(1));
         assertThatThrownBy(confirmed::join)
                 .cause()
                 .isInstanceOfSatisfying(
@@ -189,14 +189,14 @@ class PublishingTests {
         // The message is still delivered to the instances that have not confirmed it.
         cluster.links.extraLoss = (from, to, body) -> false;
         isFailing = false;
-        cluster.pass(Duration.ofSeconds(2));
+        cluster.advance(Duration.ofSeconds(2));
         assertThat(handled).containsExactly("text");
     }
 
     @Test
     void pendingConfirmationFailsOnClose() {
         Instance publisher = cluster.start("one");
-        cluster.start("other", slow());
+        cluster.start("other", initiallyFailingSubscriber());
         CompletableFuture<MessageId> confirmed = publisher.publishUntil(Guarantee.HANDLED, "topic", "text");
         publisher.synchronizer.close();
         cluster.settle();
@@ -210,7 +210,7 @@ class PublishingTests {
     void messagePublishedBeforeJoiningIsSentAfterwards() {
         Instance publisher = cluster.create("one", builder -> builder);
         isFailing = false;
-        publisher.subscribe(slow());
+        publisher.subscribe(initiallyFailingSubscriber());
         CompletableFuture<MessageId> early = publisher
                 .synchronizer
                 .publish("topic", "early", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
@@ -232,10 +232,10 @@ class PublishingTests {
         publisher.start();
         cluster.awaitJoin();
         publisher.publish("topic", "first");
-        cluster.pass(Duration.ofSeconds(10));
+        cluster.advance(Duration.ofSeconds(10));
         publisher.publish("topic", "second");
 
-        cluster.start("other", slow());
+        cluster.start("other", initiallyFailingSubscriber());
 
         assertThat(handled).containsExactly("first", "second");
     }
@@ -247,17 +247,17 @@ class PublishingTests {
         cluster.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
         isFailing = false;
         Instance publisher = cluster.start("one");
-        Instance frozen = cluster.start("still", slow());
+        Instance frozen = cluster.start("still", initiallyFailingSubscriber());
         cluster.links.extraLoss = (from, to, body) -> from.equals(frozen.self) || to.equals(frozen.self);
         for (int i = 0; i < messages; i++) {
             long since = cluster.time.now().nanos();
             while (!publisher.synchronizer.tryPublish("topic", "text " + i)) {
                 assertThat(cluster.time.now().nanos() - since).isLessThan(1_250_000_000L);
-                cluster.pass(Duration.ofMillis(10));
+                cluster.advance(Duration.ofMillis(10));
             }
         }
         cluster.links.extraLoss = (from, to, body) -> false;
-        cluster.pass(Duration.ofSeconds(10));
+        cluster.advance(Duration.ofSeconds(10));
         publisher.publish("topic", "last");
         cluster.settle();
 
@@ -296,7 +296,7 @@ class PublishingTests {
                 instance.publish("placed", "order");
             }
         }
-        cluster.pass(Duration.ofMinutes(1));
+        cluster.advance(Duration.ofMinutes(1));
         return instances.stream().flatMap(item -> item.deadLetters.stream()).toList();
     }
 }

@@ -27,9 +27,9 @@ class RepairTests {
         cluster.start("other");
         List<String> handled = new ArrayList<>();
         Instance receiver = cluster.start("receiver", reader(handled));
-        losePublished(sender, receiver);
+        dropPublishedMessages(sender, receiver);
         sender.publish("topic", "last words");
-        cluster.pass(Duration.ofMillis(2));
+        cluster.advance(Duration.ofMillis(2));
         sender.crash();
         cluster.settle();
         assertThat(handled).containsExactly("last words");
@@ -48,9 +48,9 @@ class RepairTests {
         cluster.links.extraLoss = (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.DIGEST;
         sender.publish("topic", "first" + " ".repeat(LARGE));
         cluster.settle();
-        losePublished(sender, receiver);
+        dropPublishedMessages(sender, receiver);
         sender.publish("topic", "second" + " ".repeat(LARGE));
-        cluster.pass(Duration.ofMillis(2));
+        cluster.advance(Duration.ofMillis(2));
         sender.crash();
         cluster.settle();
         assertThat(handled).extracting(String::trim).containsExactly("first", "second");
@@ -68,13 +68,13 @@ class RepairTests {
         };
         Instance receiver = cluster.start("receiver", reader(new ArrayList<>()));
         sender.end.inject(receiver.self, early.get(0));
-        losePublished(sender, receiver);
+        dropPublishedMessages(sender, receiver);
         CompletionStage<MessageId> handled = sender.synchronizer.publish(
                 "topic", "important", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED));
-        cluster.pass(Duration.ofMillis(5));
+        cluster.advance(Duration.ofMillis(5));
         assertThat(handled.toCompletableFuture()).isNotDone();
         cluster.links.extraLoss = (from, to, body) -> false;
-        cluster.pass(Duration.ofSeconds(2));
+        cluster.advance(Duration.ofSeconds(2));
         assertThat(handled.toCompletableFuture()).isCompleted();
     }
 
@@ -91,7 +91,7 @@ class RepairTests {
         assertThat(handled).isEmpty();
         cluster.links.extraLoss = (from, to, body) -> false;
         sender.publish("topic", "second");
-        cluster.pass(Duration.ofSeconds(2));
+        cluster.advance(Duration.ofSeconds(2));
         assertThat(handled).containsExactly("first", "second");
         assertThat(receiver.events).isEmpty();
     }
@@ -106,7 +106,7 @@ class RepairTests {
         }
     }
 
-    private void losePublished(Instance from, Instance to) {
+    private void dropPublishedMessages(Instance from, Instance to) {
         cluster.links.extraLoss = (sender, receiver, body) ->
                 sender.equals(from.self) && receiver.equals(to.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
     }

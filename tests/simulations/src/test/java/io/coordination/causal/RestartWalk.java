@@ -48,7 +48,7 @@ final class RestartWalk {
     private final Instances cluster = new Instances();
     private final List<String> nodes = new ArrayList<>();
     private final List<String> voters;
-    private final boolean haveInboxes;
+    private final boolean useInboxes;
     private final Map<String, RunningInstance> running = new TreeMap<>();
     private int published;
 
@@ -61,7 +61,7 @@ final class RestartWalk {
                 IntStream.range(0, 1 + random.nextInt(3)).mapToObj(i -> "v" + i).toList();
         nodes.addAll(voters);
         IntStream.range(0, random.nextInt(4)).forEach(i -> nodes.add("w" + i));
-        haveInboxes = random.nextBoolean();
+        useInboxes = random.nextBoolean();
     }
 
     void run() {
@@ -76,20 +76,20 @@ final class RestartWalk {
     }
 
     private void restart(String node) {
-        boolean areConnected = !voters.equals(List.of(node));
+        boolean othersStayConnected = !voters.equals(List.of(node));
         stop(node);
         List<String> publishedWhileDown = publishFromAll();
-        if (areConnected) {
+        if (othersStayConnected) {
             confirm(Guarantee.DELIVERED);
             confirm(Guarantee.HANDLED);
         }
-        boolean isLate = areConnected && random.nextInt(4) == 0;
-        cluster.pass(isLate ? TIMEOUT.multipliedBy(2) : Duration.ofMillis(random.nextInt(1_500)));
+        boolean isLate = othersStayConnected && random.nextInt(4) == 0;
+        cluster.advance(isLate ? TIMEOUT.multipliedBy(2) : Duration.ofMillis(random.nextInt(1_500)));
         List<RunningInstance> others = List.copyOf(running.values());
         start(node);
         expectEverywhere(publishFromAll());
-        (haveInboxes && !isLate ? running.values() : others).forEach(member -> expect(member, publishedWhileDown));
-        counts.merge(haveInboxes ? "restarts with an inbox" : "restarts", 1L, Long::sum);
+        (useInboxes && !isLate ? running.values() : others).forEach(member -> expect(member, publishedWhileDown));
+        counts.merge(useInboxes ? "restarts with an inbox" : "restarts", 1L, Long::sum);
     }
 
     /** Starts an instance and returns at the point where application startup would complete. */
@@ -106,7 +106,7 @@ final class RestartWalk {
         voters.stream().filter(voter -> !voter.equals(node)).forEach(instance.end::list);
         Set<String> handled = new HashSet<>();
         instance.subscribe(Subscriber.of(TOPIC, String.class, message -> handled.add(message.payload())));
-        if (haveInboxes) {
+        if (useInboxes) {
             instance.subscribe(Instances.withInbox());
         }
         running.put(node, new RunningInstance(instance, handled));
@@ -123,7 +123,7 @@ final class RestartWalk {
         cluster.links.extraLoss =
                 (from, to, body) -> signal == Signal.END_OF_LINK && body.bytes()[0] == StopNotice.STOPPED;
         instance.synchronizer.close();
-        cluster.pass(Duration.ofMillis(2));
+        cluster.advance(Duration.ofMillis(2));
         if (signal == Signal.MESSAGE) {
             instance.crash();
         } else {
@@ -157,12 +157,12 @@ final class RestartWalk {
             if (waited > millis) {
                 throw violation(problem);
             }
-            cluster.pass(Duration.ofMillis(5));
+            cluster.advance(Duration.ofMillis(5));
         }
     }
 
     private void expectEverywhere(List<String> messages) {
-        cluster.pass(Duration.ofSeconds(3));
+        cluster.advance(Duration.ofSeconds(3));
         running.values().forEach(member -> expect(member, messages));
     }
 
@@ -180,7 +180,7 @@ final class RestartWalk {
     }
 
     private AssertionError violation(String problem) {
-        return new AssertionError("Seed " + seed + ": " + problem + "\n" + nodes + ", inboxes: " + haveInboxes + ", at "
+        return new AssertionError("Seed " + seed + ": " + problem + "\n" + nodes + ", inboxes: " + useInboxes + ", at "
                 + cluster.time.now().nanos() / MILLIS + " ms");
     }
 }

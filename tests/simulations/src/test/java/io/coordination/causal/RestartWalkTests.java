@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RestartWalkTests {
 
     private static final int SEEDS = 100;
-    private static final String WAITS = ".* waits for a stopped process";
-    private static final String MISSES = ".* misses .*|.* reports skipped .*";
+    private static final String WAIT_VIOLATION = ".* waits for a stopped process";
+    private static final String MISS_VIOLATION = ".* misses .*|.* reports skipped .*";
 
     @Test
     void gracefulRestartsLoseNothingAndDelayNoPublisher() {
@@ -44,47 +44,47 @@ class RestartWalkTests {
         return Stream.of(
                 new Mutation(
                         "publishers wait for a stopped process",
-                        WAITS,
+                        WAIT_VIOLATION,
                         Mutant.of(RemoteProcess.class, "isTracked() && !isStopped", "isTracked()")),
                 new Mutation(
                         "a voter reports deliveries for a stopped worker",
-                        WAITS,
+                        WAIT_VIOLATION,
                         Mutant.of(KnownProcesses.class, "remote.isStopped ? deliveredAround", "false ? 0")),
                 new Mutation(
                         "a voter does not confirm for the running workers",
-                        WAITS,
-                        Mutant.of(Digests.class, "if (keepsForStopped)", "if (false)")),
+                        WAIT_VIOLATION,
+                        Mutant.of(DigestSender.class, "if (retainsForStopped)", "if (false)")),
                 new Mutation(
                         "a voter confirms only for itself",
                         ".* is confirmed too early",
-                        Mutant.of(Digests.class, "!remote.isStopped", "false")),
+                        Mutant.of(DigestSender.class, "!remote.isStopped", "false")),
                 new Mutation(
                         "a process with an inbox stops without a notice",
-                        WAITS + "|.* SILENT",
+                        WAIT_VIOLATION + "|.* SILENT",
                         Mutant.of(PeerSynchronizer.class, "broadcast.announceStop();", "")),
                 new Mutation(
                         "the reason for closing a link is ignored",
-                        WAITS + "|.* SILENT",
-                        Mutant.of(PeerSynchronizer.class, "broadcast.stopped(stopped, now);", "")),
+                        WAIT_VIOLATION + "|.* SILENT",
+                        Mutant.of(PeerSynchronizer.class, "broadcast.onStopped(stopped, now);", "")),
                 new Mutation(
                         "no messages are retained for a stopped process",
-                        MISSES,
+                        MISS_VIOLATION,
                         Mutant.of(PeerSynchronizer.class, "broadcast.announceStop();", "broadcast.announceLeave();")),
                 new Mutation(
                         "a stopped process counts as unresponsive",
                         ".* SILENT",
-                        Mutant.of(Membership.class, "remote.isStopped ? Reason.GOODBYE", "false ? Reason.GOODBYE")),
+                        Mutant.of(MembershipTracker.class, "remote.isStopped ? Reason.GOODBYE", "false ? Reason.GOODBYE")),
                 new Mutation(
                         "workers retain no messages for each other when their last voter leaves",
-                        MISSES,
+                        MISS_VIOLATION,
                         Mutant.of(Broadcast.class, "awaited.onLeave(from, digest, now);", "")),
                 new Mutation(
                         "a starting voter retains no messages for workers that dial later",
-                        MISSES,
+                        MISS_VIOLATION,
                         Mutant.of(Broadcast.class, "awaited.addWorkers(now);", "")),
                 new Mutation(
                         "the first instance waits for links that can never be established",
                         ".* is blocked during startup",
-                        Mutant.of(Joining.class, "isAlone || ", "")));
+                        Mutant.of(JoinProtocol.class, "isAlone || ", "")));
     }
 }

@@ -107,10 +107,10 @@ class StateTransferTests {
         cluster.links.cut("one", "two");
         one.publish("topic", "b");
         one.publish("topic", "c");
-        cluster.pass(TIMEOUT.multipliedBy(2));
+        cluster.advance(TIMEOUT.multipliedBy(2));
         assertThat(one.events).containsExactly(two.self + " left: SILENT");
         cluster.links.restore("one", "two");
-        cluster.pass(Duration.ofSeconds(2));
+        cluster.advance(Duration.ofSeconds(2));
         one.publish("topic", "d");
         cluster.settle();
         assertThat(two.events).contains("skipped 2 to 3 of " + one.self);

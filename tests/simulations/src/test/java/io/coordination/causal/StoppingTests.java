@@ -24,7 +24,7 @@ class StoppingTests {
 
     private void stop(Instance instance) {
         instance.synchronizer.close();
-        cluster.pass(Duration.ofMillis(2));
+        cluster.advance(Duration.ofMillis(2));
         cluster.links.shutDown(instance.end);
     }
 
@@ -45,7 +45,7 @@ class StoppingTests {
         closing.publish("topic", "text");
         cluster.settle();
         closing.synchronizer.close();
-        cluster.pass(cluster.settings.patience().plusSeconds(2));
+        cluster.advance(cluster.settings.patience().plusSeconds(2));
         assertThat(closing.events).containsExactly("left early");
         assertThat(staying.events).contains("killed/1 left: SILENT");
     }
@@ -53,7 +53,7 @@ class StoppingTests {
     @Test
     void deliveryIsReportedAfterHandlersHaveStopped() {
         assertThat(undeliveredAtAFinishingInstance()).isZero();
-        assertThat(Mutant.of(Deliveries.class, "digests.sendSoon(now);", "")
+        assertThat(Mutant.of(DeliveryTracker.class, "digests.sendSoon(now);", "")
                         .run(StoppingTests::undeliveredAtAFinishingInstance))
                 .isOne();
     }
@@ -85,7 +85,7 @@ class StoppingTests {
             assertThat(publisher.synchronizer.tryPublish("topic", "x".repeat(bytes)))
                     .as("message %d", i)
                     .isTrue();
-            cluster.pass(Duration.ofMillis(250));
+            cluster.advance(Duration.ofMillis(250));
         }
         assertThat(old.events).containsExactly("stopped/1 left: GOODBYE");
     }

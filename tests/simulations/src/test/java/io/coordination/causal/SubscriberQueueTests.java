@@ -31,7 +31,7 @@ class SubscriberQueueTests {
     private final Observers<MessageObserver> observers = new Observers<>(List.of());
 
     private final HandlerCall call = new HandlerCall(
-            new Payloads(
+            new PayloadSerializer(
                     new PayloadCodec() {
                         @Override
                         public byte[] write(Object value) {
@@ -43,7 +43,7 @@ class SubscriberQueueTests {
                             return "";
                         }
                     },
-                    new Refusals(observers)),
+                    new RefusalFactory(observers)),
             letter -> {},
             null,
             observers,
@@ -121,7 +121,7 @@ class SubscriberQueueTests {
         startRunnable(queue, started);
         run(queue, started.get(0), true);
         assertThat(queue.next(0)).isNull();
-        assertThat(queue.next(queue.due()))
+        assertThat(queue.next(queue.nextDeadline()))
                 .isInstanceOfSatisfying(
                         Batch.class,
                         batch -> assertThat(batch.deliveries)

@@ -31,7 +31,7 @@ class SubscriberTests {
     @Test
     void messageIsRetriedWithBackoffAndNotOvertaken() {
         List<Long> millis = new ArrayList<>();
-        Instance one = instances.start(
+        Instance instance = instances.start(
                 "one",
                 Subscriber.of("topic", String.class, message -> {
                             handled.add(message.payload() + " " + message.attempt());
@@ -43,20 +43,20 @@ class SubscriberTests {
                             }
                         })
                         .withOptions(OPTIONS));
-        one.publish("topic", "first");
-        one.publish("topic", "second");
-        instances.pass(Duration.ofSeconds(2));
+        instance.publish("topic", "first");
+        instance.publish("topic", "second");
+        instances.advance(Duration.ofSeconds(2));
         assertThat(handled).containsExactly("first 1", "first 2", "first 3", "first 4", "first 5", "second 1");
         long startMillis = millis.get(0);
         assertThat(millis)
                 .containsExactly(
                         startMillis, startMillis + 100, startMillis + 300, startMillis + 600, startMillis + 900);
-        assertThat(one.deadLetters).isEmpty();
+        assertThat(instance.deadLetters).isEmpty();
     }
 
     @Test
     void failingMessageBecomesDeadLetterAndNextIsHandled() {
-        Instance one = instances.start(
+        Instance instance = instances.start(
                 "one",
                 Subscriber.of("topic", String.class, message -> {
                             if (message.payload().equals("bad")) {
@@ -65,17 +65,17 @@ class SubscriberTests {
                             handled.add(message.payload());
                         })
                         .withOptions(OPTIONS.withAttempts(3)));
-        CompletableFuture<MessageId> confirmed = one.publishUntil(Guarantee.HANDLED, "topic", "bad");
-        one.publish("topic", "good");
-        instances.pass(Duration.ofMillis(299));
+        CompletableFuture<MessageId> confirmed = instance.publishUntil(Guarantee.HANDLED, "topic", "bad");
+        instance.publish("topic", "good");
+        instances.advance(Duration.ofMillis(299));
         assertThat(confirmed).isNotDone();
-        instances.pass(Duration.ofMillis(1));
+        instances.advance(Duration.ofMillis(1));
         assertThat(handled).containsExactly("good");
         assertThat(confirmed).isCompleted();
-        assertThat(one.deadLetters).singleElement().satisfies(letter -> {
+        assertThat(instance.deadLetters).singleElement().satisfies(letter -> {
             assertThat(letter.subscriber()).isEqualTo("topic");
             assertThat(letter.topic()).isEqualTo("topic");
-            assertThat(letter.id()).isEqualTo(new MessageId(one.self, 1));
+            assertThat(letter.id()).isEqualTo(new MessageId(instance.self, 1));
             assertThat(letter.payload().bytes()).asString().isEqualTo("bad");
             assertThat(letter.attempts()).isEqualTo(3);
             assertThat(letter.cause()).hasMessage("deep");
@@ -84,15 +84,15 @@ class SubscriberTests {
 
     @Test
     void unreadableMessageBecomesDeadLetterImmediately() {
-        Instance one = instances.start(
+        Instance instance = instances.start(
                 "one",
                 Subscriber.of("topic", Integer.class, message -> handled.add("a number"))
                         .withName("numbers"),
                 reader());
-        one.publish("topic", "a text");
+        instance.publish("topic", "a text");
         instances.settle();
         assertThat(handled).containsExactly("a text");
-        assertThat(one.deadLetters).singleElement().satisfies(letter -> {
+        assertThat(instance.deadLetters).singleElement().satisfies(letter -> {
             assertThat(letter.subscriber()).isEqualTo("numbers");
             assertThat(letter.attempts()).isZero();
         });
@@ -101,7 +101,7 @@ class SubscriberTests {
     @Test
     void deliveryContinuesIfDeadLetterHandlerFails() {
         List<MessageId> lost = new ArrayList<>();
-        Instance one = instances.create(
+        Instance instance = instances.create(
                 "one",
                 builder -> builder.deadLetters(letter -> {
                             throw new NoClassDefFoundError("gone");
@@ -112,18 +112,18 @@ class SubscriberTests {
                                 lost.add(letter.id());
                             }
                         }));
-        one.subscribe(Subscriber.of("topic", String.class, message -> {
+        instance.subscribe(Subscriber.of("topic", String.class, message -> {
                     handled.add(message.payload());
                     throw new IOException("never");
                 })
                 .withOptions(OPTIONS.withAttempts(1)));
-        one.start();
+        instance.start();
         instances.awaitJoin();
-        one.publish("topic", "first");
-        one.publish("topic", "second");
+        instance.publish("topic", "first");
+        instance.publish("topic", "second");
         instances.settle();
         assertThat(handled).containsExactly("first", "second");
-        assertThat(lost).containsExactly(new MessageId(one.self, 1), new MessageId(one.self, 2));
+        assertThat(lost).containsExactly(new MessageId(instance.self, 1), new MessageId(instance.self, 2));
     }
 
     @Test
@@ -139,20 +139,20 @@ class SubscriberTests {
         instances.links.extraLoss = (from, to, body) ->
                 from.equals(requester.self) && to.equals(observer.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
         requester.publish("topic", "3 + 4");
-        instances.pass(Duration.ofMillis(3));
+        instances.advance(Duration.ofMillis(3));
         assertThat(handled).isEmpty();
         assertThat(observer.synchronizer.status().heldBack()).singleElement().satisfies(held -> {
             assertThat(held.id()).isEqualTo(new MessageId(responder[0].self, 1));
             assertThat(held.waitsFor()).isEqualTo(new MessageId(requester.self, 1));
         });
         // The repair request to the sender fails, so the other instance is asked next.
-        instances.pass(Duration.ofSeconds(1));
+        instances.advance(Duration.ofSeconds(1));
         assertThat(handled).containsExactly("3 + 4", "7");
     }
 
     @Test
     void closedSubscriptionDoesNotBlockPublishers() {
-        Instance one = instances.start("one");
+        Instance instance = instances.start("one");
         Instance other = instances.start("other");
         CrossInstanceSynchronizer.Subscription subscription =
                 other.subscribe(Subscriber.of("topic", String.class, message -> {
@@ -160,8 +160,8 @@ class SubscriberTests {
                             throw new IOException("never");
                         })
                         .withOptions(OPTIONS.withBackoff(Duration.ofHours(1), Duration.ofHours(1))));
-        CompletableFuture<MessageId> first = one.publishUntil(Guarantee.HANDLED, "topic", "first");
-        CompletableFuture<MessageId> second = one.publishUntil(Guarantee.HANDLED, "topic", "second");
+        CompletableFuture<MessageId> first = instance.publishUntil(Guarantee.HANDLED, "topic", "first");
+        CompletableFuture<MessageId> second = instance.publishUntil(Guarantee.HANDLED, "topic", "second");
         instances.settle();
         assertThat(handled).containsExactly("first");
         assertThat(first).isNotDone();
@@ -169,15 +169,15 @@ class SubscriberTests {
         instances.settle();
         assertThat(first).isCompleted();
         assertThat(second).isCompleted();
-        one.publish("topic", "third");
-        instances.pass(Duration.ofHours(2));
+        instance.publish("topic", "third");
+        instances.advance(Duration.ofHours(2));
         assertThat(handled).containsExactly("first");
     }
 
     @Test
     void duplicateSubscriberNameIsRejected() {
-        Instance one = instances.start("one", reader());
-        assertThatThrownBy(() -> one.subscribe(reader()))
+        Instance instance = instances.start("one", reader());
+        assertThatThrownBy(() -> instance.subscribe(reader()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("\"topic\"")
                 .hasMessageContaining("Choose a different name");
@@ -187,7 +187,7 @@ class SubscriberTests {
     @ValueSource(booleans = {true, false})
     void messagesAreHandledOnceThreadsAreAvailable(boolean isError) {
         AtomicInteger refusals = new AtomicInteger(3);
-        Instance one = instances.create(
+        Instance instance = instances.create(
                 "one",
                 builder -> builder.workers(task -> {
                     if (refusals.getAndDecrement() <= 0) {
@@ -198,13 +198,13 @@ class SubscriberTests {
                         throw new RejectedExecutionException("no thread");
                     }
                 }));
-        one.subscribe(reader());
-        one.start();
+        instance.subscribe(reader());
+        instance.start();
         instances.awaitJoin();
-        one.publish("topic", "first");
-        instances.pass(Duration.ofMillis(2_999));
+        instance.publish("topic", "first");
+        instances.advance(Duration.ofMillis(2_999));
         assertThat(handled).isEmpty();
-        instances.pass(Duration.ofMillis(1));
+        instances.advance(Duration.ofMillis(1));
         assertThat(handled).containsExactly("first");
     }
 }

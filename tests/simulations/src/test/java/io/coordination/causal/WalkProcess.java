@@ -71,9 +71,9 @@ final class WalkProcess implements MessageObserver {
     }
 
     void begin() {
-        CrossInstanceSynchronizer.Subscription first = synchronizer.subscribe(orders.of(TOPICS.get(0)));
+        CrossInstanceSynchronizer.Subscription first = synchronizer.subscribe(orders.subscriber(TOPICS.get(0)));
         CrossInstanceSynchronizer.Subscription second =
-                synchronizer.subscribe(prices.of(TOPICS.get(1)).withTransfer(BitSet.class, prices));
+                synchronizer.subscribe(prices.subscriber(TOPICS.get(1)).withTransfer(BitSet.class, prices));
         if (walk.hasInboxes()) {
             CrossInstanceSynchronizer.Subscription third = synchronizer.subscribe(Instances.withInbox());
         }
@@ -126,8 +126,8 @@ final class WalkProcess implements MessageObserver {
         Guarantee guarantee = random.nextInt(4) > 0
                 ? Guarantee.ACCEPTED
                 : random.nextBoolean() ? Guarantee.DELIVERED : Guarantee.HANDLED;
-        int message = history.published(self, topic, walk.time.now().nanos());
-        Confirmation confirmation = new Confirmation(walk, this, message, guarantee);
+        int message = history.recordPublished(self, topic, walk.time.now().nanos());
+        ConfirmationChecker confirmation = new ConfirmationChecker(walk, this, message, guarantee);
         publishing.push(message);
         try {
             CompletionStage<MessageId> confirmed = synchronizer.publish(
@@ -235,7 +235,7 @@ final class WalkProcess implements MessageObserver {
             }
             (range.handledByOthers() ? skipped : lost).set(message);
             boolean isHandledElsewhere =
-                    reader(message) == orders && walk.running().stream().anyMatch(each -> each.hasHandled(message));
+                    reader(message) == orders && walk.running().stream().anyMatch(process -> process.hasHandled(message));
             if (isHandledElsewhere && isPresent() && !walk.mayHaveMissedMessages()) {
                 walk.problem(self + " was always present, but does not receive message " + message + " of "
                         + range.sender());

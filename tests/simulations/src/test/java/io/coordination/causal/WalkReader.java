@@ -43,7 +43,7 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
         this.random = walk.random.split();
     }
 
-    Subscriber<Integer> of(String topic) {
+    Subscriber<Integer> subscriber(String topic) {
         return Subscriber.of(topic, Integer.class, this).withName(name).withOptions(options);
     }
 
@@ -61,12 +61,12 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
         checkRelation(received);
         previous = message;
         pastOfStarted.or(history.causalPast(message));
-        history.learns(process.self, message);
+        history.recordDelivery(process.self, message);
         if (random.nextDouble() < REACTION_PROBABILITY) {
             process.publish();
         }
         if (random.nextInt(4) == 0) {
-            walk.linger(random.nextInt(20));
+            walk.simulateSlowHandler(random.nextInt(20));
         }
         if (process.isGone()) {
             return;
@@ -128,7 +128,7 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
             walk.count("taken over");
             walk.log(this + " takes over " + state);
             done.or(state);
-            history.learns(process.self, state);
+            history.recordDelivery(process.self, state);
         }
     }
 

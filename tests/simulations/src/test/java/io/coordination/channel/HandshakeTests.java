@@ -129,7 +129,7 @@ class HandshakeTests {
                     End dialer = dialer("a", SHARED_SECRET);
                     End acceptor = acceptor("b", SHARED_SECRET);
                     Hello hello = (Hello) dialer.outgoing().get(0);
-                    acceptor.receive(List.of(new Hello(changed(hello.greeting(), field))));
+                    acceptor.receive(List.of(new Hello(withChangedField(hello.greeting(), field))));
                     dialer.receive(acceptor.outgoing());
                     assertThat(dialer.link.isUp()).isFalse();
                     assertThat(dialer.cause != null || acceptor.cause != null).isTrue();
@@ -138,7 +138,7 @@ class HandshakeTests {
                     End honest = acceptor("b", SHARED_SECRET);
                     honest.receive(second.outgoing());
                     Welcome welcome = (Welcome) honest.outgoing().get(0);
-                    second.receive(List.of(new Welcome(changed(welcome.greeting(), field), welcome.proof())));
+                    second.receive(List.of(new Welcome(withChangedField(welcome.greeting(), field), welcome.proof())));
                     assertThat(second.cause).isEqualTo(Cause.SECRET);
                 }));
     }
@@ -220,15 +220,15 @@ class HandshakeTests {
 
     @Test
     void commonProtocolVersionIsNegotiated() {
-        for (List<Integer> later : List.of(List.of(1, 2), List.of(2, 1))) {
-            End dialer = new End("b", identity("a", Secret.of(SHARED_SECRET), later), false);
+        for (List<Integer> newerVersions : List.of(List.of(1, 2), List.of(2, 1))) {
+            End dialer = new End("b", identity("a", Secret.of(SHARED_SECRET), newerVersions), false);
             End acceptor = acceptor("b", SHARED_SECRET);
             handshake(dialer, acceptor);
             assertThat(dialer.link.isUp() && acceptor.link.isUp()).isTrue();
             assertThat(dialer.link.handshake.version).isEqualTo(1);
 
             End old = dialer("a", SHARED_SECRET);
-            End updated = new End("", identity("b", Secret.of(SHARED_SECRET), later), false);
+            End updated = new End("", identity("b", Secret.of(SHARED_SECRET), newerVersions), false);
             handshake(old, updated);
             assertThat(old.link.isUp() && updated.link.isUp()).isTrue();
             assertThat(updated.link.handshake.version).isEqualTo(1);
@@ -296,14 +296,14 @@ class HandshakeTests {
 
     // ---- ends
 
-    private static Greeting changed(Greeting greeting, String field) {
+    private static Greeting withChangedField(Greeting greeting, String field) {
         Map<String, String> fields = new TreeMap<>(greeting.fields());
         fields.compute(field, (name, value) -> value == null ? "x" : value.equals("1") ? "2" : value + "1");
         return Greeting.of(fields);
     }
 
-    private Moment after(Duration passed) {
-        return new Moment(now.nanos() + passed.toNanos(), now.micros() + passed.toNanos() / 1_000);
+    private Moment after(Duration elapsed) {
+        return new Moment(now.nanos() + elapsed.toNanos(), now.micros() + elapsed.toNanos() / 1_000);
     }
 
     /** Returns an end that has reached the given state through a valid handshake. */
@@ -390,7 +390,7 @@ class HandshakeTests {
         public void admit(ProcessId process) {}
 
         @Override
-        public void up() {}
+        public void onUp() {}
 
         @Override
         public void messages(List<Message> messages) {

@@ -40,22 +40,22 @@ class LinkFuzzTests {
         int refused = 0;
         for (int seed = 0; seed < CONVERSATIONS; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            Stranger stranger = new Stranger(random);
+            FrameGenerator generator = new FrameGenerator(random);
             boolean isDialer = random.nextBoolean();
-            Owner owner = new Owner();
-            Link link = new Link(isDialer ? "b" : "", identity(isDialer ? "a" : "b"), owner, start);
+            CountingListener listener = new CountingListener();
+            Link link = new Link(isDialer ? "b" : "", identity(isDialer ? "a" : "b"), listener, start);
             if (random.nextInt(10) > 0) {
                 link.opened(false, start);
             }
             Moment now = start;
             for (int i = random.nextInt(12); i >= 0; i--) {
                 now = new Moment(now.nanos() + random.nextInt(2_000_000_000), now.micros() + random.nextInt(2_000_000));
-                link.received(List.of(stranger.frame()), now);
+                link.received(List.of(generator.frame()), now);
                 link.tick(now);
                 assertThat(link.isUp()).as("up, seed " + seed).isFalse();
                 assertThat(link.next()).as("outgoing frames, seed " + seed).hasSizeLessThan(4);
             }
-            assertThat(owner.delivered).as("delivered, seed " + seed).isZero();
+            assertThat(listener.delivered).as("delivered, seed " + seed).isZero();
             refused += link.isClosed() ? 1 : 0;
         }
         assertThat(refused).as("conversations that were refused").isGreaterThan(CONVERSATIONS / 2);
@@ -67,9 +67,9 @@ class LinkFuzzTests {
         int accepted = 0;
         for (int seed = 0; seed < CONVERSATIONS; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            Owner owner = new Owner();
-            Link acceptor = new Link("", identity("b"), owner, start);
-            Link dialer = new Link("b", identity("a"), new Owner(), start);
+            CountingListener listener = new CountingListener();
+            Link acceptor = new Link("", identity("b"), listener, start);
+            Link dialer = new Link("b", identity("a"), new CountingListener(), start);
             acceptor.opened(false, start);
             dialer.opened(false, start);
             dialer.next().forEach(frame -> acceptor.received(List.of(frame), start));
@@ -77,13 +77,13 @@ class LinkFuzzTests {
             dialer.next().forEach(frame -> acceptor.received(List.of(frame), start));
             assertThat(acceptor.isUp()).isTrue();
             acceptor.next();
-            Stranger member = new Stranger(random);
+            FrameGenerator member = new FrameGenerator(random);
             for (int i = random.nextInt(20); i >= 0; i--) {
                 acceptor.received(List.of(member.frame()), start);
                 assertThat(acceptor.next()).as("outgoing frames, seed " + seed).hasSizeLessThan(4);
             }
             refused += acceptor.isClosed() ? 1 : 0;
-            accepted += owner.delivered > 0 ? 1 : 0;
+            accepted += listener.delivered > 0 ? 1 : 0;
         }
         assertThat(refused).isPositive();
         assertThat(accepted).isPositive();
@@ -105,11 +105,11 @@ class LinkFuzzTests {
     }
 
     /** Generates frames that are at best partly valid. It knows everything except the secret. */
-    private final class Stranger {
+    private final class FrameGenerator {
 
         private final SplittableRandom random;
 
-        Stranger(SplittableRandom random) {
+        FrameGenerator(SplittableRandom random) {
             this.random = random;
         }
 
@@ -159,7 +159,7 @@ class LinkFuzzTests {
         }
     }
 
-    private static final class Owner implements Link.Listener {
+    private static final class CountingListener implements Link.Listener {
 
         private int delivered;
 
@@ -167,7 +167,7 @@ class LinkFuzzTests {
         public void admit(ProcessId process) {}
 
         @Override
-        public void up() {}
+        public void onUp() {}
 
         @Override
         public void messages(List<Message> messages) {

@@ -62,7 +62,7 @@ class LinkRunnerTests {
         public void admit(ProcessId process) {}
 
         @Override
-        public void up() {}
+        public void onUp() {}
 
         @Override
         public void messages(List<Frame.Message> messages) {}

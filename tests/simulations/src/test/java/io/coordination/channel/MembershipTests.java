@@ -31,13 +31,13 @@ class MembershipTests {
         network.await("suspicion", () -> state(a) == MemberState.SUSPECTED);
         assertThat(since(unpluggedAt))
                 .isBetween(
-                        LinkLimits.SUSPECTED_AFTER.minus(LinkLimits.PING_INTERVAL),
-                        LinkLimits.SUSPECTED_AFTER.plus(LinkLimits.PING_INTERVAL));
+                        LinkLimits.SUSPECT_TIMEOUT.minus(LinkLimits.PING_INTERVAL),
+                        LinkLimits.SUSPECT_TIMEOUT.plus(LinkLimits.PING_INTERVAL));
         network.await("gone", () -> state(a) == MemberState.GONE);
         assertThat(since(unpluggedAt))
                 .isBetween(
-                        LinkLimits.GONE_AFTER,
-                        LinkLimits.GONE_AFTER.multipliedBy(2).plus(LinkLimits.PING_INTERVAL));
+                        LinkLimits.GONE_TIMEOUT,
+                        LinkLimits.GONE_TIMEOUT.multipliedBy(2).plus(LinkLimits.PING_INTERVAL));
 
         network.network.plugIn("b");
         awaitUp(a);
@@ -124,8 +124,8 @@ class MembershipTests {
 
         assertThat(since(diedAt))
                 .isBetween(
-                        LinkLimits.SUSPECTED_AFTER.minus(LinkLimits.PING_INTERVAL),
-                        LinkLimits.SUSPECTED_AFTER.plus(LinkLimits.MAX_RETRY_DELAY));
+                        LinkLimits.SUSPECT_TIMEOUT.minus(LinkLimits.PING_INTERVAL),
+                        LinkLimits.SUSPECT_TIMEOUT.plus(LinkLimits.MAX_RETRY_DELAY));
     }
 
     @Test
@@ -161,7 +161,7 @@ class MembershipTests {
         network.time.advance(Duration.ofMinutes(1));
         for (int incarnation = 1; incarnation <= 5; incarnation++) {
             PeerChannel b = started("b", incarnation);
-            network.time.advance(LinkLimits.DIAL_BACK_AFTER.multipliedBy(2));
+            network.time.advance(LinkLimits.DIAL_BACK_DELAY.multipliedBy(2));
             assertThat(member(a).linked()).isEqualTo(new ProcessId("b", incarnation));
             b.close();
             network.time.advance(Duration.ofMinutes(1));
@@ -171,7 +171,7 @@ class MembershipTests {
     @Test
     void simultaneousDialsResultInOneLink() {
         PeerChannel b = started("b", 1);
-        network.time.advance(LinkLimits.DIAL_BACK_AFTER.minusNanos(1));
+        network.time.advance(LinkLimits.DIAL_BACK_DELAY.minusNanos(1));
         PeerChannel a = started("a", 1);
         network.time.advance(LinkLimits.INITIAL_RETRY_DELAY.dividedBy(3));
         assertThat(List.of(state(a), state(b))).containsOnly(MemberState.UP);

@@ -20,7 +20,7 @@ class OutgoingTests {
     private final Link acceptor = link("b", "");
 
     @BeforeEach
-    void shakeHands() {
+    void completeHandshake() {
         for (int i = 0; i < 2; i++) {
             acceptor.received(dialer.next(), START);
             dialer.received(acceptor.next(), START);

@@ -36,7 +36,7 @@ public final class SimulatedLinks {
     public Loss extraLoss = (from, to, message) -> false;
 
     /** Whether any link has ever been cut. */
-    public boolean wereCut;
+    public boolean hasBeenCut;
 
     /** Whether the members of each end are registered, and therefore known to be running. */
     public boolean areDiscovered;
@@ -84,27 +84,27 @@ public final class SimulatedLinks {
 
     public void leave(End end) {
         ends.remove(end.process.nodeId(), end);
-        List<End> wereLinked =
+        List<End> previouslyLinked =
                 ends.values().stream().filter(other -> areLinked(end, other)).toList();
         end.goneAt = time.now().nanos();
         end.cutWhenGone = Map.copyOf(cut);
-        wereLinked.forEach(other -> other.notifyChange(end, MemberState.SUSPECTED));
+        previouslyLinked.forEach(other -> other.notifyChange(end, MemberState.SUSPECTED));
     }
 
     /** Leaves, and notifies the linked processes that this is a normal stop. */
     public void shutDown(End end) {
-        List<End> wereLinked = ends.values().stream()
+        List<End> previouslyLinked = ends.values().stream()
                 .filter(other -> other != end && areLinked(end, other))
                 .toList();
         leave(end);
-        wereLinked.forEach(
-                other -> other.notifyChange(end, MemberState.GONE, LinkRefusedException.shutdownOf(end.process)));
+        previouslyLinked.forEach(
+                other -> other.notifyChange(end, MemberState.GONE, LinkRefusedException.shutdownReason(end.process)));
     }
 
     public void cut(String first, String other) {
         if (!first.equals(other)
                 && cut.putIfAbsent(key(first, other), time.now().nanos()) == null) {
-            wereCut = true;
+            hasBeenCut = true;
             notifyBoth(first, other, MemberState.SUSPECTED);
         }
     }
@@ -202,7 +202,7 @@ public final class SimulatedLinks {
             Member known = before != null
                     ? before
                     : new Member(other.process.nodeId(), null, MemberState.GONE, null, null, null, null, "new");
-            whenAwake(() -> watchers.forEach(watcher -> watcher.accept(new MemberChange(known, now))));
+            runWhenUnfrozen(() -> watchers.forEach(watcher -> watcher.accept(new MemberChange(known, now))));
         }
 
         /** Freezes the process for the given time. Its links stay up, and it catches up with all events afterwards. */
@@ -220,10 +220,10 @@ public final class SimulatedLinks {
 
         /** Runs a task of this process at the given time, or as soon as the process is no longer frozen. */
         public Scheduler.Scheduled at(long nanos, Runnable task) {
-            return time.at(nanos, () -> whenAwake(task));
+            return time.at(nanos, () -> runWhenUnfrozen(task));
         }
 
-        private void whenAwake(Runnable task) {
+        private void runWhenUnfrozen(Runnable task) {
             deferred.add(task);
             catchUp();
         }
@@ -248,14 +248,14 @@ public final class SimulatedLinks {
             if (!healed && random.nextDouble() < loss || extraLoss.isLost(process, to.process, body)) {
                 return true;
             }
-            arriveLater(to, destination, body);
+            scheduleDelivery(to, destination, body);
             if (!healed && random.nextDouble() < duplication) {
-                arriveLater(to, destination, body);
+                scheduleDelivery(to, destination, body);
             }
             return true;
         }
 
-        private void arriveLater(End to, Destination destination, Body body) {
+        private void scheduleDelivery(End to, Destination destination, Body body) {
             long delay = healed
                     ? MILLIS
                     : (long) (MILLIS * (0.2 + (random.nextInt(20) == 0 ? 100 : 3) * random.nextDouble()));

@@ -32,8 +32,8 @@ class ConnectionsTests {
 
         List<String> statuses() {
             return connections.connections().stream()
-                    .map(each -> each.owner().nodeId() + " " + each.name() + " " + each.state()
-                            + (each.isSuspected() ? "?" : ""))
+                    .map(connection -> connection.owner().nodeId() + " " + connection.name() + " " + connection.state()
+                            + (connection.isSuspected() ? "?" : ""))
                     .toList();
         }
     }
@@ -49,25 +49,25 @@ class ConnectionsTests {
                 .build();
         connections.start();
         instance.start();
-        instances.pass(SECOND.multipliedBy(3));
+        instances.advance(SECOND.multipliedBy(3));
         return new Member(instance, connections, deadLetters);
     }
 
     @Test
     void allInstancesSeeAllConnectionStates() throws InterruptedException {
-        Member one = start("one");
-        Member two = start("two");
-        AtomicStateManager<ConnectionState, Void> bank = one.connections.register("bank");
+        Member first = start("one");
+        Member second = start("two");
+        AtomicStateManager<ConnectionState, Void> bank = first.connections.register("bank");
         bank.transitionTo(ConnectionState.CONNECTING);
         bank.transitionTo(ConnectionState.CONNECTED);
-        instances.pass(SECOND);
+        instances.advance(SECOND);
 
         assertThat(bank.transitionTo(ConnectionState.CONNECTING).status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
-        assertThat(one.statuses())
+        assertThat(first.statuses())
                 .containsExactly("one bank CONNECTED", "one instances CONNECTED", "two instances CONNECTED");
-        assertThat(two.statuses())
+        assertThat(second.statuses())
                 .containsExactly("two instances CONNECTED", "one bank CONNECTED", "one instances CONNECTED");
-        assertThat(two.connections.connections().get(1)).satisfies(status -> {
+        assertThat(second.connections.connections().get(1)).satisfies(status -> {
             assertThat(status.version()).isEqualTo(2);
             assertThat(status.age()).isBetween(Duration.ofMillis(900), SECOND);
         });
@@ -76,45 +76,45 @@ class ConnectionsTests {
 
     @Test
     void partitionedInstanceIsSuspectedAndCatchesUp() throws InterruptedException {
-        Member one = start("one");
-        Member two = start("two");
-        AtomicStateManager<ConnectionState, Void> bank = one.connections.register("bank");
+        Member first = start("one");
+        Member second = start("two");
+        AtomicStateManager<ConnectionState, Void> bank = first.connections.register("bank");
         bank.transitionTo(ConnectionState.CONNECTING);
-        instances.pass(SECOND);
+        instances.advance(SECOND);
         List<String> changes = new ArrayList<>();
-        Object unused = two.connections.watch(status -> changes.add(status.name() + " " + status.state()));
+        Object unused = second.connections.watch(status -> changes.add(status.name() + " " + status.state()));
 
         instances.links.cut("one", "two");
         bank.transitionTo(ConnectionState.CONNECTED);
         bank.transitionTo(ConnectionState.RECONNECTING);
-        instances.pass(SECOND);
-        assertThat(two.statuses())
+        instances.advance(SECOND);
+        assertThat(second.statuses())
                 .containsExactly("two instances RECONNECTING", "one bank CONNECTING?", "one instances CONNECTED?");
 
         instances.links.restore("one", "two");
-        instances.pass(SECOND.multipliedBy(5));
-        assertThat(two.statuses())
+        instances.advance(SECOND.multipliedBy(5));
+        assertThat(second.statuses())
                 .containsExactly("two instances CONNECTED", "one bank RECONNECTING", "one instances CONNECTED");
         assertThat(changes).endsWith("instances CONNECTED").contains("bank RECONNECTING");
     }
 
     @Test
     void closeIsAnnouncedAndMalformedReportIsDeadLetter() {
-        Member one = start("one");
-        Member two = start("two");
-        Object unused = one.instance.synchronizer.publish(
+        Member first = start("one");
+        Member second = start("two");
+        Object unused = first.instance.synchronizer.publish(
                 PublishedConnections.TOPIC,
                 "nonsense",
                 PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
-        one.connections.register("bank");
+        first.connections.register("bank");
 
-        one.connections.close();
-        instances.pass(Duration.ofMinutes(1));
+        first.connections.close();
+        instances.advance(Duration.ofMinutes(1));
 
-        assertThat(two.statuses()).contains("one bank CLOSED", "one instances CLOSED");
-        assertThat(two.deadLetters).singleElement().satisfies(letter -> {
+        assertThat(second.statuses()).contains("one bank CLOSED", "one instances CLOSED");
+        assertThat(second.deadLetters).singleElement().satisfies(letter -> {
             assertThat(letter.topic()).isEqualTo(PublishedConnections.TOPIC);
-            assertThat(letter.id().sender()).isEqualTo(one.instance.self);
+            assertThat(letter.id().sender()).isEqualTo(first.instance.self);
             assertThat(letter.payload().bytes()).asString().isEqualTo("nonsense");
             assertThat(letter.cause()).isInstanceOf(IllegalArgumentException.class);
         });
@@ -122,12 +122,12 @@ class ConnectionsTests {
 
     @Test
     void duplicateAndInvalidNamesAreRejected() {
-        Member one = start("one");
-        one.connections.register("bank");
+        Member first = start("one");
+        first.connections.register("bank");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> one.connections.register("bank"))
+                .isThrownBy(() -> first.connections.register("bank"))
                 .withMessageContaining("\"bank\" already");
-        assertThatIllegalArgumentException().isThrownBy(() -> one.connections.register("two\nlines"));
+        assertThatIllegalArgumentException().isThrownBy(() -> first.connections.register("two\nlines"));
     }
 
     @Test

@@ -189,7 +189,7 @@ final class DeadlockWalk {
 
         private void take(List<Resource> wanted, boolean isHolder) {
             Resource free = wanted.stream()
-                    .filter(each -> !holders.containsKey(each))
+                    .filter(candidate -> !holders.containsKey(candidate))
                     .findFirst()
                     .orElse(null);
             if (free != null) {

@@ -29,13 +29,13 @@ class DeadlockWalkTests {
                 .map(walk -> new int[] {walk.victims, walk.victimsOfKnots, walk.abandonedWaits})
                 .toList();
 
-        assertThat(counts.stream().mapToInt(each -> each[0]).sum())
+        assertThat(counts.stream().mapToInt(walkCounts -> walkCounts[0]).sum())
                 .as("victims")
                 .isGreaterThan(SEEDS);
-        assertThat(counts.stream().mapToInt(each -> each[1]).sum())
+        assertThat(counts.stream().mapToInt(walkCounts -> walkCounts[1]).sum())
                 .as("victims of knots")
                 .isGreaterThan(SEEDS / 20);
-        assertThat(counts.stream().mapToInt(each -> each[2]).sum())
+        assertThat(counts.stream().mapToInt(walkCounts -> walkCounts[2]).sum())
                 .as("abandoned waits")
                 .isGreaterThan(SEEDS);
     }

@@ -200,7 +200,7 @@ class DiscoveryTests {
 
     private static void step(SimulatedCluster walk, String node) {
         SimulatedInstance instance = walk.running.stream()
-                .filter(each -> each.self.nodeId().equals(node))
+                .filter(candidate -> candidate.self.nodeId().equals(node))
                 .findAny()
                 .orElse(null);
         if (instance == null) {

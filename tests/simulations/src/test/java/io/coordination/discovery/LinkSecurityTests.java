@@ -265,7 +265,7 @@ class LinkSecurityTests {
         register(old, "1 " + keys.publicKey() + " " + "0".repeat(32) + " " + InMemoryNetwork.address("old"));
         PeerChannel channel = channelOf(old);
         String key = detailsOf(a).legacyKey();
-        if (!key.equals(Details.NO_KEY)) {
+        if (!key.equals(RegistrationDetails.NO_KEY)) {
             channel.discovered(List.of(new Contact(a.self, List.of(), keys.secretWith(key))));
         }
 
@@ -351,8 +351,8 @@ class LinkSecurityTests {
         cluster.rows.put(process.toString(), new Registry.Entry(process, details, 0, Long.MAX_VALUE));
     }
 
-    private Details detailsOf(SimulatedInstance instance) {
-        return Details.parse(cluster.rows.get(instance.address()).details());
+    private RegistrationDetails detailsOf(SimulatedInstance instance) {
+        return RegistrationDetails.parse(cluster.rows.get(instance.address()).details());
     }
 
     private static List<String> linked(SimulatedInstance instance) {

@@ -98,7 +98,7 @@ final class SimulatedCluster {
         }
     }
 
-    private void statement() {
+    private void recordStatement() {
         statements++;
         if (storeIsUnavailable) {
             throw new IllegalStateException("The store is unavailable.");
@@ -112,7 +112,7 @@ final class SimulatedCluster {
         final List<String> received = new ArrayList<>();
         private final CrossInstanceSynchronizer messages;
         private final Queue<String> packets = new ArrayDeque<>();
-        private final List<Runnable> missed = new ArrayList<>();
+        private final List<Runnable> deferredTasks = new ArrayList<>();
         private Consumer<String> receiver;
         private boolean isFrozen;
         private int publishCount;
@@ -126,7 +126,7 @@ final class SimulatedCluster {
                 public Scheduled at(long nanos, Runnable task) {
                     return time.at(nanos, () -> {
                         if (isFrozen) {
-                            missed.add(task);
+                            deferredTasks.add(task);
                         } else {
                             task.run();
                         }
@@ -141,7 +141,7 @@ final class SimulatedCluster {
                     "shop",
                     this,
                     this,
-                    new Sockets(host),
+                    new SimulatedTransport(host),
                     security,
                     clock,
                     timer,
@@ -193,14 +193,14 @@ final class SimulatedCluster {
                 network.plugIn(host);
                 // The network has dropped frames, which with TCP means a broken connection
                 network.breakPipes(host);
-                missed.forEach(Runnable::run);
-                missed.clear();
+                deferredTasks.forEach(Runnable::run);
+                deferredTasks.clear();
             }
         }
 
         @Override
         public void put(String id, ProcessId process, String details, Duration lifetime) {
-            statement();
+            recordStatement();
             long now = time.now().micros();
             Entry before = rows.get(id);
             rows.put(
@@ -214,13 +214,13 @@ final class SimulatedCluster {
 
         @Override
         public void remove(String id) {
-            statement();
+            recordStatement();
             rows.remove(id);
         }
 
         @Override
         public List<Entry> list() {
-            statement();
+            recordStatement();
             return rows.values().stream()
                     .filter(row -> row.until() > time.now().micros())
                     .toList();
@@ -238,7 +238,7 @@ final class SimulatedCluster {
 
         @Override
         public void send(List<Packet> sent) {
-            statement();
+            recordStatement();
             for (Packet packet : sent) {
                 SimulatedInstance to = mailboxes.get(packet.to());
                 String text = packetFilter.apply(packet.text());
@@ -254,7 +254,7 @@ final class SimulatedCluster {
         @Override
         public boolean poll() {
             if (isPolled) {
-                statement();
+                recordStatement();
                 drainPackets();
             }
             return isPolled;
@@ -272,12 +272,12 @@ final class SimulatedCluster {
     }
 
     /** A transport with two addresses, the first of which never responds. */
-    private final class Sockets implements DirectTransport {
+    private final class SimulatedTransport implements DirectTransport {
         private static final URI UNREACHABLE = InMemoryNetwork.address("silent");
         private final String host;
         private final Transport transport;
 
-        Sockets(String host) {
+        SimulatedTransport(String host) {
             this.host = host;
             this.transport = network.transport(host);
         }

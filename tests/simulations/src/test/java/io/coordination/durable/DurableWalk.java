@@ -1,6 +1,6 @@
 package io.coordination.durable;
 
-import static io.coordination.durable.SimulatedTables.ONCE;
+import static io.coordination.durable.SimulatedTables.ONCE_LISTENER;
 
 import io.coordination.causal.SubscriberOptions;
 import io.coordination.durable.Dispatcher.Call;
@@ -33,8 +33,8 @@ import java.util.stream.IntStream;
  */
 final class DurableWalk {
 
-    private static final String EACH = "mails";
-    private static final String POISONED = "k0";
+    private static final String PER_INSTANCE_LISTENER = "mails";
+    private static final String POISONED_KEY = "k0";
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000 * MILLI;
     private static final long EVICTION_TIMEOUT = 30 * SECOND;
@@ -75,16 +75,16 @@ final class DurableWalk {
     DurableWalk run() {
         // The first listeners receive the messages that were published before they registered
         publish();
-        start(List.of(ONCE, EACH));
-        IntStream.range(0, 40).forEach(each -> at(random.nextLong(FAULTS_END), this::publish));
-        IntStream.range(0, 14).forEach(each -> at(random.nextLong(FAULTS_END), this::injectFault));
+        start(List.of(ONCE_LISTENER, PER_INSTANCE_LISTENER));
+        IntStream.range(0, 40).forEach(i -> at(random.nextLong(FAULTS_END), this::publish));
+        IntStream.range(0, 14).forEach(i -> at(random.nextLong(FAULTS_END), this::injectFault));
         runUntil(FAULTS_END, () -> false);
-        start(List.of(ONCE, EACH));
+        start(List.of(ONCE_LISTENER, PER_INSTANCE_LISTENER));
         runUntil(
                 now + 120 * SECOND,
                 () -> unshipped.entrySet().stream()
                         .allMatch(
-                                key -> key.getValue().isEmpty() || key.getKey().equals(POISONED)),
+                                key -> key.getValue().isEmpty() || key.getKey().equals(POISONED_KEY)),
                 "a failing key has blocked other keys");
         isPoisoned = false;
         runUntil(
@@ -132,7 +132,7 @@ final class DurableWalk {
     private void injectFault() {
         int kind = random.nextInt(7);
         if (kind < 3 || instances.isEmpty()) {
-            start(List.of(List.of(ONCE), List.of(EACH), List.of(ONCE, EACH)).get(random.nextInt(3)));
+            start(List.of(List.of(ONCE_LISTENER), List.of(PER_INSTANCE_LISTENER), List.of(ONCE_LISTENER, PER_INSTANCE_LISTENER)).get(random.nextInt(3)));
             return;
         }
         Instance instance = instances.get(random.nextInt(instances.size()));
@@ -153,8 +153,8 @@ final class DurableWalk {
         instance.after(0, instance::heartbeat);
     }
 
-    private void check(boolean holds, String violation) {
-        if (!holds) {
+    private void check(boolean condition, String violation) {
+        if (!condition) {
             throw new AssertionError(violation + "\nseed " + seed + ", at " + now / MILLI + " ms");
         }
     }
@@ -196,9 +196,9 @@ final class DurableWalk {
                     tables.progress(),
                     node,
                     listeners.stream()
-                            .map(name -> new Registration(name, name.equals(ONCE)))
+                            .map(name -> new Registration(name, name.equals(ONCE_LISTENER)))
                             .toList()));
-            return tables.progress().find(EACH, node).map(Cursor::position).orElse(0L);
+            return tables.progress().find(PER_INSTANCE_LISTENER, node).map(Cursor::position).orElse(0L);
         }
 
         void heartbeat() {
@@ -206,7 +206,7 @@ final class DurableWalk {
                 wasEvicted = true;
                 long unused = register();
             }
-            if (listeners.contains(EACH)) {
+            if (listeners.contains(PER_INSTANCE_LISTENER)) {
                 mail();
             }
             tables.apply(Retention.cleanUp(tables.progress(), EVICTION_TIMEOUT / 1_000, 0));
@@ -227,11 +227,11 @@ final class DurableWalk {
                 check(tables.log.containsKey(position + 1) || wasEvicted, "a running instance has missed a message");
                 unmailed.remove(++position);
             }
-            tables.advance(EACH, node, position);
+            tables.advance(PER_INSTANCE_LISTENER, node, position);
         }
 
         private void settle() {
-            if (listeners.contains(ONCE)) {
+            if (listeners.contains(ONCE_LISTENER)) {
                 for (Call call = dispatcher.nextCall(now); call != null; call = dispatcher.nextCall(now)) {
                     begin(call);
                 }
@@ -259,7 +259,7 @@ final class DurableWalk {
                 }
                 Map<String, KeyRow> before = Map.copyOf(tables.keys);
                 Poll.Result result = KeyAssignment.execute(poll, tables, DurableWalk::keyOf);
-                before.values().forEach(this::checkChangeOf);
+                before.values().forEach(this::checkOwnerChange);
                 poll.releases().stream()
                         .filter(release -> before.containsKey(release.key())
                                 && before.get(release.key()).owner().equals(node))
@@ -269,7 +269,7 @@ final class DurableWalk {
             });
         }
 
-        private void checkChangeOf(KeyRow before) {
+        private void checkOwnerChange(KeyRow before) {
             if (!before.owner().isEmpty() && !before.owner().equals(node)) {
                 KeyRow after = tables.keys.get(before.key());
                 boolean isTaken = after == null || !after.owner().equals(before.owner());
@@ -298,7 +298,7 @@ final class DurableWalk {
 
         private Outcome end(Call call) {
             long position = call.entry().position();
-            if (isFault(15) || (isPoisoned && call.key().equals(POISONED) && now > FAULTS_END / 2)) {
+            if (isFault(15) || (isPoisoned && call.key().equals(POISONED_KEY) && now > FAULTS_END / 2)) {
                 return random.nextBoolean() ? Outcome.FAILED : Outcome.UNAVAILABLE;
             }
             if (tables.deliveries.remove(position) == null) {

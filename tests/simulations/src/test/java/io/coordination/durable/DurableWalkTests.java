@@ -60,8 +60,8 @@ class DurableWalkTests {
                 new Mutation(
                         "a claimed key is kept indefinitely",
                         withoutLease,
-                        Mutant.of(Dispatcher.class, "isStopped || now >= held.beginBy", "isStopped")
-                                .and(Dispatcher.class, "held -> held.beginBy", "held -> Alarm.NEVER")),
+                        Mutant.of(Dispatcher.class, "isStopped || now >= held.startDeadline", "isStopped")
+                                .and(Dispatcher.class, "held -> held.startDeadline", "held -> Alarm.NEVER")),
                 new Mutation(
                         "new messages ignore rows that were not read",
                         taken,

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class SimulatedTables implements KeyTransaction {
 
     static final String TOPIC = "sales";
-    static final String ONCE = "shipping";
+    static final String ONCE_LISTENER = "shipping";
 
     final NavigableMap<Long, LogEntry> log = new TreeMap<>();
     final NavigableMap<Long, String> deliveries = new TreeMap<>();
@@ -48,13 +48,13 @@ final class SimulatedTables implements KeyTransaction {
     }
 
     TopicProgress progress() {
-        List<Cursor> all = new ArrayList<>(cursors.values());
-        all.add(new Cursor(Kind.HEAD, TOPIC, "", "", head, 0));
+        List<Cursor> allCursors = new ArrayList<>(cursors.values());
+        allCursors.add(new Cursor(Kind.HEAD, TOPIC, "", "", head, 0));
         Pending pending = new Pending(
                 deliveries.isEmpty() ? Long.MAX_VALUE : deliveries.firstKey(),
                 keys.values().stream().mapToLong(KeyRow::dueAt).min().orElse(Long.MAX_VALUE));
         return new TopicProgress(
-                TOPIC, now, all, false, log.isEmpty() ? Long.MAX_VALUE : log.firstKey(), Map.of(ONCE, pending));
+                TOPIC, now, allCursors, false, log.isEmpty() ? Long.MAX_VALUE : log.firstKey(), Map.of(ONCE_LISTENER, pending));
     }
 
     void apply(Changes changes) {
@@ -97,7 +97,7 @@ final class SimulatedTables implements KeyTransaction {
                         .limit(earliest)
                         .map(this::withFirst)
                         .toList(),
-                log.tailMap(cursors.get(id(ONCE, "")).position(), false).values().stream()
+                log.tailMap(cursors.get(id(ONCE_LISTENER, "")).position(), false).values().stream()
                         .limit(messages)
                         .toList());
     }
@@ -114,7 +114,7 @@ final class SimulatedTables implements KeyTransaction {
 
     private Stream<Long> positionsOf(String key) {
         return deliveries.entrySet().stream()
-                .filter(each -> each.getValue().equals(key))
+                .filter(delivery -> delivery.getValue().equals(key))
                 .map(Map.Entry::getKey);
     }
 
@@ -133,7 +133,7 @@ final class SimulatedTables implements KeyTransaction {
 
     @Override
     public void write(long cursor, Map<Long, String> added, List<KeyRow> put, List<String> delete) {
-        advance(ONCE, "", cursor);
+        advance(ONCE_LISTENER, "", cursor);
         deliveries.putAll(added);
         delete.forEach(keys::remove);
         put.forEach(row -> keys.put(row.key(), row));

@@ -230,7 +230,7 @@ class CoordinatorTests {
     @Test
     void unlinkedInstancesLearnLeaderFromStore() {
         LeaseStore reportingStore = new HolderReportingStore(store);
-        List<InstanceCoordinator> both = Stream.of("a", "b")
+        List<InstanceCoordinator> coordinators = Stream.of("a", "b")
                 .map(node -> new CoordinatorBuilder(
                                 new ProcessId(node, 1),
                                 new LockManagerBuilder()
@@ -247,23 +247,23 @@ class CoordinatorTests {
                         .callbacks(Runnable::run)
                         .build())
                 .toList();
-        both.get(0).start();
+        coordinators.get(0).start();
         for (int leader : new int[] {0, 1, 0}) {
-            while (!both.get(leader).isLeader(GROUP)) {
+            while (!coordinators.get(leader).isLeader(GROUP)) {
                 time.advance(Duration.ofMillis(100));
             }
-            Leadership leadership = both.get(leader).leadership(GROUP).orElseThrow();
+            Leadership leadership = coordinators.get(leader).leadership(GROUP).orElseThrow();
             Leader known = new Leader(new ProcessId(leader == 0 ? "a" : "b", 1), leadership.term());
-            both.get(1 - leader).start();
-            while (!known.equals(both.get(1 - leader).status(GROUP).leader())) {
+            coordinators.get(1 - leader).start();
+            while (!known.equals(coordinators.get(1 - leader).status(GROUP).leader())) {
                 time.advance(Duration.ofMillis(100));
             }
-            assertThat(both.get(leader).status(GROUP).leader()).isEqualTo(known);
+            assertThat(coordinators.get(leader).status(GROUP).leader()).isEqualTo(known);
 
-            assertThat(both.get(leader).pause()).isCompleted();
-            assertThat(both.get(leader).isLeader(GROUP)).isFalse();
+            assertThat(coordinators.get(leader).pause()).isCompleted();
+            assertThat(coordinators.get(leader).isLeader(GROUP)).isFalse();
         }
-        both.forEach(InstanceCoordinator::close);
+        coordinators.forEach(InstanceCoordinator::close);
     }
 
     @Test

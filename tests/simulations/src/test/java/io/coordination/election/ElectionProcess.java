@@ -19,7 +19,7 @@ final class ElectionProcess {
     final ProcessId self;
     final int priority;
     final PausingTime time;
-    final SimulatedLinks.End end;
+    final SimulatedLinks.End endpoint;
     boolean isCut;
     private final ElectionWalk walk;
     private final InstanceCoordinator coordinator;
@@ -35,7 +35,7 @@ final class ElectionProcess {
         this.priority = priority;
         this.walk = walk;
         this.time = new PausingTime(walk.time);
-        this.end = walk.links.join(self, false);
+        this.endpoint = walk.links.join(self, false);
         this.knowledge = walk.random.nextInt(3);
         DistributedLockManager locks = new LockManagerBuilder()
                 .process(self)
@@ -53,15 +53,15 @@ final class ElectionProcess {
                                 .withLease(walk.lease)
                                 .withWindow(walk.window)
                                 .withStopWithin(walk.weakness.stopWithin()))
-                .channel(new PausingChannel(end, time::execute))
+                .channel(new PausingChannel(endpoint, time::execute))
                 .clock(() -> VectorClock.of(Map.of("all", knowledge + 1)))
                 .timeSource(time)
                 .scheduler(time)
                 .callbacks(time::execute)
                 .observer(new CheckingObserver());
         coordinator = builder.build();
-        CrossCheck check = new CrossCheck();
-        Object unused = coordinator.watch(check);
+        SlowStoppingListener listener = new SlowStoppingListener();
+        Object unused = coordinator.watch(listener);
     }
 
     void start() {
@@ -128,7 +128,7 @@ final class ElectionProcess {
         });
     }
 
-    private final class CrossCheck implements LeadershipListener {
+    private final class SlowStoppingListener implements LeadershipListener {
 
         @Override
         public void revoked(Leadership leadership) {
@@ -157,13 +157,13 @@ final class ElectionProcess {
             long term = leader.term().value();
             if (leader.process().equals(self)) {
                 if (!isLeader()) {
-                    walk.problem(self + " reports that it leads, but has no lease");
+                    walk.reportProblem(self + " reports that it leads, but has no lease");
                 }
                 walk.elected(self, term);
             }
             walk.checkReportedLeader(self, leader);
             if (term < lastTerm) {
-                walk.problem(self + " shows a leader of term " + term + " after term " + lastTerm);
+                walk.reportProblem(self + " shows a leader of term " + term + " after term " + lastTerm);
             }
             lastTerm = term;
         }
@@ -189,16 +189,16 @@ final class ElectionProcess {
                             .thenComparing(candidate -> candidate.process().nodeId()))
                     .orElseThrow();
             if (!best.process().equals(result.winner())) {
-                walk.problem(result.winner() + " won instead of " + best);
+                walk.reportProblem(result.winner() + " won instead of " + best);
             }
             if (walk.isHealed()
                     && walk.running().stream()
-                            .anyMatch(each -> each.priority > best.priority()
-                                    && !each.time.isPaused()
+                            .anyMatch(process -> process.priority > best.priority()
+                                    && !process.time.isPaused()
                                     && result.candidates().stream()
                                             .anyMatch(candidate ->
-                                                    candidate.process().equals(each.self)))) {
-                walk.problem(result.winner() + " won although a candidate with a higher priority responded");
+                                                    candidate.process().equals(process.self)))) {
+                walk.reportProblem(result.winner() + " won although a candidate with a higher priority responded");
             }
         }
     }

@@ -132,7 +132,7 @@ final class ElectionWalk {
         addTrace(self + " starts");
         ElectionProcess process = new ElectionProcess(self, priority(node), this);
         running.put(node, process);
-        links.connect(process.end);
+        links.connect(process.endpoint);
         process.start();
     }
 
@@ -142,8 +142,8 @@ final class ElectionWalk {
     }
 
     void end(ElectionProcess process) {
-        process.time.end();
-        links.leave(process.end);
+        process.time.kill();
+        links.leave(process.endpoint);
         running.remove(process.self.nodeId(), process);
         if (isHealed) {
             start(process.self.nodeId());
@@ -171,7 +171,7 @@ final class ElectionWalk {
             }
         }
         int highest =
-                running.values().stream().mapToInt(each -> each.priority).max().orElseThrow();
+                running.values().stream().mapToInt(instance -> instance.priority).max().orElseThrow();
         if (preference == Preference.PRIORITY && currentLeader.priority < highest) {
             throw violation(currentLeader.self + " leads with priority " + currentLeader.priority
                     + " although the highest priority is " + highest);
@@ -219,12 +219,12 @@ final class ElectionWalk {
     void elected(ProcessId self, long term) {
         count("terms");
         if (!terms.isEmpty() && term <= terms.lastKey()) {
-            problem(self + " leads with term " + term + " after " + terms.lastEntry());
+            reportProblem(self + " leads with term " + term + " after " + terms.lastEntry());
         }
         terms.put(term, self);
         for (ElectionProcess other : running.values()) {
             if (!other.self.equals(self) && other.isStopping()) {
-                problem(self + " leads before the work of the previous leader " + other.self + " has ended");
+                reportProblem(self + " leads before the work of the previous leader " + other.self + " has ended");
             }
         }
     }
@@ -232,7 +232,7 @@ final class ElectionWalk {
     /** Checks that a reported leader really led in that term. */
     void checkReportedLeader(ProcessId observer, Leader leader) {
         if (!leader.process().equals(terms.get(leader.term().value()))) {
-            problem(observer + " shows " + leader + ", which never led in this term");
+            reportProblem(observer + " shows " + leader + ", which never led in this term");
         }
     }
 
@@ -241,11 +241,11 @@ final class ElectionWalk {
         if (before == null) {
             count("elections");
         } else if (!before.equals(result.winner())) {
-            problem("election " + result.number() + " has two winners: " + before + " and " + result.winner());
+            reportProblem("election " + result.number() + " has two winners: " + before + " and " + result.winner());
         }
     }
 
-    void problem(String text) {
+    void reportProblem(String text) {
         addTrace(text);
         problems.add(text);
     }

@@ -33,7 +33,7 @@ public final class PausingTime implements TimeSource, Scheduler {
     }
 
     /** Marks the process as killed. */
-    public void end() {
+    public void kill() {
         isKilled = true;
     }
 

@@ -46,7 +46,7 @@ final class BoxOfficeInstance {
 
     private static final String EXPIRY = "expiry";
     private static final Duration LEASE = Duration.ofSeconds(2);
-    private static final LockOptions SEAT =
+    private static final LockOptions SEAT_OPTIONS =
             LockOptions.defaults().withLease(LEASE).withWaitAtMost(Duration.ofSeconds(4));
 
     final ProcessId self;
@@ -56,8 +56,8 @@ final class BoxOfficeInstance {
     /** The orders for which this process has received a sale message. */
     final Set<String> receivedSales = new HashSet<>();
 
-    private final BoxOfficeSimulation evening;
-    private final PeerLeaseStore votes;
+    private final BoxOfficeSimulation simulation;
+    private final PeerLeaseStore leaseStore;
     private final DistributedLockManager locks;
     private final AtomicOperationExecutor operations;
     private final CrossInstanceSynchronizer messages;
@@ -65,21 +65,21 @@ final class BoxOfficeInstance {
     private final SharedStates states;
     private int orders;
 
-    BoxOfficeInstance(ProcessId self, BoxOfficeSimulation evening) {
+    BoxOfficeInstance(ProcessId self, BoxOfficeSimulation simulation) {
         this.self = self;
-        this.evening = evening;
-        this.time = new PausingTime(evening.time);
-        this.endpoint = evening.links.join(self, false);
+        this.simulation = simulation;
+        this.time = new PausingTime(simulation.time);
+        this.endpoint = simulation.links.join(self, false);
         Channel channel = new PausingChannel(endpoint, time::execute);
         HybridClock clock = new HybridClock();
-        votes = PeerLeaseStoreBuilder.over(channel, self, BoxOfficeSimulation.GROUP, time, time)
+        leaseStore = PeerLeaseStoreBuilder.over(channel, self, BoxOfficeSimulation.GROUP, time, time)
                 .clock(clock)
                 .build();
         locks = new LockManagerBuilder()
                 .process(self)
                 .clock(clock)
-                .store(votes)
-                .wakeUps(votes)
+                .store(leaseStore)
+                .wakeUps(leaseStore)
                 .timeSource(time)
                 .scheduler(time)
                 .executor(time::execute)
@@ -98,7 +98,7 @@ final class BoxOfficeInstance {
                         .scheduler(time)
                         .workers(time::execute)
                         .build(),
-                evening.states);
+                simulation.states);
         messages = new SynchronizerBuilder(self, new StringCodec())
                 .channel(channel)
                 .timeSource(time)
@@ -118,7 +118,7 @@ final class BoxOfficeInstance {
     }
 
     void start() {
-        votes.start();
+        leaseStore.start();
         messages.start();
         coordinator.start();
         time.execute(this::expire);
@@ -130,9 +130,9 @@ final class BoxOfficeInstance {
     void buy(int seat) {
         time.execute(() -> {
             String order = self + "#" + ++orders;
-            Object unused = locks.acquireAsync(seat(seat), SEAT).whenComplete((lease, refused) -> {
+            Object unused = locks.acquireAsync(seat(seat), SEAT_OPTIONS).whenComplete((lease, refused) -> {
                 if (lease == null) {
-                    evening.recordOutcome(order, refused);
+                    simulation.recordOutcome(order, refused);
                 } else {
                     sell(seat, order, lease);
                 }
@@ -141,7 +141,7 @@ final class BoxOfficeInstance {
     }
 
     private void sell(int seat, String order, Lease lease) {
-        Purchase purchase = new Purchase(evening, this, seat, order, lease);
+        Purchase purchase = new Purchase(simulation, this, seat, order, lease);
         OperationHandle<String> handle = operations.submit(Operation.ofAsync("purchase", purchase::begin)
                 .withKey(Integer.toString(seat))
                 .withTimeout(Duration.ofSeconds(5))
@@ -150,7 +150,7 @@ final class BoxOfficeInstance {
                 .withRollback(purchase::undo));
         lease.onLost(loss -> handle.cancel("its lease is lost"));
         Object unused = handle.result().whenComplete((sold, failure) -> {
-            evening.recordOutcome(order, failure);
+            simulation.recordOutcome(order, failure);
             if (failure == null) {
                 publishSale(seat, order);
             }
@@ -176,10 +176,10 @@ final class BoxOfficeInstance {
 
     private void expire() {
         if (coordinator.isLeader(EXPIRY)) {
-            evening.theatre
-                    .expired(evening.time.now().nanos())
-                    .forEach((seat, reservation) -> locks.acquireAsync(seat(seat), SEAT.withWaitAtMost(Duration.ZERO))
-                            .thenAccept(lease -> evening.transaction(
+            simulation.theatre
+                    .expired(simulation.time.now().nanos())
+                    .forEach((seat, reservation) -> locks.acquireAsync(seat(seat), SEAT_OPTIONS.withWaitAtMost(Duration.ZERO))
+                            .thenAccept(lease -> simulation.transaction(
                                     this,
                                     () -> releaseReservation(seat, reservation, lease),
                                     failure -> lease.close())));
@@ -188,13 +188,13 @@ final class BoxOfficeInstance {
     }
 
     private void releaseReservation(int seat, Reservation expired, Lease lease) {
-        evening.theatre.check(lease);
+        simulation.theatre.check(lease);
         String order = expired.order();
-        if (evening.theatre.isReservedFor(seat, order)) {
+        if (simulation.theatre.isReservedFor(seat, order)) {
             transitionOrder(order, state(order) == OrderState.PAID ? OrderState.REFUNDED : OrderState.EXPIRED, lease);
-            evening.theatre.refund(order);
-            evening.theatre.free(seat, order);
-            evening.count("expired");
+            simulation.theatre.refund(order);
+            simulation.theatre.free(seat, order);
+            simulation.count("expired");
         }
     }
 
@@ -204,19 +204,19 @@ final class BoxOfficeInstance {
         try {
             Object unused = messages.publish(
                     "sold", seat + " " + order, PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
-            evening.published(order);
+            simulation.published(order);
         } catch (MessageRefusedException refused) {
-            evening.count("messages refused");
+            simulation.count("messages refused");
         }
     }
 
     private void onSale(String sold) {
         String[] words = sold.split(" ", 2);
         if (!receivedSales.add(words[1])) {
-            evening.reportProblem(self + " was notified twice that " + words[1] + " is sold");
+            simulation.reportProblem(self + " was notified twice that " + words[1] + " is sold");
         }
-        if (!evening.theatre.tickets(Integer.parseInt(words[0])).contains(words[1])) {
-            evening.reportProblem(self + " was notified that " + words[1] + " is sold, but it is not");
+        if (!simulation.theatre.tickets(Integer.parseInt(words[0])).contains(words[1])) {
+            simulation.reportProblem(self + " was notified that " + words[1] + " is sold, but it is not");
         }
     }
 
@@ -238,17 +238,17 @@ final class BoxOfficeInstance {
 
         @Override
         public void joined() {
-            evening.log(self + " joins");
+            simulation.log(self + " joins");
         }
 
         @Override
         public void left(MemberLeft left) {
-            evening.log(self + " continues without " + left);
+            simulation.log(self + " continues without " + left);
         }
 
         @Override
         public void skipped(MessagesSkipped skipped) {
-            evening.log(self + " skips " + skipped);
+            simulation.log(self + " skips " + skipped);
         }
     }
 

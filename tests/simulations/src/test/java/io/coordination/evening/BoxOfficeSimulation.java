@@ -75,23 +75,23 @@ final class BoxOfficeSimulation {
     private void injectFault() {
         String node = GROUP.voters().get(random.nextInt(3));
         String other = GROUP.voters().get(random.nextInt(3));
-        BoxOfficeInstance box = running.get(node);
+        BoxOfficeInstance boxOffice = running.get(node);
         int roll = random.nextInt(100);
-        if (box == null) {
+        if (boxOffice == null) {
             if (roll < 30) {
                 start(node);
             }
         } else if (roll < 5) {
             count("kills");
-            log(box.self + " is killed");
-            box.time.end();
-            links.leave(box.endpoint);
+            log(boxOffice.self + " is killed");
+            boxOffice.time.kill();
+            links.leave(boxOffice.endpoint);
             running.remove(node);
         } else if (roll < 15) {
             long millis = random.nextInt(10_000);
             count("pauses");
-            log(box.self + " is paused for " + millis + " ms");
-            box.time.pause(millis * MILLIS);
+            log(boxOffice.self + " is paused for " + millis + " ms");
+            boxOffice.time.pause(millis * MILLIS);
         } else if (roll < 25) {
             count("cuts");
             links.cut(node, other);
@@ -101,12 +101,12 @@ final class BoxOfficeSimulation {
     }
 
     private void start(String node) {
-        BoxOfficeInstance box =
+        BoxOfficeInstance boxOffice =
                 new BoxOfficeInstance(new ProcessId(node, incarnations.merge(node, 1L, Long::sum)), this);
-        log(box.self + " starts");
-        running.put(node, box);
-        links.connect(box.endpoint);
-        box.start();
+        log(boxOffice.self + " starts");
+        running.put(node, boxOffice);
+        links.connect(boxOffice.endpoint);
+        boxOffice.start();
     }
 
     private BoxOfficeInstance randomInstance() {
@@ -163,13 +163,13 @@ final class BoxOfficeSimulation {
                         "the buyer of " + order + " was wrongly notified of " + (isSold ? "a sale" : "a refusal"));
             }
         });
-        for (BoxOfficeInstance box : running.values()) {
-            if (!box.receivedSales.containsAll(published)) {
-                reportProblem(box.self + " received " + box.receivedSales + ", which does not include all of "
-                        + published + ": " + box.progress());
+        for (BoxOfficeInstance boxOffice : running.values()) {
+            if (!boxOffice.receivedSales.containsAll(published)) {
+                reportProblem(boxOffice.self + " received " + boxOffice.receivedSales + ", which does not include all of "
+                        + published + ": " + boxOffice.progress());
             }
-            if (!box.isIdle()) {
-                reportProblem(box.self + " still holds a lock or runs an operation");
+            if (!boxOffice.isIdle()) {
+                reportProblem(boxOffice.self + " still holds a lock or runs an operation");
             }
         }
         if (!problems.isEmpty()) {
@@ -197,7 +197,7 @@ final class BoxOfficeSimulation {
      * Sends work to the database, which runs it regardless of what happens to the process. The process receives the
      * result when it next runs.
      */
-    void transaction(BoxOfficeInstance box, Runnable work, Consumer<? super @Nullable RuntimeException> reply) {
+    void transaction(BoxOfficeInstance boxOffice, Runnable work, Consumer<? super @Nullable RuntimeException> reply) {
         long latency = MILLIS * (1 + random.nextInt(random.nextInt(10) == 0 ? 1_500 : 20));
         time.at(time.now().nanos() + latency, () -> {
             RuntimeException[] failure = {null};
@@ -206,7 +206,7 @@ final class BoxOfficeSimulation {
             } catch (RuntimeException refused) {
                 failure[0] = refused;
             }
-            box.time.execute(() -> reply.accept(failure[0]));
+            boxOffice.time.execute(() -> reply.accept(failure[0]));
         });
     }
 

@@ -22,9 +22,9 @@ class BoxOfficeSimulationTests {
         long seeds = Long.getLong("walk.seed") == null ? SEEDS : 1;
         Map<String, Long> counts = new TreeMap<>();
         for (long seed = first; seed < first + seeds; seed++) {
-            BoxOfficeSimulation evening = new BoxOfficeSimulation(seed, true);
-            evening.run();
-            evening.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));
+            BoxOfficeSimulation simulation = new BoxOfficeSimulation(seed, true);
+            simulation.run();
+            simulation.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));
         }
         System.out.println("box office simulations: " + seeds + " seeds, " + counts);
         if (seeds > 1) {

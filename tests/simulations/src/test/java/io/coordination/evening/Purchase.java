@@ -20,8 +20,8 @@ final class Purchase {
     /** After this time, the leader releases the reservation. */
     private static final long RESERVATION_NANOS = Duration.ofSeconds(8).toNanos();
 
-    private final BoxOfficeSimulation evening;
-    private final BoxOfficeInstance box;
+    private final BoxOfficeSimulation simulation;
+    private final BoxOfficeInstance boxOffice;
     private final int seat;
     private final String order;
     private final Lease lease;
@@ -30,13 +30,13 @@ final class Purchase {
     private final Queue<Runnable> steps = new ArrayDeque<>(
             List.of(this::checkAvailability, this::reserve, this::pay, this::recordPayment, this::issue));
 
-    Purchase(BoxOfficeSimulation evening, BoxOfficeInstance box, int seat, String order, Lease lease) {
-        this.evening = evening;
-        this.box = box;
+    Purchase(BoxOfficeSimulation simulation, BoxOfficeInstance boxOffice, int seat, String order, Lease lease) {
+        this.simulation = simulation;
+        this.boxOffice = boxOffice;
         this.seat = seat;
         this.order = order;
         this.lease = lease;
-        this.isDeclined = evening.random.nextInt(10) == 0;
+        this.isDeclined = simulation.random.nextInt(10) == 0;
     }
 
     CompletionStage<String> begin(OperationContext context) {
@@ -52,7 +52,7 @@ final class Purchase {
         } else if (next == null) {
             done.complete(order);
         } else {
-            evening.transaction(box, next, failure -> {
+            simulation.transaction(boxOffice, next, failure -> {
                 if (failure == null) {
                     runNextStep(context);
                 } else {
@@ -63,49 +63,49 @@ final class Purchase {
     }
 
     private void checkAvailability() {
-        if (!evening.theatre.isFree(seat)) {
+        if (!simulation.theatre.isFree(seat)) {
             throw new RefusedException("seat " + seat + " is taken");
         }
     }
 
     private void reserve() {
-        evening.theatre.check(lease);
-        evening.theatre.reserve(seat, order, evening.time.now().nanos() + RESERVATION_NANOS);
+        simulation.theatre.check(lease);
+        simulation.theatre.reserve(seat, order, simulation.time.now().nanos() + RESERVATION_NANOS);
     }
 
     private void pay() {
-        evening.theatre.check(lease);
+        simulation.theatre.check(lease);
         if (isDeclined) {
             throw new RefusedException("the card of " + order + " is declined");
         }
-        evening.theatre.charge(order);
+        simulation.theatre.charge(order);
     }
 
     private void recordPayment() {
-        evening.theatre.check(lease);
-        box.transitionOrder(order, OrderState.PAID, lease);
+        simulation.theatre.check(lease);
+        boxOffice.transitionOrder(order, OrderState.PAID, lease);
     }
 
     private void issue() {
-        evening.theatre.check(lease);
-        box.transitionOrder(order, OrderState.ISSUED, lease);
-        evening.theatre.issue(seat, order);
+        simulation.theatre.check(lease);
+        boxOffice.transitionOrder(order, OrderState.ISSUED, lease);
+        simulation.theatre.issue(seat, order);
     }
 
     /** Undoes the whole purchase. If the lock is lost, does nothing and leaves the cleanup to the leader. */
     void undo(RollbackContext context) {
         if (lease.state() == LeaseState.LOST) {
-            evening.count("left to the leader");
+            simulation.count("left to the leader");
             return;
         }
-        evening.theatre.check(lease);
-        OrderState state = box.state(order);
+        simulation.theatre.check(lease);
+        OrderState state = boxOffice.state(order);
         if (!OrderState.ORDER.ends().contains(state)) {
-            box.transitionOrder(order, state == OrderState.RESERVED ? OrderState.EXPIRED : OrderState.REFUNDED, lease);
+            boxOffice.transitionOrder(order, state == OrderState.RESERVED ? OrderState.EXPIRED : OrderState.REFUNDED, lease);
         }
-        evening.theatre.refund(order);
-        evening.theatre.free(seat, order);
-        evening.count("undone");
+        simulation.theatre.refund(order);
+        simulation.theatre.free(seat, order);
+        simulation.count("undone");
     }
 
     /** Signals that the purchase was refused. */

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 sealed interface ExpectedTicks {
 
     /** Returns the first tick that can follow a run for {@code tick} that ended at {@code end}. */
-    long following(long tick, long end);
+    long nextTick(long tick, long end);
 
     /** The ticks after {@code tick}, up to and including {@code until}. */
     List<Long> between(long tick, long until);
@@ -23,7 +23,7 @@ sealed interface ExpectedTicks {
         }
 
         @Override
-        public long following(long tick, long end) {
+        public long nextTick(long tick, long end) {
             return Objects.requireNonNull(times.higher(tick));
         }
 
@@ -42,7 +42,7 @@ sealed interface ExpectedTicks {
     record Rate(long interval) implements Spaced {
 
         @Override
-        public long following(long tick, long end) {
+        public long nextTick(long tick, long end) {
             return tick + interval;
         }
 
@@ -57,7 +57,7 @@ sealed interface ExpectedTicks {
     record Delay(long interval) implements Spaced {
 
         @Override
-        public long following(long tick, long end) {
+        public long nextTick(long tick, long end) {
             return end + interval;
         }
 

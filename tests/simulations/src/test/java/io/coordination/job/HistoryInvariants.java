@@ -53,7 +53,7 @@ final class HistoryInvariants {
     }
 
     /** Called when another instance has written the end of this run. */
-    void suspected(Attempt attempt, JobRun run) {
+    void onCrashSuspected(Attempt attempt, JobRun run) {
         world.require(run.outcome() == Outcome.CRASHED, "the history has a wrong outcome", List.of(attempt, run));
         add(attempt, run);
     }
@@ -73,14 +73,14 @@ final class HistoryInvariants {
         }
         if (!attempt.isManual()) {
             long end = run.outcome() == Outcome.CRASHED ? attempt.claimedAt() : attempt.endedAt;
-            earliestTick = Math.max(earliestTick, job.expected().following(attempt.tick(), end));
+            earliestTick = Math.max(earliestTick, job.expected().nextTick(attempt.tick(), end));
         }
-        closed();
+        onClaimRemoved();
     }
 
     /** Called when a claim has been removed from the row, with or without a history line. */
-    void closed() {
-        latestTick = job.expected().following(world.now(), world.now());
+    void onClaimRemoved() {
+        latestTick = job.expected().nextTick(world.now(), world.now());
     }
 
     void check(JobStatus status, List<JobRun> history, boolean isClaimed) {

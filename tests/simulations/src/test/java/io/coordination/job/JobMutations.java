@@ -29,17 +29,17 @@ final class JobMutations {
     }
 
     /** Kept separate, because no job in a dense walk is idle for a minute. */
-    static Stream<Mutation> ofOverdueJobs() {
+    static Stream<Mutation> overdueMutations() {
         return Stream.of(
                 new Mutation(
                         "no job is overdue",
                         "a stopped job is not reported as overdue",
                         Mutant.of(
-                                Timetable.class, "excusedUntil.isBefore(limit)", "excusedUntil.isAfter(Instant.MAX)")),
+                                Timetable.class, "graceUntil.isBefore(limit)", "graceUntil.isAfter(Instant.MAX)")),
                 new Mutation(
                         "a job is overdue before its tick",
                         "an on-time job is reported as overdue",
-                        Mutant.of(Timetable.class, "minus(OVERDUE_AFTER)", "plus(OVERDUE_AFTER.multipliedBy(30))")));
+                        Mutant.of(Timetable.class, "minus(OVERDUE_THRESHOLD)", "plus(OVERDUE_THRESHOLD.multipliedBy(30))")));
     }
 
     private static Stream<Mutation> claimMutations() {
@@ -54,7 +54,7 @@ final class JobMutations {
                 new Mutation(
                         "an unconfirmed claim is treated as granted",
                         NO_CLAIM,
-                        Mutant.of(JobWatch.class, "if (!settings.firesWithoutStore()) {", "if (false) {")),
+                        Mutant.of(JobStateMachine.class, "if (!settings.firesWithoutStore()) {", "if (false) {")),
                 new Mutation(
                         "a write keeps the version of the row",
                         SECOND_CLAIM,
@@ -62,12 +62,12 @@ final class JobMutations {
                 new Mutation(
                         "a call that has waited for its thread claims a running job",
                         SECOND_CLAIM,
-                        Mutant.of(JobWatch.class, "if (state.running() != null || timetable", "if (timetable")),
+                        Mutant.of(JobStateMachine.class, "if (state.running() != null || timetable", "if (timetable")),
                 new Mutation(
                         "a heartbeat replaces the claim of another run",
                         SECOND_CLAIM,
                         Mutant.of(
-                                JobWatch.class,
+                                JobStateMachine.class,
                                 "state.running() == null ? state.crashed() : state.running()",
                                 "state.running() == null ? state.crashed() : run.claim")),
                 new Mutation(
@@ -110,14 +110,14 @@ final class JobMutations {
                         "retries have no limit",
                         "a tick runs more often than retriesAfterCrash allows",
                         Mutant.of(
-                                JobWatch.class,
+                                JobStateMachine.class,
                                 "state.retry(settings)",
                                 "state.retry(settings.withRetriesAfterCrash(100))")),
                 new Mutation(
                         "the last retry is skipped",
                         LOST,
                         Mutant.of(
-                                JobWatch.class,
+                                JobStateMachine.class,
                                 "state.retry(settings)",
                                 "state.retry(settings.withRetriesAfterCrash(Math.max(0, settings.retriesAfterCrash() - 1)))")),
                 new Mutation(
@@ -131,7 +131,7 @@ final class JobMutations {
                         "a run claims the job again after its retry",
                         "a crashed run claims the job again after a later run",
                         Mutant.of(
-                                JobWatch.class,
+                                JobStateMachine.class,
                                 "state.running() == null ? state.crashed() :",
                                 "state.running() == null ? run.claim :")),
                 new Mutation(
@@ -184,7 +184,7 @@ final class JobMutations {
                 new Mutation(
                         "a wall clock that is ahead causes ticks to be missed",
                         MISSED,
-                        Mutant.of(JobWatch.class, "timetable.capMissedUntil(now.time());", "")));
+                        Mutant.of(JobStateMachine.class, "timetable.capMissedUntil(now.time());", "")));
     }
 
     private static Stream<Mutation> reportMutations() {

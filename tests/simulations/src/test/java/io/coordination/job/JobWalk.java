@@ -31,8 +31,8 @@ final class JobWalk {
         CUT,
         FLAKY_NETWORK,
         OUTAGE,
-        PAUSE_OF_ALL,
-        KILL_OF_ALL,
+        PAUSE_ALL,
+        KILL_ALL,
         BUSY_THREAD,
         DECLINING,
         CLOCK_STEP,
@@ -51,8 +51,8 @@ final class JobWalk {
             Fault.FLAKY_NETWORK,
             Fault.OUTAGE,
             Fault.OUTAGE,
-            Fault.PAUSE_OF_ALL,
-            Fault.KILL_OF_ALL,
+            Fault.PAUSE_ALL,
+            Fault.KILL_ALL,
             Fault.BUSY_THREAD,
             Fault.DECLINING,
             Fault.CLOCK_STEP,
@@ -82,7 +82,7 @@ final class JobWalk {
         faultsEndAt = scenario.start() + scenario.length();
         world = new World(seed, scenario.start(), counts, trace);
         store = new SimulatedStore(
-                world, lease, (writer, change) -> ticks(change.job()).written(writer, change));
+                world, lease, (writer, change) -> ticks(change.job()).onWrite(writer, change));
         for (WalkJob job : scenario.jobs()) {
             ticks.put(job.name(), new TickInvariants(world, job, lease));
             locks.put(job.name(), new LingeringLock(world, store, lease));
@@ -108,7 +108,7 @@ final class JobWalk {
         world.after(0, this::planFault);
         world.after(0, this::inspect);
         ticks.values().forEach(this::expectNextTick);
-        world.advance(Duration.ofMillis(scenario.length() + scenario.calm()));
+        world.advance(Duration.ofMillis(scenario.length() + scenario.quietPeriod()));
         ticks.values().forEach(job -> job.requireAllTicksUntil(faultsEndAt));
         instances.forEach(instance ->
                 world.require(!instance.hasOpenRequest(), "a manual run never starts", instance.machine.name));
@@ -132,7 +132,7 @@ final class JobWalk {
 
     private void expectNextTick(TickInvariants job) {
         ExpectedTicks expected = job.job.expected();
-        long due = expected.following(world.now(), world.now());
+        long due = expected.nextTick(world.now(), world.now());
         // Without fixed times, each interval must have a claim
         long since = expected instanceof ExpectedTicks.Spaced ? world.now() : due;
         world.at(due + MAX_CLAIM_DELAY + drift(due - world.now()), () -> {
@@ -214,8 +214,8 @@ final class JobWalk {
                 machine.markIsolatedUntil(until);
             }
             case OUTAGE -> halt(until, () -> store.unavailableUntil = until);
-            case PAUSE_OF_ALL -> halt(until, () -> pauseAll(until));
-            case KILL_OF_ALL -> killAll(world.between(1, world.oneIn(4) ? scenario.downtime() : 3 * lease));
+            case PAUSE_ALL -> halt(until, () -> pauseAll(until));
+            case KILL_ALL -> killAll(world.between(1, world.oneIn(4) ? scenario.downtime() : 3 * lease));
             case BUSY_THREAD -> instance.occupyThread(length);
             case DECLINING -> {
                 instance.declinesUntil = until;

@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
  * The jobs of a walk and its durations in milliseconds.
  *
  * @param length the duration of the phase with faults
- * @param calm the duration of the fault-free phase that follows
+ * @param quietPeriod the duration of the fault-free phase that follows
  * @param run the maximum duration of a normal run; one run in twelve takes up to two leases
  * @param faultGap the mean time between two faults
  * @param downtime the maximum time without any instance
@@ -19,7 +19,7 @@ record Scenario(
         int instances,
         long start,
         long length,
-        long calm,
+        long quietPeriod,
         long lease,
         long run,
         long faultGap,
@@ -35,16 +35,16 @@ record Scenario(
     private static final long AUTUMN = Instant.parse("2026-10-25T01:00:00Z").toEpochMilli();
 
     static Scenario year() {
-        return inBerlin(365 * DAY, 8 * HOUR);
+        return berlinScenario(365 * DAY, 8 * HOUR);
     }
 
     /** The first ten days of the year, with more faults. */
     static Scenario tenDays() {
-        return inBerlin(10 * DAY, HOUR);
+        return berlinScenario(10 * DAY, HOUR);
     }
 
     /** Jobs of the year 2026, with the default lease. */
-    private static Scenario inBerlin(long length, long faultGap) {
+    private static Scenario berlinScenario(long length, long faultGap) {
         WalkJob daily = WalkJob.cron("daily", eachDayAt(2 * HOUR + 30 * MINUTE), "0 30 2 * * *");
         WalkJob hourly = WalkJob.cron("hourly", every(HOUR, 370 * DAY), "0 0 * * * *");
         // The two expressions share 14:00, and also 03:00 on the day when daylight saving time starts

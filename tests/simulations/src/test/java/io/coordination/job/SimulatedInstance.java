@@ -87,7 +87,7 @@ final class SimulatedInstance implements JobStore {
     // ---- job invocation
 
     private void call(String job, Firing firing) {
-        if (firing.endIfTaken()) {
+        if (firing.endIfAlreadyClaimed()) {
             freeThread();
         } else {
             // Outer advice runs here, while the worker continues
@@ -105,7 +105,7 @@ final class SimulatedInstance implements JobStore {
         JobTick tick = firing.begin(HOLD);
         isClaiming = false;
         Attempt attempt =
-                tick == null || machine.isDead ? null : walk.ticks(job).answered(machine, tick);
+                tick == null || machine.isDead ? null : walk.ticks(job).onClaimConfirmed(machine, tick);
         if (attempt == null) {
             end(firing, new Ending.Ran(null));
             return;
@@ -113,22 +113,22 @@ final class SimulatedInstance implements JobStore {
         if (attempt.isManual() && !attempt.isRetry()) {
             world.require(requested.remove(job), "a manual run has no request", attempt);
         }
-        walk.traps.reached(job, Point.BEFORE_THE_LOCK, this);
+        walk.traps.reached(job, Point.BEFORE_LOCK, this);
         machine.after(1, () -> run(attempt, firing));
     }
 
     private void run(Attempt attempt, Firing firing) {
         NotRun refusal = walk.lock(attempt.job).acquire(attempt);
         if (refusal != null) {
-            ended(attempt, refusal == NotRun.LOCK_BUSY ? Outcome.SKIPPED : null);
+            recordEnd(attempt, refusal == NotRun.LOCK_BUSY ? Outcome.SKIPPED : null);
             end(firing, refusal);
             return;
         }
-        walk.ticks(attempt.job).started(attempt);
-        boolean isLong = walk.hasFaults() && world.oneIn(walk.traps.isSet(attempt.job, Point.IN_THE_RUN) ? 2 : 12);
+        walk.ticks(attempt.job).onStart(attempt);
+        boolean isLong = walk.hasFaults() && world.oneIn(walk.traps.isSet(attempt.job, Point.DURING_RUN) ? 2 : 12);
         long half = isLong ? walk.scenario.lease() : walk.scenario.run() / 2;
         machine.after(world.between(0, half), () -> {
-            walk.traps.reached(attempt.job, Point.IN_THE_RUN, this);
+            walk.traps.reached(attempt.job, Point.DURING_RUN, this);
             // The second half begins after a pause of the process
             machine.execute(() -> machine.after(world.between(0, half), () -> finish(attempt, firing)));
         });
@@ -143,18 +143,18 @@ final class SimulatedInstance implements JobStore {
         }
         if (hasLostLease && world.oneIn(3)) {
             // The fencing guard rejected the commit
-            ended(attempt, Outcome.CRASHED);
+            recordEnd(attempt, Outcome.CRASHED);
             end(firing, new Ending.Aborted(new ArithmeticException()));
         } else if (world.oneIn(isStopping ? 2 : 6)) {
-            ended(attempt, isStopping ? Outcome.CRASHED : Outcome.FAILED);
+            recordEnd(attempt, isStopping ? Outcome.CRASHED : Outcome.FAILED);
             end(firing, new Ending.Ran(new ArithmeticException()));
         } else {
-            ended(attempt, Outcome.SUCCEEDED);
+            recordEnd(attempt, Outcome.SUCCEEDED);
             end(firing, new Ending.Ran(null));
         }
     }
 
-    private void ended(Attempt attempt, @Nullable Outcome outcome) {
+    private void recordEnd(Attempt attempt, @Nullable Outcome outcome) {
         world.log(() -> attempt + " ends: " + outcome);
         attempt.outcome = outcome;
         attempt.endedAt = world.now();
@@ -204,16 +204,16 @@ final class SimulatedInstance implements JobStore {
     public Set<String> replace(List<Change> changes) {
         boolean isClaim = isClaiming;
         isClaiming = false;
-        changes.forEach(change -> reach(change, isClaim ? Point.BEFORE_THE_CLAIM : Point.BEFORE_THE_END_IS_WRITTEN));
+        changes.forEach(change -> reportTrapPoint(change, isClaim ? Point.BEFORE_CLAIM : Point.BEFORE_END_WRITE));
         return walk.store.replace(
                 machine,
                 changes,
-                change -> reach(change, isClaim ? Point.AFTER_THE_CLAIM : Point.AFTER_THE_END_IS_WRITTEN));
+                change -> reportTrapPoint(change, isClaim ? Point.AFTER_CLAIM : Point.AFTER_END_WRITE));
     }
 
-    private void reach(Change change, Point point) {
-        if (point == Point.BEFORE_THE_CLAIM
-                || point == Point.AFTER_THE_CLAIM
+    private void reportTrapPoint(Change change, Point point) {
+        if (point == Point.BEFORE_CLAIM
+                || point == Point.AFTER_CLAIM
                 || !change.history().isEmpty()) {
             walk.traps.reached(change.job(), point, this);
         }

@@ -129,7 +129,7 @@ class StoreCallsTests {
             running.clear();
             while (free > 0 && !waiting.isEmpty()) {
                 Map.Entry<String, Firing> call = waiting.remove();
-                if (!call.getValue().endIfTaken()) {
+                if (!call.getValue().endIfAlreadyClaimed()) {
                     free--;
                     claim(call.getKey(), call.getValue());
                 }

@@ -52,7 +52,7 @@ final class TickInvariants {
 
     // ---- safety
 
-    void written(Machine writer, Change change) {
+    void onWrite(Machine writer, Change change) {
         world.log(() -> writer.name + " writes " + job.name() + ": "
                 + (change.history() + change.next().state()).replace("\n", " | "));
         JobText.history(change.history()).forEach(run -> recorded(writer, run));
@@ -62,7 +62,7 @@ final class TickInvariants {
             world.require(running == null, "a claim replaces another claim", previous);
             world.require(
                     !previous.hasStarted || previous.recorded != null, "a run is missing from the history", previous);
-            history.closed();
+            history.onClaimRemoved();
             occupiedUntil = world.now();
         }
         stored = running == null
@@ -70,7 +70,7 @@ final class TickInvariants {
                 : attemptsOf(running.tick()).stream()
                         .filter(attempt -> attempt.claim.isSameAs(running))
                         .findAny()
-                        .orElseGet(() -> claimed(new Attempt(job.name(), writer, running)));
+                        .orElseGet(() -> onClaim(new Attempt(job.name(), writer, running)));
         world.require(
                 stored == null || stored.equals(previous) || stored.recorded == null || stored.equals(lastRecorded),
                 "a crashed run claims the job again after a later run",
@@ -79,7 +79,7 @@ final class TickInvariants {
         createdAt = Math.min(createdAt, writtenAt);
     }
 
-    private Attempt claimed(Attempt attempt) {
+    private Attempt onClaim(Attempt attempt) {
         List<Attempt> earlier = attemptsOf(attempt.claim.tick());
         world.require(attempt.tick() <= world.now() + TOLERANCE, "a tick runs early", attempt);
         if (attempt.isRetry()) {
@@ -134,13 +134,13 @@ final class TickInvariants {
                     "a healthy instance is considered crashed",
                     attempt);
             world.count(attempt.machine.isDead ? "crashes" : "false suspicions");
-            history.suspected(attempt, run);
+            history.onCrashSuspected(attempt, run);
         }
     }
 
     /** Called when {@link Firing#begin} has returned this tick. Returns null after a violation. */
     @Nullable
-    Attempt answered(Machine machine, JobTick tick) {
+    Attempt onClaimConfirmed(Machine machine, JobTick tick) {
         Attempt attempt = lastClaims.remove(machine);
         if (attempt == null || !attempt.claim.tick().equals(tick)) {
             world.require(false, "a run begins without a claim", job.name() + " " + tick + " on " + machine.name);
@@ -148,25 +148,25 @@ final class TickInvariants {
         }
         attempt.isConfirmed = true;
         forgetEndedRuns();
-        active.forEach(other -> world.require(isExcused(attempt, other), "two runs overlap", List.of(other, attempt)));
+        active.forEach(other -> world.require(isExplainedByCrash(attempt, other), "two runs overlap", List.of(other, attempt)));
         active.add(attempt);
         return attempt;
     }
 
-    void started(Attempt attempt) {
+    void onStart(Attempt attempt) {
         world.log(() -> attempt + " starts");
         List<Attempt> earlier = attemptsOf(attempt.claim.tick()).stream()
                 .filter(other -> other.hasStarted)
                 .toList();
         attempt.hasStarted = true;
         earlier.forEach(
-                other -> world.require(isExcused(attempt, other), "a tick runs twice", List.of(other, attempt)));
+                other -> world.require(isExplainedByCrash(attempt, other), "a tick runs twice", List.of(other, attempt)));
         world.require(earlier.size() <= job.retries(), "a tick runs more often than retriesAfterCrash allows", attempt);
         world.count(!earlier.isEmpty() ? "repeats" : attempt.isManual() ? "manual runs" : "runs");
     }
 
     /** Whether a crash explains the two attempts. Each crash was already checked when it was recorded. */
-    private static boolean isExcused(Attempt attempt, Attempt other) {
+    private static boolean isExplainedByCrash(Attempt attempt, Attempt other) {
         return attempt.wasConsideredCrashed || other.wasConsideredCrashed;
     }
 

@@ -8,13 +8,13 @@ import java.util.function.Consumer;
 final class Traps {
 
     enum Point {
-        BEFORE_THE_CLAIM,
+        BEFORE_CLAIM,
         /** The store has written the claim but has not responded yet. */
-        AFTER_THE_CLAIM,
-        BEFORE_THE_LOCK,
-        IN_THE_RUN,
-        BEFORE_THE_END_IS_WRITTEN,
-        AFTER_THE_END_IS_WRITTEN
+        AFTER_CLAIM,
+        BEFORE_LOCK,
+        DURING_RUN,
+        BEFORE_END_WRITE,
+        AFTER_END_WRITE
     }
 
     private record Location(String job, Point point) {}

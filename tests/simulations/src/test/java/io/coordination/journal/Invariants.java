@@ -61,18 +61,18 @@ final class Invariants {
                 .toList();
     }
 
-    void inserted(Intent intent) {
+    void onInsert(Intent intent) {
         WalkStep step = find(intent.arguments());
         String attempt = Intent.attemptOf(intent.attemptId());
-        boolean isCopy = !intent.id().equals(intent.attemptId());
-        if (isCopy && repeated.add(attempt)) {
+        boolean isRewritten = !intent.id().equals(intent.attemptId());
+        if (isRewritten && repeated.add(attempt)) {
             walk.count("repeated attempts");
         }
         if (step == null) {
             return;
         }
         step.writtenId = intent.attemptId();
-        if (isCopy && !step.usesAttemptId) {
+        if (isRewritten && !step.usesAttemptId) {
             require(
                     !intent.hasRollback() || intent.hasId() || step.operationId == null,
                     "a repeated rollback may undo a later call",
@@ -88,7 +88,7 @@ final class Invariants {
                         .anyMatch(other -> other != step && step.operationId.equals(other.operationId));
     }
 
-    void begins(WalkStep step, String id) {
+    void onBegin(WalkStep step, String id) {
         walk.log(step.instance, step, "begins as", id, "within", step.outer, "with id", step.operationId);
         require(step.rollbacks == step.recoveries, "a body runs after its own rollback", step);
         step.id = id;
@@ -96,7 +96,7 @@ final class Invariants {
         require(verdict == null || !verdict.isSuccess(), "a body runs after the success", step);
     }
 
-    void holdsLock(WalkStep root) {
+    void onLockAcquired(WalkStep root) {
         walk.log(root.instance, root, "holds the lock");
         for (WalkStep earlier : steps.values()) {
             boolean isIncomplete = earlier.isLocked && needsRollback(earlier) && earlier.undoneEffects < 0;
@@ -104,7 +104,7 @@ final class Invariants {
         }
     }
 
-    void decided(End verdict, String writer, String owner) {
+    void onVerdict(End verdict, String writer, String owner) {
         String attempt = Intent.attemptOf(verdict.stepId());
         End earlier = verdicts.putIfAbsent(attempt, verdict);
         if (verdict.isSuccess()) {
@@ -113,7 +113,7 @@ final class Invariants {
             walk.count(verdict.excluded().isEmpty() ? "successes" : "partial successes");
         } else if (!writer.equals(owner) && walk.isAlive(owner)) {
             walk.count("wrong suspicions");
-            require(!walk.isCalm, "an owner is suspected because of an outage", attempt);
+            require(!walk.hasOnlyKillsAndOutages, "an owner is suspected because of an outage", attempt);
         }
     }
 
@@ -133,7 +133,7 @@ final class Invariants {
     }
 
     /** Called when the transaction that contains the work of a step has committed. */
-    void committed(WalkStep step) {
+    void onCommit(WalkStep step) {
         step.effects++;
         if (step.hasBegun()) {
             require(
@@ -144,7 +144,7 @@ final class Invariants {
     }
 
     /** Called when a caller without a transaction has received a result. */
-    void resultReturned(WalkStep root, @Nullable String result) {
+    void onResultReturned(WalkStep root, @Nullable String result) {
         WalkStep source = result == null ? null : find(result);
         if (source != root) {
             walk.count("stored results");
@@ -155,19 +155,19 @@ final class Invariants {
                 root);
     }
 
-    void undoes(WalkStep step, SimulatedInstance instance, RollbackContext context, boolean isRecovery) {
+    void onRollback(WalkStep step, SimulatedInstance instance, RollbackContext context, boolean isRecovery) {
         require(!step.isKept, "a kept step is undone", step);
         require(!step.hasBegun() || step.id.equals(context.attemptId()), "a rollback has another attempt id", step);
         boolean overlaps = step.undoneBy != null && !step.undoneBy.tasks.isDead;
-        require(!walk.isCalm || !overlaps, "two instances undo a step without a suspicion", step);
+        require(!walk.hasOnlyKillsAndOutages || !overlaps, "two instances undo a step without a suspicion", step);
         if (isRecovery) {
-            recovers(step, context);
+            onRecovery(step, context);
         }
         step.undoneBy = instance;
         step.rollbacks++;
     }
 
-    private void recovers(WalkStep step, RollbackContext context) {
+    private void onRecovery(WalkStep step, RollbackContext context) {
         String attempt = Intent.attemptOf(context.attemptId());
         step.recoveries++;
         require(verdicts.containsKey(attempt), "a recovery undoes a step before the verdict", step);

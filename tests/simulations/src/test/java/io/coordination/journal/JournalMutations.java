@@ -54,7 +54,7 @@ final class JournalMutations {
                                         "attempt.decided(verdict != null)")
                                 .and(
                                         RunningAttempt.class,
-                                        "verdict != null && owner.isUnbroken(leaseMark)",
+                                        "verdict != null && owner.isLeaseHeldSince(leaseMark)",
                                         "verdict != null")),
                 new Mutation(
                         "a lease never breaks",
@@ -71,7 +71,7 @@ final class JournalMutations {
                 new Mutation(
                         "a nested step is undone while its commit is in flight",
                         LOST,
-                        Mutant.of(DurableCall.class, "mayStillCommit && parts", "false && parts")),
+                        Mutant.of(DurableCall.class, "mayStillCommit && components", "false && components")),
                 new Mutation(
                         "an owner deletes a step whose rollback has failed",
                         LOST,
@@ -87,11 +87,11 @@ final class JournalMutations {
                 new Mutation(
                         "an owner does not retry closing an attempt",
                         LOST + "|an attempt stays open",
-                        Mutant.of(AttemptCloser.class, "pendingRetries.add(closing); retryTask", "retryTask")),
+                        Mutant.of(AttemptCloser.class, "pendingRetries.add(closeAction); retryTask", "retryTask")),
                 new Mutation(
                         "a late effect is not undone again",
                         LOST,
-                        Mutant.of(Attempt.class, "new Closing.Repeat(lateSteps())", "new Closing.Repeat(List.of())")),
+                        Mutant.of(Attempt.class, "new CloseAction.Repeat(lateSteps())", "new CloseAction.Repeat(List.of())")),
                 new Mutation(
                         "a repeated rollback ignores a later call",
                         "a repeated rollback may undo a later call",

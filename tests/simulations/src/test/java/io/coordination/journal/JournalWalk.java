@@ -38,7 +38,7 @@ final class JournalWalk {
      * Whether the only faults are kills and database outages that affect all instances. In that case, no live instance
      * may be suspected.
      */
-    final boolean isCalm;
+    final boolean hasOnlyKillsAndOutages;
 
     /**
      * Whether rows are retained for as long as faults occur. Only then does the production code send a verdict together
@@ -64,7 +64,7 @@ final class JournalWalk {
 
     JournalWalk(long seed, Map<String, Integer> counts, @Nullable StringBuilder trace) {
         this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
-        this.isCalm = seed % 4 == 2;
+        this.hasOnlyKillsAndOutages = seed % 4 == 2;
         this.hasLongRetention = seed % 2 == 1;
         this.counts = counts;
         this.trace = trace;
@@ -102,7 +102,7 @@ final class JournalWalk {
                     pending--;
                 }
             });
-            if (isCalm && random.nextInt(5) == 0) {
+            if (hasOnlyKillsAndOutages && random.nextInt(5) == 0) {
                 actors.start(actors.global, randomUpTo(LEASE / 20), this::injectKillOrOutage);
             }
         }
@@ -129,7 +129,7 @@ final class JournalWalk {
         awaitSettled();
         await(() -> !tables.hasSteps(), "steps remain after the retention");
         // An end row that is written after its step was deleted is never removed
-        invariants.require(!isCalm || !tables.hasEnds(), "ends remain after the retention", "the end");
+        invariants.require(!hasOnlyKillsAndOutages || !tables.hasEnds(), "ends remain after the retention", "the end");
     }
 
     private boolean isHealthy(SimulatedInstance instance) {
@@ -156,7 +156,7 @@ final class JournalWalk {
 
     /** Returns whether to inject a fault now, with a probability of one in the given number. */
     boolean shouldInjectFault(int oneIn) {
-        return hasFaults && !isCalm && random.nextInt(oneIn) == 0;
+        return hasFaults && !hasOnlyKillsAndOutages && random.nextInt(oneIn) == 0;
     }
 
     void injectFault(SimulatedInstance instance) {
@@ -207,7 +207,7 @@ final class JournalWalk {
             pending--;
             try {
                 action.run();
-            } catch (SimulatedJournal.NoAnswerException blocked) {
+            } catch (SimulatedJournal.NoResponseException blocked) {
                 log("a late statement fails");
             }
         });
@@ -221,10 +221,10 @@ final class JournalWalk {
         counts.merge(event, 1, Integer::sum);
     }
 
-    void log(@Nullable Object... words) {
+    void log(@Nullable Object... parts) {
         if (trace != null) {
             trace.append(actors.now() / 1_000_000);
-            Arrays.stream(words).forEach(word -> trace.append(' ').append(abbreviate(word)));
+            Arrays.stream(parts).forEach(word -> trace.append(' ').append(abbreviate(word)));
             trace.append('\n');
         }
     }

@@ -55,7 +55,7 @@ final class Sagas {
             if (random.nextInt(4) > 0) {
                 String result = execute(root);
                 instance.ensureAlive();
-                invariants.resultReturned(root, result);
+                invariants.onResultReturned(root, result);
             } else {
                 callInTransaction(root);
             }
@@ -76,7 +76,7 @@ final class Sagas {
         };
         boolean unused = new SimulatedTransaction(walk, instance, canWrite).run(work, () -> {
             if (canWrite && root.hasReturned) {
-                invariants.committed(root);
+                invariants.onCommit(root);
             }
         });
     }
@@ -90,7 +90,7 @@ final class Sagas {
         Flaw flaw = random.nextInt(40) == 0 ? Flaw.FAILS : random.nextInt(150) == 0 ? Flaw.KILLS : Flaw.NONE;
         WalkStep step = invariants.add(name -> new WalkStep(name, instance, outer, kind, id, flaw));
         step.usesAttemptId = kind != Kind.DURABLE || random.nextBoolean();
-        step.isLocked = outer == null ? !walk.isCalm && random.nextInt(4) == 0 : outer.isLocked;
+        step.isLocked = outer == null ? !walk.hasOnlyKillsAndOutages && random.nextInt(4) == 0 : outer.isLocked;
         return step;
     }
 
@@ -104,15 +104,15 @@ final class Sagas {
             operation = operation.withLock(LOCK, LOCK_OPTIONS);
         }
         // Joining a call on the same executor would block outside of virtual time
-        boolean joins = step.operationId != null
+        boolean shouldJoin = step.operationId != null
                 && random.nextBoolean()
                 && instance.executor.find(step.operationId).isEmpty();
-        Duration timeout = Duration.ofSeconds(random.nextInt(5) == 0 ? 1 : joins ? 10 : 1_000);
+        Duration timeout = Duration.ofSeconds(random.nextInt(5) == 0 ? 1 : shouldJoin ? 10 : 1_000);
         int retries = random.nextInt(6) == 0 ? 1 : 0;
         operation = operation.withOptions(options -> options.withTimeout(timeout)
                 .withRetries(retries, Duration.ofMillis(100))
                 .withRollbackAttempts(2)
-                .withWhenDuplicate(joins ? WhenDuplicate.JOIN : WhenDuplicate.REJECT));
+                .withWhenDuplicate(shouldJoin ? WhenDuplicate.JOIN : WhenDuplicate.REJECT));
         String result =
                 instance.executor.execute(step.operationId == null ? operation : operation.withId(step.operationId));
         step.hasReturned = true;
@@ -135,10 +135,10 @@ final class Sagas {
         instance.ensureAlive();
         if (step.isLocked && step.outer == null && context.attempt() == 1) {
             context.lease().orElseThrow().ensureHeld();
-            invariants.holdsLock(step);
+            invariants.onLockAcquired(step);
         }
         if (step.kind != Kind.PLAIN) {
-            invariants.begins(step, step.usesAttemptId ? context.attemptId() : step.writtenId);
+            invariants.onBegin(step, step.usesAttemptId ? context.attemptId() : step.writtenId);
         }
         Callable<String> work = () -> {
             work(step);
@@ -146,7 +146,7 @@ final class Sagas {
             return step.name;
         };
         if (instance.transaction.get() == null && random.nextInt(3) == 0) {
-            return new SimulatedTransaction(walk, instance, true).run(work, () -> invariants.committed(step));
+            return new SimulatedTransaction(walk, instance, true).run(work, () -> invariants.onCommit(step));
         }
         work(step);
         return step.name;
@@ -184,7 +184,7 @@ final class Sagas {
         boolean isRecovery = argument.startsWith(StoredText.MARK);
         walk.log(instance, "undoes", argument);
         walk.count(isRecovery ? "recovered steps" : "own rollbacks");
-        invariants.undoes(step, instance, context, isRecovery);
+        invariants.onRollback(step, instance, context, isRecovery);
         int effects = step.effects;
         try {
             if (step.flaw == Flaw.KILLS && walk.hasFlaws) {

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements Journal {
 
     /** Has no stack trace, because a walk throws thousands of these exceptions. */
-    static final class NoAnswerException extends RuntimeException {
+    static final class NoResponseException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 
-        NoAnswerException() {
+        NoResponseException() {
             super("no response", null, false, false);
         }
     }
@@ -42,7 +42,7 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
     private <T> T call(String name, Object subject, int failureOneIn, Supplier<T> statement) {
         instance.proceed();
         if (instance.isDisconnected()) {
-            throw new NoAnswerException();
+            throw new NoResponseException();
         }
         Supplier<T> traced = () -> {
             T result = statement.get();
@@ -55,7 +55,7 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
             });
             walk.log(instance, "gets no response to", name, subject);
             instance.proceed();
-            throw new NoAnswerException();
+            throw new NoResponseException();
         }
         T result = traced.get();
         instance.proceed();
@@ -83,7 +83,7 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
     private <T> T poll(Supplier<T> statement) {
         instance.ensureAlive();
         if (instance.isDisconnected()) {
-            throw new NoAnswerException();
+            throw new NoResponseException();
         }
         return statement.get();
     }

@@ -62,7 +62,7 @@ final class SimulatedTables {
         String holder = intent.hasId() ? stepWithId(intent.name(), intent.operationId()) : null;
         if (holder == null) {
             rows.putIfAbsent(intent.id(), new Row(intent, owner));
-            invariants.inserted(intent);
+            invariants.onInsert(intent);
         }
         return holder == null ? intent.id() : holder;
     }
@@ -88,13 +88,13 @@ final class SimulatedTables {
         ends.put(end.stepId(), end);
         Row row = rows.get(end.stepId());
         if (row != null && row.intent.isRoot()) {
-            invariants.decided(end, writer, row.progress.owner());
+            invariants.onVerdict(end, writer, row.progress.owner());
         }
     }
 
     boolean endIn(Object transaction, End end) {
         if (isEnding(end.stepId())) {
-            throw new SimulatedJournal.NoAnswerException();
+            throw new SimulatedJournal.NoResponseException();
         }
         return !ends.containsKey(end.stepId())
                 && uncommitted.put(end.stepId(), new Uncommitted(end, transaction)) == null;

@@ -16,9 +16,9 @@ final class SimulatedTransaction implements Journal.Transaction {
     private final boolean canWrite;
     private final List<Runnable> checks = new ArrayList<>();
     private final Deque<Consumer<Boolean>> listeners = new ArrayDeque<>();
-    private @Nullable End withCommit;
+    private @Nullable End endWithCommit;
     private Consumer<Commit> commitListener = outcome -> {};
-    private boolean isOver;
+    private boolean hasEnded;
     private boolean isCommitted;
     private boolean isOpenInDatabase = true;
 
@@ -35,17 +35,17 @@ final class SimulatedTransaction implements Journal.Transaction {
         try {
             T result = work.call();
             checks.forEach(Runnable::run);
-            isOver = true;
+            hasEnded = true;
             instance.durable.ensureNotAborted();
             outcome = Commit.UNANSWERED;
-            isCommitted = instance.journal.decide("commit", String.valueOf(withCommit), () -> commit(committed));
+            isCommitted = instance.journal.decide("commit", String.valueOf(endWithCommit), () -> commit(committed));
             outcome = isCommitted ? Commit.CONFIRMED : Commit.REFUSED;
             if (!isCommitted) {
                 throw new IllegalStateException("duplicate key");
             }
             return result;
         } finally {
-            isOver = true;
+            hasEnded = true;
             instance.transaction.remove();
             if (outcome != null) {
                 commitListener.accept(outcome);
@@ -66,7 +66,7 @@ final class SimulatedTransaction implements Journal.Transaction {
     }
 
     private boolean commit(Runnable committed) {
-        if (!isOpenInDatabase || withCommit != null && !walk.tables.endIn(this, withCommit)) {
+        if (!isOpenInDatabase || endWithCommit != null && !walk.tables.endIn(this, endWithCommit)) {
             return false;
         }
         isOpenInDatabase = false;
@@ -93,12 +93,12 @@ final class SimulatedTransaction implements Journal.Transaction {
     /** As on MariaDB, a failure aborts only the statement. */
     @Override
     public boolean end(End end) {
-        return instance.journal.decide("end in transaction", end, () -> !isOver && walk.tables.endIn(this, end));
+        return instance.journal.decide("end in transaction", end, () -> !hasEnded && walk.tables.endIn(this, end));
     }
 
     @Override
     public boolean endWithCommit(End end, Consumer<Commit> listener) {
-        withCommit = end;
+        endWithCommit = end;
         commitListener = listener;
         return true;
     }
@@ -110,7 +110,7 @@ final class SimulatedTransaction implements Journal.Transaction {
 
     @Override
     public boolean isCompleting() {
-        return isOver;
+        return hasEnded;
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.coordination.lock.CallQueue.Batch;
 import io.coordination.lock.CallQueue.Limits;
 import io.coordination.lock.CallQueue.Reply;
 import io.coordination.lock.StoreCall.Kind;
-import io.coordination.lock.Walk.Violation;
+import io.coordination.lock.Walk.InvariantViolation;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Moment;
 import java.time.Duration;
@@ -42,7 +42,7 @@ final class BatchWalk {
     private final Exception failure = new Exception("injected");
     private final Random random;
     private final Map<String, Integer> counts;
-    private final HybridClock bases = new HybridClock();
+    private final HybridClock tokenClock = new HybridClock();
     private final Map<Resource, LocalRecord> records = new HashMap<>();
     private final Map<Resource, Long> lastTokens = new HashMap<>();
     private final List<Instance> instances = List.of(new Instance("a"), new Instance("b"));
@@ -120,7 +120,7 @@ final class BatchWalk {
 
     private static void require(boolean condition, String violation) {
         if (!condition) {
-            throw new Violation(violation);
+            throw new InvariantViolation(violation);
         }
     }
 
@@ -223,13 +223,13 @@ final class BatchWalk {
             Map<StoreCall, Object> answers = new LinkedHashMap<>();
             for (StoreCall call : batch.calls()) {
                 boolean failsAlone = fails(12);
-                Object answer = (isLost || failsAlone) && random.nextBoolean() ? failure : atStore(call);
+                Object answer = (isLost || failsAlone) && random.nextBoolean() ? failure : executeInStore(call);
                 answers.put(call, isLost || failsAlone ? StoreCall.unknown(call.kind, failure) : answer);
                 count(isLost ? "failed with their batch" : failsAlone ? "failed alone" : "succeeded");
             }
             pendingActions.add(() -> {
                 batches.remove(batch);
-                queue.returned(batch);
+                queue.onBatchReturned(batch);
                 answers.forEach((call, answer) -> {
                     if (fails(8)) {
                         pendingActions.add(() -> answered(call, answer));
@@ -240,10 +240,10 @@ final class BatchWalk {
             });
         }
 
-        private Object atStore(StoreCall call) {
+        private Object executeInStore(StoreCall call) {
             LocalRecord record = records.get(call.resource);
             return switch (call.kind) {
-                case ACQUIRE -> record.acquire(call.request(), now(), bases);
+                case ACQUIRE -> record.acquire(call.request(), now(), tokenClock);
                 case RENEW -> record.renew(call.request(), now());
                 case RELEASE -> {
                     record.release(call.ticket, BatchWalk.this::now);
@@ -260,7 +260,7 @@ final class BatchWalk {
             }
             boolean isLate = call.latestCaller().isAnswered;
             List<Reply> replies = new ArrayList<>();
-            queue.answered(call, answer, replies);
+            queue.onResponse(call, answer, replies);
             sendReplies(replies);
             if (answer instanceof RenewAnswer.Renewed renewed) {
                 count(isLate ? "late renewals" : "renewals");
@@ -268,7 +268,7 @@ final class BatchWalk {
                 require(
                         grant == null
                                 || !grant.tenure.ticket.equals(call.ticket)
-                                || grant.tenure.countsFromAfter(justBefore(renewed.countsFrom())),
+                                || grant.tenure.isRenewedAfter(justBefore(renewed.countsFrom())),
                         "a successful renewal does not count");
             } else if (answer instanceof AcquireAnswer.Granted) {
                 count(isLate ? "late grants" : "grants");
@@ -287,11 +287,11 @@ final class BatchWalk {
 
         private void drain() {
             for (Effect effect = effects.poll(); effect != null; effect = effects.poll()) {
-                if (effect instanceof Effect.Acquire ask) {
-                    LeaseRequest request = ask.request();
+                if (effect instanceof Effect.Acquire acquire) {
+                    LeaseRequest request = acquire.request();
                     submit(StoreCall.acquire(
                             request,
-                            once(answer -> locks.get(request.resource()).answered(request, answer, now()))));
+                            once(answer -> locks.get(request.resource()).onAcquireResponse(request, answer, now()))));
                 } else if (effect instanceof Effect.Renew renew) {
                     LeaseRequest request = renew.request();
                     count(
@@ -300,7 +300,7 @@ final class BatchWalk {
                                     : "repeated renewals");
                     submit(StoreCall.renew(
                             request,
-                            once(answer -> locks.get(request.resource()).renewalAnswered(request, answer, now()))));
+                            once(answer -> locks.get(request.resource()).onRenewResponse(request, answer, now()))));
                 } else if (effect instanceof Effect.Release release) {
                     submit(StoreCall.release(
                             release.resource(), release.ticket(), once(answer -> released(release, answer))));
@@ -313,7 +313,7 @@ final class BatchWalk {
         private void released(Effect.Release release, ReleaseAnswer answer) {
             ResourceLock lock = locks.get(release.resource());
             Set<Effect> before = Set.copyOf(effects);
-            lock.releaseAnswered(release.ticket(), answer, now());
+            lock.onReleaseResponse(release.ticket(), answer, now());
             if (effects.stream()
                     .anyMatch(effect -> !before.contains(effect)
                             && effect instanceof Effect.Confirm confirm

@@ -205,13 +205,13 @@ class DeadlockTests {
     }
 
     /** One thread acquires a handle on A, which the test closes, and then waits for B. The holder of B waits for A. */
-    private void assertNoDeadlock(LockedBody<String, Exception> thenTakesB) {
+    private void assertNoDeadlock(LockedBody<String, Exception> acquireB) {
         CompletableFuture<Lease> passed = new CompletableFuture<>();
         CompletableFuture<Void> proceed = new CompletableFuture<>();
         Caller first = blocked("first", () -> {
             passed.complete(locks.acquire(A));
             proceed.join();
-            return thenTakesB.run(passed.join());
+            return acquireB.run(passed.join());
         });
         Caller second = blocked("second", () -> locks.call(B, OPTIONS, held -> acquireAndRelease(A)));
         proceed.complete(null);

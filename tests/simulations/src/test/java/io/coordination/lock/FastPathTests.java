@@ -43,7 +43,7 @@ class FastPathTests {
                         SEAT, new Ticket(1, other), Duration.ofSeconds(1), new Holder(other, "main"), time.now()),
                 answer -> {});
         lock.released(lock.held(), time.now());
-        store.release(SEAT, first.ticket, answer -> lock.releaseAnswered(first.ticket, answer, time.now()));
+        store.release(SEAT, first.ticket, answer -> lock.onReleaseResponse(first.ticket, answer, time.now()));
         requestLock();
 
         assertThat(effects)

@@ -40,13 +40,13 @@ class HeldLeaseTests extends LockScript {
                 Named.of("giveUp", (lock, grant, now) -> lock.giveUp(unknownWaiter(grant, now), now)),
                 Named.of(
                         "answered",
-                        (lock, grant, now) -> lock.answered(
+                        (lock, grant, now) -> lock.onAcquireResponse(
                                 request(grant, now), new AcquireAnswer.Busy(Duration.ofSeconds(1), null), now)),
                 Named.of(
                         "renewalAnswered",
                         (lock, grant, now) ->
-                                lock.renewalAnswered(request(grant, now), new RenewAnswer.Renewed(now, false), now)),
-                Named.of("releaseAnswered", (lock, grant, now) -> lock.releaseAnswered(UNKNOWN_TICKET, RELEASED, now)),
+                                lock.onRenewResponse(request(grant, now), new RenewAnswer.Renewed(now, false), now)),
+                Named.of("releaseAnswered", (lock, grant, now) -> lock.onReleaseResponse(UNKNOWN_TICKET, RELEASED, now)),
                 Named.of("storeHold", (lock, grant, now) -> lock.storeHold(grant, LEASE, now)),
                 Named.of("released", (lock, grant, now) -> lock.released(grant, now)),
                 Named.of("onWakeUp", (lock, grant, now) -> lock.onWakeUp(now)),
@@ -64,15 +64,15 @@ class HeldLeaseTests extends LockScript {
         lock.released(grant, now());
 
         assertThat(grant.state()).isEqualTo(LeaseState.RELEASED);
-        assertThat(all(Effect.Release.class)).isEmpty();
+        assertThat(effectsOfType(Effect.Release.class)).isEmpty();
         for (int i = 0; i < 8; i++) {
             effects.clear();
             millis += LEASE.toMillis() * 10 / 29;
             lock.tick(now());
             Effect.Renew renewal = takeSingle(Effect.Renew.class);
-            lock.renewalAnswered(renewal.request(), new RenewAnswer.Renewed(now(), false), now());
+            lock.onRenewResponse(renewal.request(), new RenewAnswer.Renewed(now(), false), now());
         }
-        assertThat(all(Effect.DeliverGrant.class)).isEmpty();
+        assertThat(effectsOfType(Effect.DeliverGrant.class)).isEmpty();
 
         millis += 8_000;
         lock.tick(now());
@@ -149,7 +149,7 @@ class HeldLeaseTests extends LockScript {
         assertThat(effects).as("the first renewal is not reported").isEmpty();
 
         Throwable cause = new IllegalStateException("down");
-        lock.renewalAnswered(renewal, new RenewAnswer.Unknown(cause), now());
+        lock.onRenewResponse(renewal, new RenewAnswer.Unknown(cause), now());
         assertThat(takeSingle(Effect.AtRisk.class).cause()).isSameAs(cause);
         assertThat(grant.state()).isEqualTo(LeaseState.AT_RISK);
 
@@ -163,14 +163,14 @@ class HeldLeaseTests extends LockScript {
                 .as("a missing response has no cause")
                 .isNull();
 
-        lock.renewalAnswered(renewal, new RenewAnswer.Renewed(renewal.sentAt(), false), now());
+        lock.onRenewResponse(renewal, new RenewAnswer.Renewed(renewal.sentAt(), false), now());
         assertThat(grant.state()).isEqualTo(LeaseState.HELD);
     }
 
     @Test
     void leaseUnknownToStoreIsLostImmediately() {
         Grant grant = hold(OPTIONS, false);
-        lock.renewalAnswered(request(grant, now()), new RenewAnswer.NotHeld(), now());
+        lock.onRenewResponse(request(grant, now()), new RenewAnswer.NotHeld(), now());
         assertThat(grant.loss()).satisfies(loss -> assertThat(loss.reason()).isEqualTo(LeaseLoss.Reason.TAKEN));
         assertThat(lock.held()).isNull();
     }
@@ -179,12 +179,12 @@ class HeldLeaseTests extends LockScript {
     void takenAwayAffectsOnlyItsOwnGrant() {
         Grant first = hold(OPTIONS.withRenew(false), false);
         LeaseRequest former = request(first, now());
-        lock.answered(former, new AcquireAnswer.TakenAway(), now());
+        lock.onAcquireResponse(former, new AcquireAnswer.TakenAway(), now());
         assertThat(first.loss()).satisfies(loss -> assertThat(loss.reason()).isEqualTo(LeaseLoss.Reason.TAKEN));
         effects.clear();
 
         Grant second = hold(OPTIONS, false);
-        lock.answered(former, new AcquireAnswer.TakenAway(), now());
+        lock.onAcquireResponse(former, new AcquireAnswer.TakenAway(), now());
 
         assertThat(second.state()).isEqualTo(LeaseState.HELD);
     }

@@ -12,9 +12,9 @@ class HoldScript {
     static final Resource REPORT = Resource.named("report");
     static final Duration LEASE = Duration.ofSeconds(30);
     static final Duration HOLD = Duration.ofHours(1);
-    static final LockOptions ONCE = LockOptions.defaults().withLease(LEASE).withWaitAtMost(Duration.ZERO);
-    static final LockOptions HOLDING = ONCE.withMinimumHold(HOLD);
-    static final LockOptions WAITING = ONCE.withWaitAtMost(Duration.ofDays(1));
+    static final LockOptions NO_WAIT = LockOptions.defaults().withLease(LEASE).withWaitAtMost(Duration.ZERO);
+    static final LockOptions HOLDING = NO_WAIT.withMinimumHold(HOLD);
+    static final LockOptions WAITING = NO_WAIT.withWaitAtMost(Duration.ofDays(1));
 
     final VirtualTime time = new VirtualTime();
     final LocalLeaseStore store = new LocalLeaseStore(time);
@@ -49,7 +49,7 @@ class HoldScript {
     }
 
     final boolean isFree() {
-        return isFree(remote, JOB, ONCE);
+        return isFree(remote, JOB, NO_WAIT);
     }
 
     static boolean isFree(DistributedLockManager locks, Resource resource, LockOptions options) {

@@ -29,7 +29,7 @@ class LockScript {
     final Grant hold(LockOptions options, boolean othersMayWait) {
         lock.acquire(options, HOLDER, now());
         LeaseRequest request = takeSingle(Effect.Acquire.class).request();
-        lock.answered(request, granted(request, othersMayWait), now());
+        lock.onAcquireResponse(request, granted(request, othersMayWait), now());
         return takeSingle(Effect.DeliverGrant.class).grant();
     }
 
@@ -37,15 +37,15 @@ class LockScript {
         return new AcquireAnswer.Granted(now().micros(), request.sentAt(), othersMayWait);
     }
 
-    final void busy(LeaseRequest request, Duration remaining) {
-        lock.answered(request, new AcquireAnswer.Busy(remaining, null), now());
+    final void respondBusy(LeaseRequest request, Duration remaining) {
+        lock.onAcquireResponse(request, new AcquireAnswer.Busy(remaining, null), now());
     }
 
     final Moment now() {
         return new Moment(millis * 1_000_000, 1_700_000_000_000_000L + millis * 1_000);
     }
 
-    final <E extends Effect> List<E> all(Class<E> kind) {
+    final <E extends Effect> List<E> effectsOfType(Class<E> kind) {
         return effects.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
@@ -53,7 +53,7 @@ class LockScript {
      * Asserts that there is exactly one effect of this kind, and removes it so that the next one is again the only one.
      */
     final <E extends Effect> E takeSingle(Class<E> kind) {
-        List<E> found = all(kind);
+        List<E> found = effectsOfType(kind);
         assertThat(found).as("%s among %s", kind.getSimpleName(), effects).hasSize(1);
         effects.remove(found.get(0));
         return found.get(0);

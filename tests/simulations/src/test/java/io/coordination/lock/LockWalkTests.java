@@ -96,7 +96,7 @@ class LockWalkTests {
                         OVERLAP,
                         Mutant.of(
                                 Tenure.class,
-                                "now.nanosSince(countsFrom) >= usableNanos()",
+                                "now.nanosSince(leaseStart) >= usableNanos()",
                                 "now.nanos() > deadline() + lease.toNanos() / 2")),
                 new Mutation(
                         "a hand-over keeps the token",

@@ -30,7 +30,7 @@ class MinimumHoldMutationTests {
                         "kept after a crash"),
                 mutation(
                         "a call with several locks writes no hold",
-                        Mutant.of(LeaseHandle.class, "each instanceof LeaseHandle handle", "$0 && handle.isClosed()"),
+                        Mutant.of(LeaseHandle.class, "resourceLease instanceof LeaseHandle handle", "$0 && handle.isClosed()"),
                         MinimumHoldTests::asyncCallWritesHoldsBeforeBodyRuns,
                         "kept after a crash"),
                 mutation(
@@ -83,12 +83,12 @@ class MinimumHoldMutationTests {
                         "released"),
                 mutation(
                         "a release is retried for only one lease length",
-                        Mutant.of(Releases.class, "Math.max(now.nanos(), minimumHoldEnd)", "now.nanos()"),
+                        Mutant.of(PendingReleases.class, "Math.max(now.nanos(), minimumHoldEnd)", "now.nanos()"),
                         MinimumHoldTests::revokedHoldIsReleasedAfterLongOutage,
                         "released"),
                 mutation(
                         "later releases displace the release of a hold",
-                        Mutant.of(Releases.class, "Collections.min", "Collections.max"),
+                        Mutant.of(PendingReleases.class, "Collections.min", "Collections.max"),
                         MinimumHoldTests::revokedHoldIsReleasedAfterLongOutage,
                         "released"),
                 mutation(
@@ -98,7 +98,7 @@ class MinimumHoldMutationTests {
                         "waits for the hold"),
                 mutation(
                         "the wall clock ends a hold",
-                        Mutant.of(MinimumHolds.class, "!hold.fitsInStore(now)", "$0 || hold.hasPassedByAnyClock(now)"),
+                        Mutant.of(MinimumHolds.class, "!hold.fitsInStore(now)", "$0 || hold.hasElapsedByAnyClock(now)"),
                         MinimumHoldTests::wallClockJumpDoesNotEndHold,
                         "the store decides"),
                 mutation(

@@ -46,7 +46,7 @@ class MinimumHoldTests extends HoldScript {
 
     @Test
     void holdWithinLeaseCostsNoCall() {
-        assertThat(acquire(ONCE.withMinimumHold(Duration.ofSeconds(25))).closeAndWait())
+        assertThat(acquire(NO_WAIT.withMinimumHold(Duration.ofSeconds(25))).closeAndWait())
                 .isTrue();
 
         time.advance(Duration.ofSeconds(24));
@@ -117,7 +117,7 @@ class MinimumHoldTests extends HoldScript {
 
     @Test
     void holdDoesNotRenewNonRenewableLease() {
-        Lease lease = acquire(ONCE.withRenew(false));
+        Lease lease = acquire(NO_WAIT.withRenew(false));
         time.advance(Duration.ofSeconds(10));
         lease.holdFor(LEASE, HOLD);
 
@@ -153,7 +153,7 @@ class MinimumHoldTests extends HoldScript {
 
     @Test
     void handoverWritesHoldOfNextHolder() {
-        Lease first = acquire(ONCE);
+        Lease first = acquire(NO_WAIT);
         CompletableFuture<Lease> next = local.acquireAsync(JOB, WAITING.withMinimumHold(HOLD));
 
         first.close();
@@ -172,7 +172,7 @@ class MinimumHoldTests extends HoldScript {
         assertThat(local.revoke(JOB)).isPresent();
         // Each failed attempt adds another release to retry
         for (int i = 0; i < 20; i++) {
-            assertThat(isFree(local, JOB, ONCE)).isFalse();
+            assertThat(isFree(local, JOB, NO_WAIT)).isFalse();
         }
         time.advance(LEASE.multipliedBy(10));
 
@@ -184,10 +184,10 @@ class MinimumHoldTests extends HoldScript {
 
     @Test
     void noHoldIsWrittenWhileWaitingForSecondLock() {
-        remote.acquireAsync(REPORT, ONCE).join();
-        CompletableFuture<Lease> both =
+        remote.acquireAsync(REPORT, NO_WAIT).join();
+        CompletableFuture<Lease> group =
                 local.acquireAllAsync(LockSet.of(List.of(JOB, REPORT), WAITING.withMinimumHold(HOLD)));
-        assertThat(both).isNotDone();
+        assertThat(group).isNotDone();
         assertThat(isFree()).isFalse();
 
         crash();
@@ -205,18 +205,18 @@ class MinimumHoldTests extends HoldScript {
         crash();
 
         assertThat(isFree()).as("kept after a crash").isFalse();
-        assertThat(isFree(remote, REPORT, ONCE)).isFalse();
+        assertThat(isFree(remote, REPORT, NO_WAIT)).isFalse();
     }
 
     @Test
     void permitReleasedInStoreCanBeAcquiredAgain() {
-        LockOptions two = HOLDING.withPermits(2);
-        for (Lease lease : List.of(acquire(two), acquire(two))) {
+        LockOptions twoPermits = HOLDING.withPermits(2);
+        for (Lease lease : List.of(acquire(twoPermits), acquire(twoPermits))) {
             lease.close();
             store.release(lease.resource(), ((LeaseHandle) lease).grant().tenure.ticket, answer -> {});
         }
 
-        assertThat(local.acquireAsync(JOB, two)).isCompleted();
+        assertThat(local.acquireAsync(JOB, twoPermits)).isCompleted();
     }
 
     @Test
@@ -233,7 +233,7 @@ class MinimumHoldTests extends HoldScript {
         assertThat(idle).isDone();
         crash();
         assertThat(isFree()).isFalse();
-        assertThat(isFree(remote, REPORT, ONCE)).isFalse();
+        assertThat(isFree(remote, REPORT, NO_WAIT)).isFalse();
     }
 
     @Test
@@ -242,7 +242,7 @@ class MinimumHoldTests extends HoldScript {
 
         time.stepWallClock(HOLD.multipliedBy(2));
 
-        assertThat(isFree(local, JOB, ONCE)).as("the store decides").isFalse();
+        assertThat(isFree(local, JOB, NO_WAIT)).as("the store decides").isFalse();
         assertThat(connection.acquisitions()).as("the store is queried").isEqualTo(2);
     }
 

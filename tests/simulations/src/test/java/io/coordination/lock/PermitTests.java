@@ -27,15 +27,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PermitTests {
 
     private static final Resource EXPORTS = Resource.of("exports", "acme");
-    private static final LockOptions TWO = LockOptions.defaults().withPermits(2);
-    private static final LockOptions THOUSAND = TWO.withPermits(1_000);
+    private static final LockOptions TWO_PERMITS = LockOptions.defaults().withPermits(2);
+    private static final LockOptions THOUSAND_PERMITS = TWO_PERMITS.withPermits(1_000);
 
     private final VirtualTime time = new VirtualTime();
     private final LocalLeaseStore store = new LocalLeaseStore(time);
-    private final FaultyStore counted = new FaultyStore(store);
+    private final FaultyStore countingStore = new FaultyStore(store);
     private final List<String> events = new ArrayList<>();
     private final DistributedLockManager local = builder("here")
-            .store(counted)
+            .store(countingStore)
             .observer(new LockObserver() {
                 @Override
                 public void waiting(Resource resource) {
@@ -62,31 +62,31 @@ class PermitTests {
 
     @Test
     void lastOfThousandPermitsCostsOneStoreCall() {
-        IntStream.range(0, 999).forEach(i -> acquire(remote, THOUSAND));
+        IntStream.range(0, 999).forEach(i -> acquire(remote, THOUSAND_PERMITS));
 
-        acquire(local, THOUSAND);
+        acquire(local, THOUSAND_PERMITS);
 
-        assertThat(counted.acquisitions()).isEqualTo(1);
-        assertThat(counted.releases()).isZero();
+        assertThat(countingStore.acquisitions()).isEqualTo(1);
+        assertThat(countingStore.releases()).isZero();
     }
 
     @Test
     void rejectionWithoutWaitCostsOneStoreCall() throws InterruptedException {
-        IntStream.range(0, 1_000).forEach(i -> acquire(remote, THOUSAND));
+        IntStream.range(0, 1_000).forEach(i -> acquire(remote, THOUSAND_PERMITS));
 
-        assertThat(local.tryAcquire(EXPORTS, THOUSAND.withWaitAtMost(Duration.ZERO)))
+        assertThat(local.tryAcquire(EXPORTS, THOUSAND_PERMITS.withWaitAtMost(Duration.ZERO)))
                 .isEmpty();
 
-        assertThat(counted.acquisitions()).isEqualTo(1);
-        assertThat(counted.releases()).isZero();
+        assertThat(countingStore.acquisitions()).isEqualTo(1);
+        assertThat(countingStore.releases()).isZero();
     }
 
     @Test
     void releaseOfAnyPermitServesWaiterImmediately() {
         List<Lease> held = IntStream.range(0, 1_000)
-                .mapToObj(i -> acquire(remote, THOUSAND))
+                .mapToObj(i -> acquire(remote, THOUSAND_PERMITS))
                 .toList();
-        CompletableFuture<Lease> waiting = local.acquireAsync(EXPORTS, THOUSAND);
+        CompletableFuture<Lease> waiting = local.acquireAsync(EXPORTS, THOUSAND_PERMITS);
 
         held.get(777).close();
 
@@ -96,12 +96,12 @@ class PermitTests {
     @Test
     void waitersOfSeveralInstancesAreServedInArrivalOrder() {
         DistributedLockManager third = builder("third").build();
-        LockOptions seven = TWO.withPermits(7);
+        LockOptions sevenPermits = TWO_PERMITS.withPermits(7);
         List<Lease> held =
-                IntStream.range(0, 7).mapToObj(i -> acquire(third, seven)).toList();
+                IntStream.range(0, 7).mapToObj(i -> acquire(third, sevenPermits)).toList();
         List<CompletableFuture<Lease>> waiting = new ArrayList<>();
         for (DistributedLockManager instance : List.of(local, local, remote, local, remote, remote, local)) {
-            waiting.add(instance.acquireAsync(EXPORTS, seven));
+            waiting.add(instance.acquireAsync(EXPORTS, sevenPermits));
             time.advance(Duration.ofMillis(1));
         }
 
@@ -115,22 +115,22 @@ class PermitTests {
 
     @Test
     void permitIsHandedOverWithoutStoreCall() {
-        Lease held = acquire(local, TWO);
-        acquire(local, TWO);
-        CompletableFuture<Lease> waiting = local.acquireAsync(EXPORTS, TWO);
+        Lease held = acquire(local, TWO_PERMITS);
+        acquire(local, TWO_PERMITS);
+        CompletableFuture<Lease> waiting = local.acquireAsync(EXPORTS, TWO_PERMITS);
 
         held.close();
 
         assertThat(waiting.getNow(null).token()).isGreaterThan(held.token());
-        assertThat(counted.acquisitions()).isEqualTo(2);
+        assertThat(countingStore.acquisitions()).isEqualTo(2);
     }
 
     @Test
     void reentryKeepsItsPermit() throws InterruptedException {
         local.run(
                 EXPORTS,
-                TWO,
-                outer -> local.run(EXPORTS, TWO, inner -> {
+                TWO_PERMITS,
+                outer -> local.run(EXPORTS, TWO_PERMITS, inner -> {
                     assertThat(inner.resource()).isEqualTo(outer.resource());
                     assertThat(local.permits()).containsExactly(new PermitStatus(EXPORTS, 2, 1, 0));
                 }));
@@ -138,16 +138,16 @@ class PermitTests {
 
     @Test
     void statusAndObserversCountCallersNotRequests() {
-        Lease remoteLease = acquire(remote, TWO);
-        Lease held = acquire(local, TWO);
-        CompletableFuture<Lease> served = local.acquireAsync(EXPORTS, TWO);
-        CompletableFuture<Lease> cancelled = local.acquireAsync(EXPORTS, TWO);
+        Lease remoteLease = acquire(remote, TWO_PERMITS);
+        Lease held = acquire(local, TWO_PERMITS);
+        CompletableFuture<Lease> served = local.acquireAsync(EXPORTS, TWO_PERMITS);
+        CompletableFuture<Lease> cancelled = local.acquireAsync(EXPORTS, TWO_PERMITS);
 
         assertThat(local.permits()).containsExactly(new PermitStatus(EXPORTS, 2, 1, 2));
         assertThat(local.locks().stream().mapToInt(LockStatus::waiting).sum()).isEqualTo(2);
         assertThat(local.status(EXPORTS).orElseThrow().waiting()).isEqualTo(2);
         assertThat(local.acquisitions(EXPORTS, 10))
-                .filteredOn(each -> !each.holds())
+                .filteredOn(acquisition -> !acquisition.holds())
                 .hasSize(2);
 
         cancelled.cancel(false);
@@ -169,21 +169,21 @@ class PermitTests {
     @ParameterizedTest
     @EnumSource(names = {"REQUEST_LOST", "REPLY_LOST", "THROWS", "SILENT"})
     void waitWithoutResponsesEndsAsStoreUnavailable(FaultyStore.Fault fault) {
-        counted.onAcquire(fault);
-        CompletableFuture<Lease> waiting = local.acquireAsync(EXPORTS, TWO.withWaitAtMost(Duration.ofSeconds(5)));
-        CompletableFuture<Lease> once = local.acquireAsync(Resource.named("other"), TWO.withWaitAtMost(Duration.ZERO));
+        countingStore.onAcquire(fault);
+        CompletableFuture<Lease> waiting = local.acquireAsync(EXPORTS, TWO_PERMITS.withWaitAtMost(Duration.ofSeconds(5)));
+        CompletableFuture<Lease> singleAttempt = local.acquireAsync(Resource.named("other"), TWO_PERMITS.withWaitAtMost(Duration.ZERO));
 
         time.advance(Duration.ofMinutes(1));
 
-        assertThat(List.of(waiting, once)).map(PermitTests::reason).containsOnly(Reason.STORE_UNAVAILABLE);
+        assertThat(List.of(waiting, singleAttempt)).map(PermitTests::reason).containsOnly(Reason.STORE_UNAVAILABLE);
     }
 
     @Test
     void waitEndsAtDeadlineOrShutdown() {
-        acquire(remote, TWO);
-        acquire(remote, TWO);
-        CompletableFuture<Lease> shortWait = local.acquireAsync(EXPORTS, TWO.withWaitAtMost(Duration.ofSeconds(1)));
-        CompletableFuture<Lease> longWait = local.acquireAsync(EXPORTS, TWO);
+        acquire(remote, TWO_PERMITS);
+        acquire(remote, TWO_PERMITS);
+        CompletableFuture<Lease> shortWait = local.acquireAsync(EXPORTS, TWO_PERMITS.withWaitAtMost(Duration.ofSeconds(1)));
+        CompletableFuture<Lease> longWait = local.acquireAsync(EXPORTS, TWO_PERMITS);
 
         time.advance(Duration.ofSeconds(1));
         assertThat(reason(shortWait)).isEqualTo(Reason.BUSY);
@@ -193,16 +193,16 @@ class PermitTests {
 
     @Test
     void waitingForPermitsCountsAgainstResourceLimit() {
-        IntStream.range(0, 1_000).forEach(i -> acquire(remote, THOUSAND));
+        IntStream.range(0, 1_000).forEach(i -> acquire(remote, THOUSAND_PERMITS));
         DistributedLockManager small = builder("small").maximumResources(100).build();
 
-        assertThat(reason(small.acquireAsync(EXPORTS, THOUSAND))).isEqualTo(Reason.FULL);
+        assertThat(reason(small.acquireAsync(EXPORTS, THOUSAND_PERMITS))).isEqualTo(Reason.FULL);
         assertThat(small.whenIdle()).isDone();
     }
 
     @Test
     void minimumHoldKeepsOnlyItsOwnPermit() {
-        LockOptions options = TWO.withMinimumHold(Duration.ofSeconds(5));
+        LockOptions options = TWO_PERMITS.withMinimumHold(Duration.ofSeconds(5));
         acquire(local, options).close();
         acquire(local, options).close();
         CompletableFuture<Lease> third = local.acquireAsync(EXPORTS, options);
@@ -218,13 +218,13 @@ class PermitTests {
         Resource report = Resource.named("report");
         CyclicBarrier allHold = new CyclicBarrier(3);
         ExecutorService threads = Executors.newCachedThreadPool();
-        Callable<String> permitFirst = () -> remote.call(EXPORTS, TWO, permit -> {
+        Callable<String> permitFirst = () -> remote.call(EXPORTS, TWO_PERMITS, permit -> {
             allHold.await();
             return remote.call(report, LockOptions.defaults(), lock -> "done");
         });
         Callable<String> reportFirst = () -> remote.call(report, LockOptions.defaults(), lock -> {
             allHold.await();
-            return remote.call(EXPORTS, TWO, permit -> "done");
+            return remote.call(EXPORTS, TWO_PERMITS, permit -> "done");
         });
 
         List<Future<String>> calls = threads.invokeAll(List.of(permitFirst, permitFirst, reportFirst));
@@ -240,7 +240,7 @@ class PermitTests {
     @Test
     void keyMustLeaveSpaceForPermitNumber() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> local.acquire(Resource.of("a", "k".repeat(505)), TWO))
+                .isThrownBy(() -> local.acquire(Resource.of("a", "k".repeat(505)), TWO_PERMITS))
                 .withMessageContaining("must have at most 503 characters");
     }
 

@@ -101,11 +101,11 @@ final class PermitWalk {
         call.since = time.nanos();
         calls.add(call);
         call.result = node.locks.acquireAsync(LOCK, options);
-        Object unused = call.result.thenAccept(lease -> granted(call, lease));
+        Object unused = call.result.thenAccept(lease -> onGranted(call, lease));
         return call;
     }
 
-    private void granted(Call call, Lease lease) {
+    private void onGranted(Call call, Lease lease) {
         count("grants", true);
         count("hand-overs", lease.token().value() % FencingToken.BLOCK != 0);
         FencingToken previous = lastTokens.put(lease.resource(), lease.token());
@@ -198,7 +198,7 @@ final class PermitWalk {
         return hasHappened;
     }
 
-    private boolean fails(String event) {
+    private boolean injectFault(String event) {
         return count(event, hasFaults && random.nextInt(25) == 0);
     }
 
@@ -252,28 +252,28 @@ final class PermitWalk {
 
         @Override
         public Subscription subscribe(Consumer<? super Resource> listener) {
-            return store.subscribe(resource -> later(delay(), () -> listener.accept(resource)));
+            return store.subscribe(resource -> schedule(delay(), () -> listener.accept(resource)));
         }
 
         /** Requests arrive in the order in which they were sent. */
         private <A> void send(Consumer<Consumer<A>> call, Consumer<? super A> reply, Function<Throwable, A> unknown) {
-            boolean isLost = fails("lost requests");
-            if (isLost || fails("early timeouts")) {
-                later(delay(), () -> reply.accept(unknown.apply(new TimeoutException())));
+            boolean isLost = injectFault("lost requests");
+            if (isLost || injectFault("early timeouts")) {
+                schedule(delay(), () -> reply.accept(unknown.apply(new TimeoutException())));
             }
             if (!isLost) {
                 lastArrival = Math.max(lastArrival, time.nanos() + delay());
-                later(lastArrival - time.nanos(), () -> call.accept(answer -> answer(answer, reply)));
+                schedule(lastArrival - time.nanos(), () -> call.accept(answer -> answer(answer, reply)));
             }
         }
 
         private <A> void answer(A answer, Consumer<? super A> reply) {
-            boolean isLate = fails("late responses");
+            boolean isLate = injectFault("late responses");
             mayHaveRequeued |= isLate;
-            later(isLate ? random.nextLong(2 * LEASE.toNanos()) : delay(), () -> reply.accept(answer));
-            if (fails("duplicate responses")) {
+            schedule(isLate ? random.nextLong(2 * LEASE.toNanos()) : delay(), () -> reply.accept(answer));
+            if (injectFault("duplicate responses")) {
                 mayHaveRequeued = true;
-                later(random.nextLong(LEASE.toNanos()), () -> reply.accept(answer));
+                schedule(random.nextLong(LEASE.toNanos()), () -> reply.accept(answer));
             }
         }
 
@@ -281,7 +281,7 @@ final class PermitWalk {
             return 1_000 * random.nextLong(1, 10_000);
         }
 
-        private void later(long nanos, Runnable action) {
+        private void schedule(long nanos, Runnable action) {
             time.at(time.nanos() + nanos, () -> {
                 if (!isDead) {
                     action.run();

@@ -80,6 +80,6 @@ class PermitWalkTests {
                 new Mutation(
                         "a grant that no caller wants is kept",
                         "a free permit is not used|a release serves no waiter|.*not idle.*",
-                        Mutant.of(PermitQueue.class, "} else { outlet.leave(placeholder);", "} else {")));
+                        Mutant.of(PermitQueue.class, "} else { effects.leave(placeholder);", "} else {")));
     }
 }

@@ -15,10 +15,10 @@ class ResourceLockTests extends LockScript {
         Waiter waiter = lock.acquire(OPTIONS, HOLDER, now());
         LeaseRequest request = takeSingle(Effect.Acquire.class).request();
         lock.giveUp(waiter, now());
-        lock.releaseAnswered(request.ticket(), new ReleaseAnswer.Released(), now());
+        lock.onReleaseResponse(request.ticket(), new ReleaseAnswer.Released(), now());
         effects.clear();
 
-        lock.answered(request, granted(request, false), now());
+        lock.onAcquireResponse(request, granted(request, false), now());
 
         assertThat(takeSingle(Effect.Release.class).ticket()).isEqualTo(request.ticket());
     }
@@ -30,13 +30,13 @@ class ResourceLockTests extends LockScript {
         lock.giveUp(first, now());
         Waiter second = lock.acquire(OPTIONS, HOLDER, now());
         LeaseRequest current = takeSingle(Effect.Acquire.class).request();
-        lock.answered(current, granted(current, false), now());
+        lock.onAcquireResponse(current, granted(current, false), now());
         assertThat(takeSingle(Effect.DeliverGrant.class).grant().waiter).isSameAs(second);
         effects.clear();
 
-        lock.answered(late, granted(late, false), now());
+        lock.onAcquireResponse(late, granted(late, false), now());
         assertThat(takeSingle(Effect.Release.class).ticket()).isEqualTo(late.ticket());
-        lock.answered(current, granted(current, false), now());
+        lock.onAcquireResponse(current, granted(current, false), now());
         assertThat(effects).as("a duplicate response").isEmpty();
     }
 
@@ -46,10 +46,10 @@ class ResourceLockTests extends LockScript {
         LeaseRequest request = takeSingle(Effect.Acquire.class).request();
         millis += LEASE.toMillis();
 
-        lock.answered(request, granted(request, false), now());
+        lock.onAcquireResponse(request, granted(request, false), now());
 
         assertThat(takeSingle(Effect.Release.class).ticket()).isEqualTo(request.ticket());
-        assertThat(all(Effect.Acquire.class)).isEmpty();
+        assertThat(effectsOfType(Effect.Acquire.class)).isEmpty();
         millis += OPTIONS.retryInterval().toMillis();
         lock.tick(now());
         assertThat(takeSingle(Effect.Acquire.class).request().ticket()).isGreaterThan(request.ticket());
@@ -58,10 +58,10 @@ class ResourceLockTests extends LockScript {
     @Test
     void busyWaiterRetriesWhenRemainingLeaseHasPassed() {
         lock.acquire(OPTIONS, HOLDER, now());
-        busy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(7));
+        respondBusy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(7));
         millis += 6_900;
         lock.tick(now());
-        assertThat(all(Effect.Acquire.class)).isEmpty();
+        assertThat(effectsOfType(Effect.Acquire.class)).isEmpty();
         millis += 100;
         assertThat(lock.due()).isEqualTo(now().nanos());
         lock.tick(now());
@@ -71,17 +71,17 @@ class ResourceLockTests extends LockScript {
     @Test
     void wakeUpsTriggerRetriesButAreRateLimited() {
         lock.acquire(OPTIONS, HOLDER, now());
-        busy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
+        respondBusy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
         for (int i = 0; i < 16; i++) {
             lock.onWakeUp(now());
-            busy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
+            respondBusy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
             millis += 1;
         }
         for (int i = 0; i < 50; i++) {
             lock.onWakeUp(now());
             millis += 1;
         }
-        assertThat(all(Effect.Acquire.class)).isEmpty();
+        assertThat(effectsOfType(Effect.Acquire.class)).isEmpty();
         millis += 34;
         lock.tick(now());
         takeSingle(Effect.Acquire.class);
@@ -92,7 +92,7 @@ class ResourceLockTests extends LockScript {
         lock.acquire(OPTIONS, HOLDER, now());
         LeaseRequest request = takeSingle(Effect.Acquire.class).request();
         lock.onWakeUp(now());
-        busy(request, Duration.ofSeconds(20));
+        respondBusy(request, Duration.ofSeconds(20));
         takeSingle(Effect.Acquire.class);
     }
 
@@ -101,7 +101,7 @@ class ResourceLockTests extends LockScript {
         lock.acquire(OPTIONS.withWaitAtMost(Duration.ofMinutes(2)), HOLDER, now());
         List<Long> pauses = new ArrayList<>();
         for (int i = 0; i < 9; i++) {
-            lock.answered(
+            lock.onAcquireResponse(
                     takeSingle(Effect.Acquire.class).request(),
                     new AcquireAnswer.Unknown(new IllegalStateException("down")),
                     now());
@@ -119,7 +119,7 @@ class ResourceLockTests extends LockScript {
         lock.acquire(OPTIONS.withLease(Duration.ofSeconds(5)), HOLDER, now());
         effects.clear();
         lock.released(grant, now());
-        assertThat(all(Effect.DeliverGrant.class)).isEmpty();
+        assertThat(effectsOfType(Effect.DeliverGrant.class)).isEmpty();
         takeSingle(Effect.Release.class);
         assertThat(takeSingle(Effect.Acquire.class).request().lease()).isEqualTo(Duration.ofSeconds(5));
     }
@@ -131,7 +131,7 @@ class ResourceLockTests extends LockScript {
         effects.clear();
         millis += LEASE.toMillis() / 3;
         lock.released(grant, now());
-        assertThat(all(Effect.DeliverGrant.class)).isEmpty();
+        assertThat(effectsOfType(Effect.DeliverGrant.class)).isEmpty();
         takeSingle(Effect.Acquire.class);
     }
 
@@ -143,7 +143,7 @@ class ResourceLockTests extends LockScript {
             lock.acquire(OPTIONS, HOLDER, now());
             effects.clear();
             lock.released(grant, now());
-            if (all(Effect.DeliverGrant.class).isEmpty()) {
+            if (effectsOfType(Effect.DeliverGrant.class).isEmpty()) {
                 break;
             }
             grant = takeSingle(Effect.DeliverGrant.class).grant();
@@ -159,12 +159,12 @@ class ResourceLockTests extends LockScript {
             millis += LEASE.toMillis() / 3;
             lock.tick(now());
             LeaseRequest renewal = takeSingle(Effect.Renew.class).request();
-            lock.renewalAnswered(renewal, new RenewAnswer.Renewed(renewal.sentAt(), true), now());
+            lock.onRenewResponse(renewal, new RenewAnswer.Renewed(renewal.sentAt(), true), now());
         }
         lock.acquire(OPTIONS, HOLDER, now());
         effects.clear();
         lock.released(grant, now());
-        assertThat(all(Effect.DeliverGrant.class)).isEmpty();
+        assertThat(effectsOfType(Effect.DeliverGrant.class)).isEmpty();
     }
 
     @Test
@@ -174,7 +174,7 @@ class ResourceLockTests extends LockScript {
         while (grant.state() != LeaseState.LOST) {
             millis = Duration.ofNanos(lock.due()).toMillis() + 1;
             lock.tick(now());
-            renewals += all(Effect.Renew.class).size();
+            renewals += effectsOfType(Effect.Renew.class).size();
             if (renewals > 1 && grant.state() != LeaseState.LOST) {
                 assertThat(grant.state()).isEqualTo(LeaseState.AT_RISK);
             }
@@ -202,7 +202,7 @@ class ResourceLockTests extends LockScript {
         lock.released(grant, now());
         int releases = 0;
         while (!lock.isIdle()) {
-            releases += all(Effect.Release.class).size();
+            releases += effectsOfType(Effect.Release.class).size();
             effects.clear();
             millis = Duration.ofNanos(lock.due()).toMillis() + 1;
             lock.tick(now());

@@ -66,14 +66,14 @@ class SeveralLocksTests {
 
     @Test
     void currentLeaseRepresentsAllUntilOneIsReentered() throws InterruptedException {
-        locks.runAll(List.of(B, A), both -> {
-            assertThat(locks.current()).containsSame(both);
-            assertThat(both.resource()).isEqualTo(A);
+        locks.runAll(List.of(B, A), group -> {
+            assertThat(locks.current()).containsSame(group);
+            assertThat(group.resource()).isEqualTo(A);
             locks.run(B, inner -> {
                 assertThat(locks.current()).containsSame(inner);
-                assertThat(inner.token()).isEqualTo(both.byResource().get(B).token());
+                assertThat(inner.token()).isEqualTo(group.byResource().get(B).token());
             });
-            assertThat(locks.current()).containsSame(both);
+            assertThat(locks.current()).containsSame(group);
         });
         assertThat(locks.current()).isEmpty();
     }
@@ -89,7 +89,7 @@ class SeveralLocksTests {
     void shortestWaitIsDeadlineForAllResources() throws InterruptedException {
         Lease first = locks.acquire(A);
         locks.acquire(B);
-        CompletableFuture<Lease> call = waitingFor(
+        CompletableFuture<Lease> call = startBlockedCall(
                 A, LockSet.of(List.of(A, B), resource -> resource.equals(A) ? OPTIONS : LockOptions.defaults()));
 
         time.advance(Duration.ofSeconds(7));
@@ -127,7 +127,7 @@ class SeveralLocksTests {
     @Test
     void lossEndsWaitForRemainingResources() throws InterruptedException {
         locks.acquire(C);
-        CompletableFuture<Lease> call = waitingFor(C, LockSet.of(List.of(A, B, C), OPTIONS));
+        CompletableFuture<Lease> call = startBlockedCall(C, LockSet.of(List.of(A, B, C), OPTIONS));
 
         locks.revoke(A);
 
@@ -177,16 +177,16 @@ class SeveralLocksTests {
 
     @Test
     void earlyClosedLeaseDoesNotHideLossOfAnother() throws InterruptedException {
-        Lease all = locks.acquireAll(List.of(A, B, C));
+        Lease group = locks.acquireAll(List.of(A, B, C));
         List<Resource> reported = new ArrayList<>();
-        all.onLost(loss -> reported.add(loss.resource()));
-        all.byResource().get(A).close();
+        group.onLost(loss -> reported.add(loss.resource()));
+        group.byResource().get(A).close();
 
         locks.revoke(B);
         locks.revoke(C);
 
-        assertThat(all.state()).isEqualTo(LeaseState.LOST);
-        assertThatExceptionOfType(LeaseLostException.class).isThrownBy(all::ensureHeld);
+        assertThat(group.state()).isEqualTo(LeaseState.LOST);
+        assertThatExceptionOfType(LeaseLostException.class).isThrownBy(group::ensureHeld);
         assertThat(reported).containsExactly(B);
     }
 
@@ -205,11 +205,11 @@ class SeveralLocksTests {
         assertThat(locks.current()).isEmpty();
     }
 
-    private CompletableFuture<Lease> waitingFor(Resource busy, LockSet wanted) {
+    private CompletableFuture<Lease> startBlockedCall(Resource busy, LockSet requested) {
         CompletableFuture<Lease> call = new CompletableFuture<>();
         new Thread(() -> {
                     try {
-                        call.complete(locks.acquireAll(wanted));
+                        call.complete(locks.acquireAll(requested));
                     } catch (InterruptedException | RuntimeException failure) {
                         if (Thread.interrupted()) {
                             failure.addSuppressed(new AssertionError("The thread is left interrupted."));

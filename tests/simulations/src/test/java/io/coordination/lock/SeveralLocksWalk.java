@@ -259,20 +259,20 @@ final class SeveralLocksWalk {
 
         @Override
         public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-            later(() -> store.acquire(request, response -> later(() -> reply.accept(response))));
+            schedule(() -> store.acquire(request, response -> schedule(() -> reply.accept(response))));
         }
 
         @Override
         public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-            later(() -> store.renew(request, response -> later(() -> reply.accept(response))));
+            schedule(() -> store.renew(request, response -> schedule(() -> reply.accept(response))));
         }
 
         @Override
         public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-            later(() -> store.release(resource, ticket, response -> later(() -> reply.accept(response))));
+            schedule(() -> store.release(resource, ticket, response -> schedule(() -> reply.accept(response))));
         }
 
-        private void later(Runnable action) {
+        private void schedule(Runnable action) {
             time.at(time.nanos() + random.nextInt(4_000_000), action);
         }
     }

@@ -302,11 +302,11 @@ class StripedLockManagerTests {
 
     private static LockNotAcquiredException refusalOf(CompletableFuture<Lease> attempt) {
         assertThat(attempt).isCompletedExceptionally();
-        CompletionException failed = Objects.requireNonNull(catchJoin(attempt));
+        CompletionException failed = Objects.requireNonNull(catchJoinFailure(attempt));
         return (LockNotAcquiredException) Objects.requireNonNull(failed.getCause());
     }
 
-    private static CompletionException catchJoin(CompletableFuture<Lease> attempt) {
+    private static CompletionException catchJoinFailure(CompletableFuture<Lease> attempt) {
         try {
             attempt.join().close();
         } catch (CompletionException failed) {

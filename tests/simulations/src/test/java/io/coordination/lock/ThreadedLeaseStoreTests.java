@@ -25,11 +25,11 @@ class ThreadedLeaseStoreTests {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final VirtualTime time = new VirtualTime();
-    private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ReceivedCall> calls = new LinkedBlockingQueue<>();
     private final BlockingQueue<Object> responses = new LinkedBlockingQueue<>();
 
     /** A call to the store, with a pending response for each key. */
-    private record Arrival(String kind, List<String> keys, List<CompletableFuture<Boolean>> responses) {
+    private record ReceivedCall(String kind, List<String> keys, List<CompletableFuture<Boolean>> responses) {
 
         void succeed() {
             responses.forEach(response -> response.complete(true));
@@ -40,15 +40,15 @@ class ThreadedLeaseStoreTests {
     void requestsArrivingDuringCallsAreBatched() throws InterruptedException {
         ThreadedLeaseStore store = threaded(new BatchingStore(false));
         store.acquire(request("1"), responses::add);
-        Arrival first = arrivals.take();
+        ReceivedCall first = calls.take();
         store.acquire(request("2"), responses::add);
-        arrivals.take();
+        calls.take();
 
         Stream.of("3", "4", "5").forEach(key -> store.acquire(request(key), responses::add));
         first.succeed();
 
         assertThat(first.keys).containsExactly("1");
-        assertThat(arrivals.take().keys).containsExactly("3", "4", "5");
+        assertThat(calls.take().keys).containsExactly("3", "4", "5");
         assertThat(store.counts()).isEqualTo(new StoreCounts(4, 5, 3, 0, 0));
     }
 
@@ -57,12 +57,12 @@ class ThreadedLeaseStoreTests {
         ThreadedLeaseStore store = threaded(new UnbatchedStore());
         IntStream.range(0, 6).forEach(key -> store.acquire(request("" + key), responses::add));
         for (int i = 0; i < 4; i++) {
-            assertThat(arrivals.take().keys).hasSize(1);
+            assertThat(calls.take().keys).hasSize(1);
         }
 
         store.renew(request("held"), responses::add);
 
-        assertThat(arrivals.take().kind).isEqualTo("renew");
+        assertThat(calls.take().kind).isEqualTo("renew");
     }
 
     @Test
@@ -75,7 +75,7 @@ class ThreadedLeaseStoreTests {
         });
         LeaseRequest request = request("1");
         store.acquire(request, response -> {});
-        Arrival first = arrivals.take();
+        ReceivedCall first = calls.take();
 
         store.release(request.resource(), request.ticket(), responses::add);
         store.acquire(request, responses::add);
@@ -84,22 +84,22 @@ class ThreadedLeaseStoreTests {
         assertThat(responses.take()).isInstanceOf(ReleaseAnswer.Released.class);
         assertThat(responses.take()).isEqualTo(new AcquireAnswer.Granted(2, request.sentAt(), false));
         store.close();
-        assertThat(arrivals).isEmpty();
+        assertThat(calls).isEmpty();
     }
 
     @Test
     void overloadRefusesNewLocksAndKeepsHeldLocks() throws InterruptedException {
         ThreadedLeaseStore store = threaded(new UnbatchedStore());
         IntStream.range(0, 20).forEach(key -> store.renew(request("held" + key), response -> {}));
-        Arrival first = arrivals.take();
+        ReceivedCall first = calls.take();
         time.advance(LEASE.dividedBy(12));
 
         store.acquire(request("new"), responses::add);
         for (int i = 0; i < 4; i++) {
-            assertThat(arrivals.take().kind).isEqualTo("renew");
+            assertThat(calls.take().kind).isEqualTo("renew");
         }
         first.succeed();
-        assertThat(arrivals.take().kind).isEqualTo("renew");
+        assertThat(calls.take().kind).isEqualTo("renew");
         time.advance(TIMEOUT);
 
         assertThat(responses.take())
@@ -113,7 +113,7 @@ class ThreadedLeaseStoreTests {
     void renewalThatSucceedsAfterTimeoutIsReported() throws InterruptedException {
         ThreadedLeaseStore store = threaded(new UnbatchedStore());
         store.renew(request("held"), responses::add);
-        Arrival renewal = arrivals.take();
+        ReceivedCall renewal = calls.take();
 
         time.advance(TIMEOUT);
         renewal.succeed();
@@ -128,8 +128,8 @@ class ThreadedLeaseStoreTests {
         ThreadedLeaseStore store = threaded(new BatchingStore(true));
         store.renew(request("first"), response -> {});
         Stream.of("slow", "quick").forEach(key -> store.renew(request(key), response -> responses.add(key)));
-        arrivals.take().succeed();
-        Arrival batch = arrivals.take();
+        calls.take().succeed();
+        ReceivedCall batch = calls.take();
 
         batch.responses.get(batch.keys.indexOf("quick")).complete(true);
         time.advance(Duration.ofMillis(250));
@@ -152,11 +152,11 @@ class ThreadedLeaseStoreTests {
                 time.now());
     }
 
-    private <A> List<CompletableFuture<A>> arrive(
+    private <A> List<CompletableFuture<A>> recordCall(
             String kind, List<LeaseRequest> requests, Function<LeaseRequest, A> response) {
         List<CompletableFuture<Boolean>> signals =
                 requests.stream().map(item -> new CompletableFuture<Boolean>()).toList();
-        arrivals.add(new Arrival(
+        calls.add(new ReceivedCall(
                 kind, requests.stream().map(item -> item.resource().key()).toList(), signals));
         return IntStream.range(0, requests.size())
                 .mapToObj(i -> signals.get(i).thenApply(done -> response.apply(requests.get(i))))
@@ -175,14 +175,14 @@ class ThreadedLeaseStoreTests {
 
         @Override
         public AcquireAnswer acquire(LeaseRequest request) {
-            return arrive("acquire", List.of(request), ThreadedLeaseStoreTests::granted)
+            return recordCall("acquire", List.of(request), ThreadedLeaseStoreTests::granted)
                     .get(0)
                     .join();
         }
 
         @Override
         public RenewAnswer renew(LeaseRequest request) {
-            return arrive("renew", List.of(request), ThreadedLeaseStoreTests::renewed)
+            return recordCall("renew", List.of(request), ThreadedLeaseStoreTests::renewed)
                     .get(0)
                     .join();
         }
@@ -211,12 +211,12 @@ class ThreadedLeaseStoreTests {
 
         @Override
         public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) {
-            return awaitUnlessAsync(arrive("acquire", requests, ThreadedLeaseStoreTests::granted));
+            return awaitUnlessAsync(recordCall("acquire", requests, ThreadedLeaseStoreTests::granted));
         }
 
         @Override
         public List<CompletableFuture<RenewAnswer>> renew(List<LeaseRequest> requests) {
-            return awaitUnlessAsync(arrive("renew", requests, ThreadedLeaseStoreTests::renewed));
+            return awaitUnlessAsync(recordCall("renew", requests, ThreadedLeaseStoreTests::renewed));
         }
 
         @Override

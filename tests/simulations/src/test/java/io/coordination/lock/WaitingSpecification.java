@@ -5,11 +5,11 @@ public class WaitingSpecification {
 
     private int count;
 
-    public int countUp(int manager) {
+    public int increment(int manager) {
         return count++;
     }
 
-    public int countUpLater(int manager) {
+    public int incrementAsync(int manager) {
         return count++;
     }
 

@@ -41,14 +41,14 @@ public class WaitingSubject {
     }
 
     @Operation
-    public int countUp(@Param(name = "manager") int manager) throws InterruptedException {
+    public int increment(@Param(name = "manager") int manager) throws InterruptedException {
         try (Lease lease = managers.get(manager).acquire(SEAT, ManualWorld.WAITING)) {
             return incrementUnderLease(lease);
         }
     }
 
     @Operation
-    public int countUpLater(@Param(name = "manager") int manager) {
+    public int incrementAsync(@Param(name = "manager") int manager) {
         try (Lease lease =
                 managers.get(manager).acquireAsync(SEAT, ManualWorld.WAITING).join()) {
             return incrementUnderLease(lease);

@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Walk {
 
-    static final class Violation extends RuntimeException {
+    static final class InvariantViolation extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 
-        Violation(String text, @Nullable Object... arguments) {
+        InvariantViolation(String text, @Nullable Object... arguments) {
             super(String.format(text, arguments));
         }
     }
@@ -81,11 +81,11 @@ final class Walk {
         Member process = processes.get(random.nextInt(PROCESSES));
         int roll = random.nextInt(100);
         if (roll < 12) {
-            process.want();
+            process.requestLock();
         } else if (roll < 22) {
             process.releaseHeld();
         } else if (roll < 26) {
-            process.giveUpOne();
+            process.abandonOneWait();
         } else if (roll < 66) {
             deliver();
         } else if (roll < 96) {
@@ -164,10 +164,10 @@ final class Walk {
     private void check() {
         Member holder = null;
         for (Member process : processes) {
-            if (process.held != null && !process.holds()) {
+            if (process.held != null && !process.isHolding()) {
                 endedGrants.add(process.held);
             }
-            if (process.holds()) {
+            if (process.isHolding()) {
                 require(!endedGrants.contains(process.held), "a lease of %s was revived after its end", process);
                 require(holder == null, "two holders: %s and %s", holder, process);
                 holder = process;
@@ -177,7 +177,7 @@ final class Walk {
 
     private void require(boolean condition, String text, @Nullable Object... arguments) {
         if (!condition) {
-            throw new Violation(text, arguments);
+            throw new InvariantViolation(text, arguments);
         }
     }
 
@@ -246,11 +246,11 @@ final class Walk {
             return record.tryRelease(ticket);
         }
 
-        boolean holds() {
+        boolean isHolding() {
             return held != null && !held.hasEnded() && !held.tenure.isExpired(now());
         }
 
-        void want() {
+        void requestLock() {
             if (waiting.size() < 3) {
                 LockOptions options = LockOptions.defaults()
                         .withLease(TICK.multipliedBy(LEASES[random.nextInt(5) == 0 ? 1 : 0]))
@@ -277,7 +277,7 @@ final class Walk {
             }
         }
 
-        void giveUpOne() {
+        void abandonOneWait() {
             Waiter waiter =
                     waiting.stream().skip(waiting.size() / 2).findFirst().orElse(null);
             if (waiter != null) {
@@ -349,14 +349,14 @@ final class Walk {
         }
 
         private void run(Effect effect) {
-            if (effect instanceof Effect.Acquire ask) {
-                ask(ask.request());
+            if (effect instanceof Effect.Acquire acquire) {
+                acquire(acquire.request());
             } else if (effect instanceof Effect.Renew renew) {
                 renew(renew.request());
             } else if (effect instanceof Effect.Release release) {
                 release(release.ticket());
             } else if (effect instanceof Effect.DeliverGrant delivery) {
-                give(delivery.grant());
+                onGranted(delivery.grant());
             } else if (effect instanceof Effect.Refuse refuse) {
                 settle(refuse.waiter(), "refused " + refuse.refusal().reason());
                 count("refusals");
@@ -374,13 +374,13 @@ final class Walk {
             }
         }
 
-        private void ask(LeaseRequest request) {
+        private void acquire(LeaseRequest request) {
             exchange(
                     "acquire",
                     request.ticket(),
                     () -> record.acquire(request, now(), bases),
                     new AcquireAnswer.Unknown(new IllegalStateException("lost")),
-                    response -> lock.answered(request, response, now()));
+                    response -> lock.onAcquireResponse(request, response, now()));
         }
 
         private void renew(LeaseRequest request) {
@@ -390,7 +390,7 @@ final class Walk {
                     request.ticket(),
                     () -> record.renew(request, now()),
                     new RenewAnswer.Unknown(new IllegalStateException("lost")),
-                    response -> lock.renewalAnswered(request, response, now()));
+                    response -> lock.onRenewResponse(request, response, now()));
         }
 
         private void release(Ticket ticket) {
@@ -405,10 +405,10 @@ final class Walk {
                         return new ReleaseAnswer.Released();
                     },
                     new ReleaseAnswer.Unknown(new IllegalStateException("lost")),
-                    response -> lock.releaseAnswered(ticket, response, now()));
+                    response -> lock.onReleaseResponse(ticket, response, now()));
         }
 
-        private void give(Grant grant) {
+        private void onGranted(Grant grant) {
             settle(grant.waiter, "granted " + grant.token());
             require(
                     waiting.stream().allMatch(waiter -> waiter.since.nanos() >= grant.waiter.since.nanos()),

@@ -29,7 +29,7 @@ class AsyncTests {
         ops.close();
     }
 
-    private Operation<String> returns(CompletionStage<String> returnedStage) {
+    private Operation<String> operationReturning(CompletionStage<String> returnedStage) {
         return Operation.ofAsync("async", context -> {
             ops.signalEntry();
             return returnedStage;
@@ -38,7 +38,7 @@ class AsyncTests {
 
     @Test
     void startReturnsOnceBodyHasReturnedItsStage() throws Exception {
-        OperationHandle<String> handle = ops.executor.start(returns(stage));
+        OperationHandle<String> handle = ops.executor.start(operationReturning(stage));
         assertThat(handle.state()).isEqualTo(OperationState.RUNNING);
         OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next"));
         assertThat(next.state()).isEqualTo(OperationState.QUEUED);
@@ -51,17 +51,17 @@ class AsyncTests {
 
     @Test
     void alreadyCompletedStageIsSupported() throws Exception {
-        assertThat(ops.executor.execute(returns(CompletableFuture.completedFuture("done"))))
+        assertThat(ops.executor.execute(operationReturning(CompletableFuture.completedFuture("done"))))
                 .isEqualTo("done");
         assertThatThrownBy(() -> ops.executor.execute(
-                        returns(CompletableFuture.failedFuture(new IllegalStateException("broken")))))
+                        operationReturning(CompletableFuture.failedFuture(new IllegalStateException("broken")))))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("broken");
     }
 
     @Test
     void stageFailureIsReportedUnwrapped() throws Exception {
-        OperationHandle<String> handle = ops.submitAndAwaitEntry(returns(stage.thenApply(result -> result))
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(operationReturning(stage.thenApply(result -> result))
                 .withRollback(undo -> ops.log.add("undone " + undo.cause().getMessage())));
         stage.completeExceptionally(new CompletionException(new IOException("checked")));
         assertThatThrownBy(handle::await)
@@ -73,7 +73,7 @@ class AsyncTests {
 
     @Test
     void nullOrBrokenStageFailsTheOperation() throws Exception {
-        assertThatThrownBy(() -> ops.executor.execute(returns(nullStage())))
+        assertThatThrownBy(() -> ops.executor.execute(operationReturning(nullStage())))
                 .isInstanceOf(NullPointerException.class)
                 .hasMessageContaining("async");
         CompletableFuture<String> brokenStage = new CompletableFuture<>() {
@@ -83,7 +83,7 @@ class AsyncTests {
             }
         };
         assertThatThrownBy(() -> ops.executor.execute(
-                        returns(brokenStage).withRollback(undo -> ops.log.add("undone " + undo.body()))))
+                        operationReturning(brokenStage).withRollback(undo -> ops.log.add("undone " + undo.body()))))
                 .hasMessage("callbacks are not supported");
         assertThat(ops.log).containsExactly("undone FAILED");
         assertThat(ops.executor.execute(ops.logging("next"))).isTrue();
@@ -105,7 +105,7 @@ class AsyncTests {
                 });
             }
         };
-        OperationHandle<String> handle = ops.submitAndAwaitEntry(returns(twice));
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(operationReturning(twice));
         stage.complete("once");
         assertThat(handle.await()).isEqualTo("once");
         assertThat(report(handle).attempts()).isEqualTo(1);
@@ -113,7 +113,7 @@ class AsyncTests {
 
     @Test
     void timeoutIsReportedWithoutCancelingTheStage() throws Exception {
-        OperationHandle<String> handle = ops.submitAndAwaitEntry(returns(stage)
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(operationReturning(stage)
                 .withTimeout(SECOND)
                 .withRollback(undo -> ops.log.add("undone " + undo.reason() + " " + undo.result())));
         OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next"));
@@ -175,7 +175,7 @@ class AsyncTests {
     @Test
     void outerOperationAwaitsNestedAsyncOperation() throws Exception {
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
-            context.start(returns(stage));
+            context.start(operationReturning(stage));
             return "left";
         }));
         OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next"));

@@ -23,7 +23,7 @@ class DependencyTests {
         ops.close();
     }
 
-    private OperationHandle<String> fails(String id) {
+    private OperationHandle<String> submitFailing(String id) {
         return ops.executor.submit(Operation.<String>of(id, context -> {
                     throw new IllegalStateException(id + " broke");
                 })
@@ -41,7 +41,7 @@ class DependencyTests {
     @Test
     void failureSatisfiesOnEndButNotOnSuccessDependency() throws Exception {
         ops.occupy();
-        OperationHandle<String> first = fails("first");
+        OperationHandle<String> first = submitFailing("first");
         OperationHandle<Boolean> onEnd =
                 ops.executor.submit(ops.logging("on end").dependsOn(List.of(Dependency.onEndOf("first"))));
         OperationHandle<Boolean> onSuccess =
@@ -59,7 +59,7 @@ class DependencyTests {
 
     @Test
     void finishedDependenciesFollowTheSameRules() throws Exception {
-        report(fails("first"));
+        report(submitFailing("first"));
         assertThat(ops.executor
                         .submit(ops.logging("on end").dependsOn(List.of(Dependency.onEndOf("first"))))
                         .await())

@@ -46,11 +46,11 @@ class LentTurnsTests {
     void asyncOperationHoldsLentTurn() throws Exception {
         OperationHandle<String> outer = executor.submit(Operation.of("outer", context -> {
             OperationHandle<String> async = submitAsync();
-            OperationHandle<Boolean> other = executor.submit(Operation.of("other", inside -> log.add("other")));
-            executor.submit(Operation.of("last", inside -> log.add("last")).withId("last"));
+            OperationHandle<Boolean> other = executor.submit(Operation.of("other", innerContext -> log.add("other")));
+            executor.submit(Operation.of("last", innerContext -> log.add("last")).withId("last"));
             // Depends on both, so that the turn is lent to each of them, starting with the asynchronous operation
             OperationHandle<Boolean> both = executor.submit(
-                    Operation.of("both", inside -> log.add("both")).dependsOn("last", "async"));
+                    Operation.of("both", innerContext -> log.add("both")).dependsOn("last", "async"));
             both.await();
             other.await();
             return async.await();
@@ -72,7 +72,7 @@ class LentTurnsTests {
                 log.add("gave up");
             }
             return context.execute(
-                    Operation.of("nested", inside -> log.add("nested")).withKey("key"));
+                    Operation.of("nested", innerContext -> log.add("nested")).withKey("key"));
         }));
         OperationHandle<?> next = executor.submit(Operation.of("next", context -> log.add("next")));
         started.await();
@@ -105,7 +105,7 @@ class LentTurnsTests {
             submitAsync();
             Thread helper = new Thread(() -> {
                 try {
-                    context.execute(Operation.of("nested", inside -> "nested").dependsOn("async"));
+                    context.execute(Operation.of("nested", innerContext -> "nested").dependsOn("async"));
                 } catch (OperationCancelledException | InterruptedException expected) {
                     log.add("never ran");
                 }

@@ -51,7 +51,7 @@ class LockedOperationTests {
     @Test
     void leaseIsHeldDuringBodyAndRollback() {
         assertThatThrownBy(() -> executor.execute(Operation.<String>of("sell", context -> {
-                            log.add("body " + locks.current().isPresent() + " " + held(context));
+                            log.add("body " + locks.current().isPresent() + " " + holdsLease(context));
                             throw new IllegalStateException("sold out");
                         })
                         .withLock(SEAT, OPTIONS)
@@ -62,7 +62,7 @@ class LockedOperationTests {
         assertThat(locks.locks()).isEmpty();
     }
 
-    private static boolean held(OperationContext context) {
+    private static boolean holdsLease(OperationContext context) {
         return context.lease().isPresent();
     }
 

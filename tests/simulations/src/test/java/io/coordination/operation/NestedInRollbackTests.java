@@ -23,7 +23,7 @@ class NestedInRollbackTests {
         ops.close();
     }
 
-    private static Operation<String> fails(String name) {
+    private static Operation<String> failingOperation(String name) {
         return Operation.of(name, context -> {
             throw new IllegalStateException(name + " broke");
         });
@@ -63,9 +63,9 @@ class NestedInRollbackTests {
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
                     context.execute(ops.logging("step")
                             .withOptions(options -> options.withRollbackAttempts(1))
-                            .withRollback(undo -> ops.executor.execute(Operation.of("cleanup", inside -> {
+                            .withRollback(undo -> ops.executor.execute(Operation.of("cleanup", nestedContext -> {
                                 String result = ops.blockUntilReleased();
-                                wasCancelled.set(inside.isCancelled());
+                                wasCancelled.set(nestedContext.isCancelled());
                                 return result;
                             }))));
                     throw new IllegalStateException("first attempt");
@@ -104,7 +104,7 @@ class NestedInRollbackTests {
         CompletableFuture<String> stage = new CompletableFuture<>();
         Thread caller = new Thread(() -> {
             try {
-                ops.executor.start(fails("outer").withRollback(undo -> {
+                ops.executor.start(failingOperation("outer").withRollback(undo -> {
                     ops.executor.start(
                             Operation.ofAsync("nested", context -> stage).withTimeout(null));
                     ops.signalEntry();
@@ -128,7 +128,7 @@ class NestedInRollbackTests {
     @Test
     void rollbackTimeoutCancelsOperationsItStarted() throws Exception {
         CompletableFuture<String> stage = new CompletableFuture<>();
-        OperationHandle<String> outer = ops.submitAndAwaitEntry(fails("outer")
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(failingOperation("outer")
                 .withRollback(undo -> {
                     ops.executor.start(Operation.ofAsync("nested", context -> {
                                 context.onCancel(() -> stage.completeExceptionally(context.cancellation()));
@@ -147,7 +147,7 @@ class NestedInRollbackTests {
 
     @Test
     void timeoutAppliesToOperationInsideRollback() throws Exception {
-        OperationHandle<String> outer = ops.submitAndAwaitEntry(fails("outer")
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(failingOperation("outer")
                 .withRollback(undo -> ops.executor.execute(Operation.of("nested", context -> ops.waitForInterrupt())
                         .withTimeout(SECOND)))
                 .withOptions(options -> options.withRollbackAttempts(1)));

@@ -26,7 +26,7 @@ class NestingTests {
         ops.close();
     }
 
-    private static Operation<String> fails(String name) {
+    private static Operation<String> failingOperation(String name) {
         return Operation.of(name, context -> {
             throw new IllegalStateException(name + " broke");
         });
@@ -54,7 +54,7 @@ class NestingTests {
     void failedNestedOperationIsRolledBackImmediately() throws Exception {
         OperationHandle<String> outer = ops.executor.submit(Operation.of("outer", context -> {
                     assertThatThrownBy(() -> context.execute(
-                                    fails("nested").withRollback(undo -> ops.log.add("undone " + undo.reason()))))
+                                    failingOperation("nested").withRollback(undo -> ops.log.add("undone " + undo.reason()))))
                             .hasMessage("nested broke");
                     ops.log.add("outer continues");
                     return "outer";
@@ -86,7 +86,7 @@ class NestingTests {
     void nestedTimeoutDoesNotInterruptOuterOperation() throws Exception {
         OperationHandle<Boolean> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
             OperationHandle<String> nested = context.start(
-                    Operation.of("nested", inside -> ops.waitForInterrupt()).withTimeout(SECOND));
+                    Operation.of("nested", nestedContext -> ops.waitForInterrupt()).withTimeout(SECOND));
             assertThatThrownBy(nested::await).isInstanceOf(OperationTimeoutException.class);
             return Thread.currentThread().isInterrupted() || context.isCancelled();
         }));
@@ -97,7 +97,7 @@ class NestingTests {
     @Test
     void outerTimeoutPersistsAfterNestedOperationEnds() throws Exception {
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
-                    assertThatThrownBy(() -> context.execute(Operation.of("nested", inside -> ops.waitForInterrupt())))
+                    assertThatThrownBy(() -> context.execute(Operation.of("nested", nestedContext -> ops.waitForInterrupt())))
                             .isInstanceOf(OperationCancelledException.class);
                     ops.log.add("interrupted " + Thread.currentThread().isInterrupted());
                     assertThatThrownBy(() -> context.execute(ops.logging("too late")))
@@ -162,7 +162,7 @@ class NestingTests {
 
     @Test
     void skippedNestedOperationCannotBeCancelled() throws Exception {
-        assertThatThrownBy(() -> ops.executor.execute(fails("first").withId("first")))
+        assertThatThrownBy(() -> ops.executor.execute(failingOperation("first").withId("first")))
                 .hasMessage("first broke");
         AtomicReference<OperationHandle<Boolean>> skipped = new AtomicReference<>();
         ops.executor.execute(Operation.of("outer", context -> {
@@ -219,10 +219,10 @@ class NestingTests {
     @Test
     void timedWaitTimesOut() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(3));
-        OperationHandle<String> occupies = ops.occupy();
+        OperationHandle<String> blocker = ops.occupy();
         OperationHandle<String> waiter = ops.executor.submit(Operation.of("waiter", context -> {
             ops.time.advance(SECOND);
-            assertThatThrownBy(() -> occupies.result().get(0, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+            assertThatThrownBy(() -> blocker.result().get(0, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
             return "waited";
         }));
         assertThat(waiter.await()).isEqualTo("waited");
@@ -232,7 +232,7 @@ class NestingTests {
     void interruptOfLenderDoesNotReachBorrower() throws Exception {
         OperationHandle<String> lender = ops.submitAndAwaitEntry(Operation.<String>of("lender", context -> {
                     OperationHandle<String> awaited =
-                            ops.executor.submit(Operation.of("awaited", inside -> ops.blockUntilReleased())
+                            ops.executor.submit(Operation.of("awaited", nestedContext -> ops.blockUntilReleased())
                                     .withTimeout(null));
                     String result = awaited.await();
                     ops.log.add(
@@ -282,12 +282,12 @@ class NestingTests {
         CompletableFuture<Void> first = new CompletableFuture<>();
         CompletableFuture<Thread> body = new CompletableFuture<>();
         OperationHandle<String> outer = ops.executor.submit(Operation.of("outer", context -> {
-            context.start(Operation.ofAsync("first", inside -> first.thenRun(() -> ops.log.add("first is done")))
+            context.start(Operation.ofAsync("first", nestedContext -> first.thenRun(() -> ops.log.add("first is done")))
                     .withKey("key"));
             body.complete(Thread.currentThread());
-            return context.execute(Operation.of("second", inside -> {
+            return context.execute(Operation.of("second", nestedContext -> {
                         // A nested operation may have the same key as its enclosing operation
-                        inside.execute(ops.logging("within the second").withKey("key"));
+                        nestedContext.execute(ops.logging("within the second").withKey("key"));
                         return "second";
                     })
                     .withKey("key"));
@@ -305,7 +305,7 @@ class NestingTests {
         CompletableFuture<Void> first = new CompletableFuture<>();
         CompletableFuture<Thread> body = new CompletableFuture<>();
         OperationHandle<Boolean> outer = ops.executor.submit(Operation.of("outer", context -> {
-            context.start(Operation.ofAsync("first", inside -> first.thenRun(() -> ops.log.add("first is done")))
+            context.start(Operation.ofAsync("first", nestedContext -> first.thenRun(() -> ops.log.add("first is done")))
                     .withKey("key"));
             OperationHandle<Boolean> awaited =
                     ops.executor.submit(ops.logging("awaited").withKey("key"));

@@ -56,8 +56,8 @@ class ObserversTests {
         }
 
         @Override
-        public void rollbackAbandoned(RollbackReport soFar) {
-            events.add("rollback abandoned " + soFar.name() + " " + soFar.attempts() + " " + soFar.took());
+        public void rollbackAbandoned(RollbackReport interimReport) {
+            events.add("rollback abandoned " + interimReport.name() + " " + interimReport.attempts() + " " + interimReport.took());
         }
 
         @Override
@@ -123,14 +123,14 @@ class ObserversTests {
     @Test
     void observersAreNotifiedOfAbandonedRollback() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new RecordingObserver()));
-        OperationHandle<String> fails = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
+        OperationHandle<String> failing = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
                     context.execute(ops.logging("step").withRollback(undo -> ops.blockUntilReleased()));
                     throw new IllegalStateException("broken");
                 })
                 .withOptions(options -> options.withCancelGrace(Duration.ofSeconds(5))));
         ops.time.advance(Duration.ofSeconds(35));
         ops.release();
-        report(fails);
+        report(failing);
         awaitEvent("settled fails");
         ops.close();
         assertThat(events)

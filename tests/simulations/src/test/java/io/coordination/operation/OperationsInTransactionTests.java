@@ -41,7 +41,7 @@ class OperationsInTransactionTests {
                 .withRollback(context -> ops.log.add("refund " + item + ", " + context.reason()));
     }
 
-    private static <T> Operation<T> fails(Operation<T> operation) {
+    private static <T> Operation<T> failing(Operation<T> operation) {
         return Operation.<T>of(operation.name(), context -> {
                     Object unused = operation.run(context);
                     throw new IllegalStateException("no paper");
@@ -99,8 +99,8 @@ class OperationsInTransactionTests {
         for (boolean commits : new boolean[] {true, false}) {
             ops.log.clear();
             CallersTransaction.Body body = () -> {
-                executeAndCatch(fails(charge("a")));
-                executeAndCatch(fails(charge("b")));
+                executeAndCatch(failing(charge("a")));
+                executeAndCatch(failing(charge("b")));
             };
             if (commits) {
                 transaction.commit(body);
@@ -141,9 +141,9 @@ class OperationsInTransactionTests {
     @Test
     void nestedOperationIsUndoneWithFailingOuterOperation() throws Exception {
         transaction.commit(() ->
-                executeAndCatch(fails(Operation.of("outer", context -> context.execute(charge("within")))
+                executeAndCatch(failing(Operation.of("outer", context -> context.execute(charge("within")))
                         .withRollback(context -> {}))));
-        executeAndCatch(fails(Operation.of("outer", context -> {
+        executeAndCatch(failing(Operation.of("outer", context -> {
                     transaction.commit(() -> context.execute(charge("before")));
                     return true;
                 })
@@ -174,9 +174,9 @@ class OperationsInTransactionTests {
     @Test
     void transactionsWaitingForEachOthersKeysDeadlock() throws Exception {
         CyclicBarrier barrier = new CyclicBarrier(2);
-        List<CompletableFuture<String>> both =
+        List<CompletableFuture<String>> outcomes =
                 List.of(acquireBothKeys("a", "b", barrier), acquireBothKeys("b", "a", barrier));
-        assertThat(both)
+        assertThat(outcomes)
                 .extracting(CompletableFuture::join)
                 .containsExactlyInAnyOrder("done", "OperationDeadlockException");
     }

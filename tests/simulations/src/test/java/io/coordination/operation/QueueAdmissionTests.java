@@ -43,7 +43,7 @@ class QueueAdmissionTests {
         inside.await();
     }
 
-    private Operation<Boolean> named(String name) {
+    private Operation<Boolean> loggingOperation(String name) {
         return Operation.of(name, context -> log.add(name));
     }
 
@@ -57,14 +57,14 @@ class QueueAdmissionTests {
     @Test
     void fullQueueReservesCapacityForCriticalOperations() throws Exception {
         occupy(new OperationExecutorBuilder().queueCapacity(3).reservedForCritical(1));
-        executor.submit(named("a"));
-        executor.submit(named("b"));
-        assertRefused(named("c"), Reason.QUEUE_FULL);
-        assertThatThrownBy(() -> executor.submit(named("c")))
+        executor.submit(loggingOperation("a"));
+        executor.submit(loggingOperation("b"));
+        assertRefused(loggingOperation("c"), Reason.QUEUE_FULL);
+        assertThatThrownBy(() -> executor.submit(loggingOperation("c")))
                 .hasMessageContaining(
                         "is full: it holds 3 operations, with 1 of its places reserved for critical operations.");
-        OperationHandle<?> critical = executor.submit(named("critical").withPriority(Priority.CRITICAL));
-        assertRefused(named("more critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
+        OperationHandle<?> critical = executor.submit(loggingOperation("critical").withPriority(Priority.CRITICAL));
+        assertRefused(loggingOperation("more critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
         assertThat(executor.counts().remaining()).isZero();
         proceed.countDown();
         critical.settled().get(30, TimeUnit.SECONDS);
@@ -74,12 +74,12 @@ class QueueAdmissionTests {
     @Test
     void criticalOperationWithFreeTurnBypassesQueue() throws Exception {
         occupy(new OperationExecutorBuilder().concurrency(2).queueCapacity(1).reservedForCritical(0));
-        OperationHandle<?> queued = executor.submit(named("queued"));
-        assertThat(executor.submit(named("critical").withPriority(Priority.CRITICAL))
+        OperationHandle<?> queued = executor.submit(loggingOperation("queued"));
+        assertThat(executor.submit(loggingOperation("critical").withPriority(Priority.CRITICAL))
                         .await())
                 .isTrue();
         assertThat(queued.state()).isEqualTo(OperationState.QUEUED);
-        assertRefused(named("no capacity"), Reason.QUEUE_FULL);
+        assertRefused(loggingOperation("no capacity"), Reason.QUEUE_FULL);
     }
 
     @Test
@@ -88,11 +88,11 @@ class QueueAdmissionTests {
                 .queueCapacity(3)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.EVICT_LOWEST));
-        OperationHandle<?> older = executor.submit(named("older").withPriority(Priority.LOW));
-        OperationHandle<?> younger = executor.submit(named("younger").withPriority(Priority.LOW));
-        executor.submit(named("medium"));
-        assertRefused(named("low").withPriority(Priority.LOW), Reason.QUEUE_FULL);
-        executor.submit(named("high").withPriority(Priority.HIGH));
+        OperationHandle<?> older = executor.submit(loggingOperation("older").withPriority(Priority.LOW));
+        OperationHandle<?> younger = executor.submit(loggingOperation("younger").withPriority(Priority.LOW));
+        executor.submit(loggingOperation("medium"));
+        assertRefused(loggingOperation("low").withPriority(Priority.LOW), Reason.QUEUE_FULL);
+        executor.submit(loggingOperation("high").withPriority(Priority.HIGH));
         assertThatThrownBy(younger::await)
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
@@ -106,14 +106,14 @@ class QueueAdmissionTests {
                 .queueCapacity(3)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.EVICT_LOWEST));
-        OperationHandle<?> other = executor.submit(named("other").withPriority(Priority.LOW));
+        OperationHandle<?> other = executor.submit(loggingOperation("other").withPriority(Priority.LOW));
         executor.submitAll(List.of(
-                named("first").withId("first").withPriority(Priority.LOW),
-                named("second").withId("second").dependsOn("first").withPriority(Priority.LOW)));
+                loggingOperation("first").withId("first").withPriority(Priority.LOW),
+                loggingOperation("second").withId("second").dependsOn("first").withPriority(Priority.LOW)));
         OperationHandle<Boolean> urgent =
-                executor.submit(named("urgent").dependsOn("second").withPriority(Priority.HIGH));
+                executor.submit(loggingOperation("urgent").dependsOn("second").withPriority(Priority.HIGH));
         assertThatThrownBy(other::await).isInstanceOf(OperationRejectedException.class);
-        assertRefused(named("more urgent").dependsOn(urgent.id()).withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
+        assertRefused(loggingOperation("more urgent").dependsOn(urgent.id()).withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
         proceed.countDown();
         assertThat(urgent.await()).isTrue();
         assertThat(log).containsExactly("first", "second", "urgent");
@@ -126,8 +126,8 @@ class QueueAdmissionTests {
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
                 .offerTimeout(Duration.ofMinutes(1)));
-        executor.submit(named("queued"));
-        FutureTask<OperationHandle<Boolean>> waiting = new FutureTask<>(() -> executor.submit(named("waited")));
+        executor.submit(loggingOperation("queued"));
+        FutureTask<OperationHandle<Boolean>> waiting = new FutureTask<>(() -> executor.submit(loggingOperation("waited")));
         Thread submitter = new Thread(waiting);
         submitter.start();
         while (submitter.isAlive() && submitter.getState() != Thread.State.TIMED_WAITING) {
@@ -146,10 +146,10 @@ class QueueAdmissionTests {
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
                 .offerTimeout(Duration.ofMinutes(1)));
-        executor.submit(named("queued"));
-        CountDownLatch both = new CountDownLatch(2);
-        Operation<Boolean> same = Operation.of("same", context -> {
-                    both.await();
+        executor.submit(loggingOperation("queued"));
+        CountDownLatch bothReady = new CountDownLatch(2);
+        Operation<Boolean> joining = Operation.of("same", context -> {
+                    bothReady.await();
                     return log.add("same");
                 })
                 .withId("same")
@@ -159,11 +159,11 @@ class QueueAdmissionTests {
             CompletableFuture<OperationHandle<Boolean>> submission = new CompletableFuture<>();
             Thread submitter = new Thread(() -> {
                 try {
-                    submission.complete(executor.submit(same));
+                    submission.complete(executor.submit(joining));
                 } catch (RuntimeException refused) {
                     submission.completeExceptionally(refused);
                 }
-                both.countDown();
+                bothReady.countDown();
             });
             submitter.start();
             while (submitter.getState() != Thread.State.TIMED_WAITING) {
@@ -185,8 +185,8 @@ class QueueAdmissionTests {
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
                 .offerTimeout(Duration.ofMillis(1)));
-        executor.submit(named("queued"));
-        assertRefused(named("too many"), Reason.QUEUE_FULL);
+        executor.submit(loggingOperation("queued"));
+        assertRefused(loggingOperation("too many"), Reason.QUEUE_FULL);
         executor.close();
         executor = new OperationExecutorBuilder()
                 .queueCapacity(1)
@@ -195,8 +195,8 @@ class QueueAdmissionTests {
                 .offerTimeout(Duration.ofDays(1))
                 .build();
         executor.execute(Operation.of("within", context -> {
-            executor.submit(named("queued"));
-            assertRefused(named("too many"), Reason.QUEUE_FULL);
+            executor.submit(loggingOperation("queued"));
+            assertRefused(loggingOperation("too many"), Reason.QUEUE_FULL);
             return "done";
         }));
     }
@@ -204,53 +204,53 @@ class QueueAdmissionTests {
     @Test
     void duplicateIdIsRejectedJoinedOrReplaced() throws Exception {
         occupy(new OperationExecutorBuilder());
-        OperationHandle<Boolean> first = executor.submit(named("first").withId("x"));
-        assertRefused(named("second").withId("x"), Reason.DUPLICATE);
+        OperationHandle<Boolean> first = executor.submit(loggingOperation("first").withId("x"));
+        assertRefused(loggingOperation("second").withId("x"), Reason.DUPLICATE);
         assertThat(executor.submit(
-                        named("joins").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.JOIN))))
+                        loggingOperation("joins").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.JOIN))))
                 .isSameAs(first);
         OperationHandle<Boolean> third = executor.submit(
-                named("replaces").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.REPLACE)));
+                loggingOperation("replaces").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.REPLACE)));
         assertThatThrownBy(first::await).isInstanceOf(OperationCancelledException.class);
         assertRefused(
-                named("replaces a running one")
+                loggingOperation("replaces a running one")
                         .withId("occupies")
                         .withOptions(o -> o.withWhenDuplicate(WhenDuplicate.REPLACE)),
                 Reason.DUPLICATE);
         proceed.countDown();
         assertThat(third.await()).isTrue();
         third.settled().get(30, TimeUnit.SECONDS);
-        assertThat(executor.submit(named("again").withId("x")).await()).isTrue();
+        assertThat(executor.submit(loggingOperation("again").withId("x")).await()).isTrue();
         assertThat(log).containsExactly("replaces", "again");
     }
 
     @Test
     void batchIsAcceptedAtomically() throws Exception {
         occupy(new OperationExecutorBuilder().queueCapacity(3).reservedForCritical(0));
-        assertThatThrownBy(() -> executor.submitAll(List.of(named("a"), named("b"), named("c"), named("d"))))
+        assertThatThrownBy(() -> executor.submitAll(List.of(loggingOperation("a"), loggingOperation("b"), loggingOperation("c"), loggingOperation("d"))))
                 .isInstanceOf(OperationRejectedException.class);
         assertThat(executor.counts().remaining()).isEqualTo(3);
         assertThatThrownBy(() -> executor.submitAll(
-                        List.of(named("a").withId("a"), named("b").dependsOn("unknown"))))
+                        List.of(loggingOperation("a").withId("a"), loggingOperation("b").dependsOn("unknown"))))
                 .isInstanceOfSatisfying(OperationRejectedException.class, refused -> {
                     assertThat(refused.reason()).isEqualTo(Reason.UNKNOWN_DEPENDENCY);
                     assertThat(refused.path()).last().isEqualTo("unknown");
                 });
         assertThat(executor.find("a")).isEmpty();
         assertThat(executor.submitAll(List.of(
-                        named("b").withId("b").dependsOn("a"), named("a").withId("a"))))
+                        loggingOperation("b").withId("b").dependsOn("a"), loggingOperation("a").withId("a"))))
                 .hasSize(2);
     }
 
     @Test
     void invalidIdsAreRejectedImmediately() {
-        assertThatThrownBy(() -> named("x").withId("x".repeat(257)))
+        assertThatThrownBy(() -> loggingOperation("x").withId("x".repeat(257)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("257");
-        assertThatThrownBy(() -> named("x").withId(" ")).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> named("x").withId(nullString())).isInstanceOf(NullPointerException.class);
-        assertThatThrownBy(() -> named("x").dependsOn(nullString())).isInstanceOf(NullPointerException.class);
-        assertThatThrownBy(() -> named("")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> loggingOperation("x").withId(" ")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> loggingOperation("x").withId(nullString())).isInstanceOf(NullPointerException.class);
+        assertThatThrownBy(() -> loggingOperation("x").dependsOn(nullString())).isInstanceOf(NullPointerException.class);
+        assertThatThrownBy(() -> loggingOperation("")).isInstanceOf(IllegalArgumentException.class);
     }
 
     @SuppressWarnings("NullAway") // simulates a caller without null checks
@@ -267,8 +267,8 @@ class QueueAdmissionTests {
                 .forEach(i -> first.add(Operation.of("first", context -> 1).withId("f" + i)));
         executor.submitAll(first);
         String[] ids = IntStream.range(0, count).mapToObj(i -> "f" + i).toArray(String[]::new);
-        OperationHandle<Boolean> last = executor.submit(named("last").dependsOn(ids));
-        assertThatThrownBy(() -> named("too many").dependsOn(ids).dependsOn("occupies"))
+        OperationHandle<Boolean> last = executor.submit(loggingOperation("last").dependsOn(ids));
+        assertThatThrownBy(() -> loggingOperation("too many").dependsOn(ids).dependsOn("occupies"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("10000");
         proceed.countDown();
@@ -281,7 +281,7 @@ class QueueAdmissionTests {
         occupy(new OperationExecutorBuilder().queueCapacity(2 * count));
         List<Operation<?>> chain = new ArrayList<>();
         IntStream.range(0, count)
-                .forEach(i -> chain.add(named("link").withId("c" + i).dependsOn(i == 0 ? "occupies" : "c" + (i - 1))));
+                .forEach(i -> chain.add(loggingOperation("link").withId("c" + i).dependsOn(i == 0 ? "occupies" : "c" + (i - 1))));
         List<OperationHandle<?>> handles = executor.submitAll(chain);
         executor.find("occupies").orElseThrow().cancel("the first link breaks");
         OperationHandle<?> last = handles.get(count - 1);
@@ -305,20 +305,20 @@ class QueueAdmissionTests {
                 .withKey("a"));
         inside.await();
         OperationHandle<?> sameKey =
-                executor.submit(named("same key").withKey("a").withPriority(Priority.HIGH));
-        assertThat(executor.submit(named("other key").withKey("b")).await()).isTrue();
+                executor.submit(loggingOperation("same key").withKey("a").withPriority(Priority.HIGH));
+        assertThat(executor.submit(loggingOperation("other key").withKey("b")).await()).isTrue();
         assertThat(sameKey.state()).isEqualTo(OperationState.QUEUED);
     }
 
     @Test
     void keysAcquiredInOppositeOrderAreADeadlock() throws Exception {
         executor = new OperationExecutorBuilder().concurrency(3).build();
-        CountDownLatch both = new CountDownLatch(2);
+        CountDownLatch bothReady = new CountDownLatch(2);
         List<OperationHandle<String>> handles = new ArrayList<>();
         for (String[] keys : List.of(new String[] {"a", "b"}, new String[] {"b", "a"})) {
             handles.add(executor.submit(Operation.of("outer", context -> {
-                        both.countDown();
-                        both.await();
+                        bothReady.countDown();
+                        bothReady.await();
                         return context.execute(
                                 Operation.of("inner", inner -> "inner").withKey(keys[1]));
                     })

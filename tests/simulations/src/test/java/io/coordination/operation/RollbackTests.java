@@ -30,7 +30,7 @@ class RollbackTests {
 
     private Operation<Boolean> undoable(String name) {
         return ops.logging(name)
-                .withRollback(undo -> ops.log.add("undo " + name + " " + undo.reason() + " " + undo.body()));
+                .withRollback(rollbackContext -> ops.log.add("undo " + name + " " + rollbackContext.reason() + " " + rollbackContext.body()));
     }
 
     /** Waits for the result while firing zero-length pauses, without advancing the time. */
@@ -51,7 +51,7 @@ class RollbackTests {
                 })
                 .withTimeout(null)
                 .withOptions(options -> options.withRetries(2, Duration.ZERO))
-                .withRollback(undo -> ops.log.add("never")));
+                .withRollback(rollbackContext -> ops.log.add("never")));
         runPausesUntilDone(handle);
         assertThat(handle.await()).isEqualTo(3);
         assertThat(report(handle).attempts()).isEqualTo(3);
@@ -71,7 +71,7 @@ class RollbackTests {
                 })
                 .withTimeout(null)
                 .withOptions(options -> options.withRetries(1, Duration.ZERO))
-                .withRollback(undo -> ops.log.add("undo " + undo.cause().getMessage())));
+                .withRollback(rollbackContext -> ops.log.add("undo " + rollbackContext.cause().getMessage())));
         runPausesUntilDone(handle);
         assertThatThrownBy(handle::await).hasMessage("attempt 2");
         assertThat(ops.log).containsExactly("undo attempt 2");
@@ -93,13 +93,13 @@ class RollbackTests {
                     context.execute(undoable("a"));
                     context.execute(Operation.of("b", nested -> ops.log.add("b"))
                             .withOptions(options -> options.withRollbackAttempts(1))
-                            .withRollback(undo -> {
+                            .withRollback(rollbackContext -> {
                                 throw new StackOverflowError();
                             }));
                     context.execute(undoable("c"));
                     throw new IllegalStateException("broken");
                 })
-                .withRollback(undo -> ops.log.add("undo outer")));
+                .withRollback(rollbackContext -> ops.log.add("undo outer")));
         assertThatThrownBy(handle::await)
                 .hasMessage("broken")
                 .satisfies(failure ->
@@ -121,7 +121,7 @@ class RollbackTests {
                     throw new IllegalStateException("broken");
                 })
                 .withOptions(options -> options.withRollbackTimeout(SECOND).withRollbackAttempts(10))
-                .withRollback(undo -> {
+                .withRollback(rollbackContext -> {
                     attempts.incrementAndGet();
                     ops.waitForInterrupt();
                 }));
@@ -141,16 +141,16 @@ class RollbackTests {
     @Test
     void waitingOperationIsNotifiedWhenARollbackHangs() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(3));
-        OperationHandle<String> fails = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
+        OperationHandle<String> failing = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
                     throw new IllegalStateException("broken");
                 })
                 .withOptions(options -> options.withRollbackTimeout(SECOND).withCancelGrace(SECOND))
-                .withRollback(undo -> ops.blockUntilReleased()));
+                .withRollback(rollbackContext -> ops.blockUntilReleased()));
         CompletableFuture<Thread> waiting = new CompletableFuture<>();
-        OperationHandle<String> waits = ops.executor.submit(Operation.of("waits", context -> {
+        OperationHandle<String> waiter = ops.executor.submit(Operation.of("waits", context -> {
                     waiting.complete(Thread.currentThread());
                     try {
-                        return fails.await();
+                        return failing.await();
                     } catch (IllegalStateException failure) {
                         return failure.getMessage();
                     }
@@ -161,8 +161,8 @@ class RollbackTests {
         }
         ops.time.advance(SECOND);
         ops.time.advance(SECOND);
-        assertThat(waits.await()).isEqualTo("broken");
-        assertThat(fails.state()).isEqualTo(OperationState.ABANDONED);
+        assertThat(waiter.await()).isEqualTo("broken");
+        assertThat(failing.state()).isEqualTo(OperationState.ABANDONED);
     }
 
     @Test
@@ -172,7 +172,7 @@ class RollbackTests {
                     throw new CancellationException("gave up");
                 })
                 .withTimeout(SECOND)
-                .withRollback(undo -> ops.log.add("undo " + undo.body())));
+                .withRollback(rollbackContext -> ops.log.add("undo " + rollbackContext.body())));
         ops.time.advance(SECOND);
         ops.release();
         assertThat(report(handle).failure())
@@ -200,9 +200,9 @@ class RollbackTests {
                 .withOptions(options -> options.withRetries(0, Duration.ofHours(1))
                         .withRollbackTimeout(Duration.ofDays(300))
                         .withRollbackAttempts(2))
-                .withRollback(undo -> {
+                .withRollback(rollbackContext -> {
                     attempts.add(ops.time.now().nanos());
-                    throw new IllegalStateException("attempt " + undo.attempt());
+                    throw new IllegalStateException("attempt " + rollbackContext.attempt());
                 }));
         ops.time.advance(SECOND);
         while (!handle.settled().isDone()) {
@@ -220,7 +220,7 @@ class RollbackTests {
                     context.execute(Operation.of("nested", nested -> 1)
                             .withOptions(options ->
                                     options.withRetries(0, Duration.ZERO).withRollbackAttempts(2))
-                            .withRollback(undo -> {
+                            .withRollback(rollbackContext -> {
                                 ops.signalEntry();
                                 if (attempts.incrementAndGet() == 1) {
                                     throw new IllegalStateException("once more");

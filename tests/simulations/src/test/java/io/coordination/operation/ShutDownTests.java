@@ -97,7 +97,7 @@ class ShutDownTests {
                     throw new IllegalStateException("broken");
                 })
                 .withRollback(
-                        undo -> ops.executor.execute(Operation.of("undoes", context -> ops.blockUntilReleased()))));
+                        rollbackContext -> ops.executor.execute(Operation.of("undoes", context -> ops.blockUntilReleased()))));
         CompletableFuture<?> terminated = ops.executor.shutDown();
         ops.time.advance(SECOND);
         ops.release();
@@ -153,12 +153,12 @@ class ShutDownTests {
         ops = new OperationsUnderTest(
                 new OperationExecutorBuilder().defaultOptions(BRIEF_GRACE).workers(workers));
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
-                    context.execute(ops.logging("first").withRollback(undo -> ops.log.add("undo first")));
+                    context.execute(ops.logging("first").withRollback(rollbackContext -> ops.log.add("undo first")));
                     return context.execute(Operation.of("nested", nested -> ops.blockUntilReleased())
                             .withId("nested")
-                            .withRollback(undo -> ops.log.add("undo nested")));
+                            .withRollback(rollbackContext -> ops.log.add("undo nested")));
                 })
-                .withRollback(undo -> ops.log.add("undo outer")));
+                .withRollback(rollbackContext -> ops.log.add("undo outer")));
         OperationHandle<?> nested = ops.executor.find("nested").orElseThrow();
         ops.executor.close();
         assertThat(report(outer).body()).isEqualTo(BodyOutcome.STILL_RUNNING);
@@ -176,7 +176,7 @@ class ShutDownTests {
         OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
                     throw new IllegalStateException("broken");
                 })
-                .withRollback(undo -> ops.blockUntilReleased()));
+                .withRollback(rollbackContext -> ops.blockUntilReleased()));
         ops.executor.close();
         assertThatThrownBy(handle::await).hasMessage("broken");
         OperationReport report = report(handle);

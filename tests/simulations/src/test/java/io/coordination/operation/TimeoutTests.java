@@ -61,7 +61,7 @@ class TimeoutTests {
         assertThatThrownBy(withoutRollback::await).hasMessageContaining("has no rollback, so its changes remain");
         assertThat(report(withoutRollback).rollbacks()).isEmpty();
 
-        OperationHandle<String> withRollback = ops.submitAndAwaitEntry(slow.withRollback(undo -> {}));
+        OperationHandle<String> withRollback = ops.submitAndAwaitEntry(slow.withRollback(rollbackContext -> {}));
         ops.time.advance(SECOND);
         assertThatThrownBy(withRollback::await).hasMessageContaining("its rollback runs after it has returned");
         assertThat(report(withRollback).rollbacks()).hasSize(1);
@@ -78,7 +78,7 @@ class TimeoutTests {
                 })
                 .withTimeout(SECOND)
                 .withOptions(options -> options.withRetries(1, Duration.ZERO))
-                .withRollback(undo -> ops.log.add("undone " + undo.reason())));
+                .withRollback(rollbackContext -> ops.log.add("undone " + rollbackContext.reason())));
         while (!ops.hasEntered()) {
             ops.time.advance(Duration.ZERO);
         }

@@ -14,12 +14,12 @@ final class TurnMutations {
                 new Mutation(
                         "the concurrency limit is exceeded by one",
                         "more operations are running than there are slots.*|the slot for critical.*",
-                        Mutant.of(Turns.class, "slots < rules.concurrency()", "$0 + 1")
-                                .and(Turns.class, "nonCriticalSlots < rules.nonCriticalSlots()", "$0 + 1")),
+                        Mutant.of(TurnScheduler.class, "slots < rules.concurrency()", "$0 + 1")
+                                .and(TurnScheduler.class, "nonCriticalSlots < rules.nonCriticalSlots()", "$0 + 1")),
                 new Mutation(
                         "any operation can take the slot reserved for critical operations",
                         "the slot for critical.*",
-                        Mutant.of(Turns.class, "nonCriticalSlots < rules.nonCriticalSlots()", "true")),
+                        Mutant.of(TurnScheduler.class, "nonCriticalSlots < rules.nonCriticalSlots()", "true")),
                 new Mutation(
                         "the queue capacity is exceeded by one",
                         "the queue capacity is exceeded.*|queue capacity reserved for critical.*",
@@ -47,35 +47,35 @@ final class TurnMutations {
                 new Mutation(
                         "a key is not released",
                         "k. is still held.*|.*never finished",
-                        Mutant.of(Turns.class, "releaseKeys(turn);", "")),
+                        Mutant.of(TurnScheduler.class, "releaseKeys(turn);", "")),
                 new Mutation(
                         "a slot is not released",
                         "a slot is free.*|.*never finished|a slot was not released",
-                        Mutant.of(Turns.class, "if (turn.hasSlot)", "if (false)")),
+                        Mutant.of(TurnScheduler.class, "if (turn.hasSlot)", "if (false)")),
                 new Mutation(
                         "the slot is released as soon as the caller is notified",
                         "more operations are running than there are slots|the slot for critical.*",
-                        Mutant.of(Turns.class, "dependents.failed(turn, ending);", "$0 releaseSlot(turn);")),
+                        Mutant.of(TurnScheduler.class, "dependents.failed(turn, ending);", "$0 releaseSlot(turn);")),
                 new Mutation(
                         "the key is released as soon as the caller is notified",
                         "two operations hold the key.*",
-                        Mutant.of(Turns.class, "dependents.failed(turn, ending);", "$0 releaseKeys(turn);")),
+                        Mutant.of(TurnScheduler.class, "dependents.failed(turn, ending);", "$0 releaseKeys(turn);")),
                 new Mutation(
                         "the key is released while the caller's transaction is open",
                         "two operations hold the key.*",
-                        Mutant.of(Turns.class, "turn.awaitsTransaction = true;", "$0 releaseKeys(turn);")),
+                        Mutant.of(TurnScheduler.class, "turn.awaitsTransaction = true;", "$0 releaseKeys(turn);")),
                 new Mutation(
                         "a nested operation takes a key that another turn holds",
                         "two operations hold the key.*",
-                        Mutant.of(Turns.class, "new Wait.OnKey(key)", "null")),
+                        Mutant.of(TurnScheduler.class, "new Wait.OnKey(key)", "null")),
                 new Mutation(
                         "nested operations use the outermost operation's key concurrently",
                         "two operations hold the key.*",
-                        Mutant.of(Turns.class, "outer.findConcurrentWithKey(key)", "null")),
+                        Mutant.of(TurnScheduler.class, "outer.findConcurrentWithKey(key)", "null")),
                 new Mutation(
                         "unknown dependencies and cycles are accepted",
                         "an unknown dependency was accepted|a cycle was accepted",
-                        Mutant.of(Turns.class, "String id = dependency.id();", "$0 if (true) return null;")),
+                        Mutant.of(TurnScheduler.class, "String id = dependency.id();", "$0 if (true) return null;")),
                 new Mutation(
                         "dependents are skipped even if they do not require success",
                         ".*does not require any dependency to succeed",
@@ -88,7 +88,7 @@ final class TurnMutations {
                         ".* waits for .*",
                         Mutant.of(
                                 Dependents.class,
-                                "pending.add(new Skipped(edge.waiting(), next, next.cause(), next.ending()));",
+                                "pending.add(new SkipCause(edge.waiting(), next, next.cause(), next.ending()));",
                                 "")),
                 new Mutation(
                         "one finished dependency is enough to start",
@@ -98,15 +98,15 @@ final class TurnMutations {
                         "a nested success is visible before the outer operation has finished",
                         ".* began before .*|.*did not succeed",
                         Mutant.of(
-                                Turns.class, "turn.leave(); if (isAdopted(turn, ending))", "turn.leave(); if (false)")),
+                                TurnScheduler.class, "turn.leave(); if (isAdopted(turn, ending))", "turn.leave(); if (false)")),
                 new Mutation(
                         "an operation waits for itself",
                         ".*never finished",
-                        Mutant.of(WaitGraph.class, "new Unblocking.Deadlock(path())", "new Unblocking.Await()")),
+                        Mutant.of(WaitGraph.class, "new WaitResolution.Deadlock(path())", "new WaitResolution.Await()")),
                 new Mutation(
                         "no turn is lent",
                         ".*never finished",
-                        Mutant.of(WaitGraph.class, "new Unblocking.Lend(lendTo)", "new Unblocking.Await()")),
+                        Mutant.of(WaitGraph.class, "new WaitResolution.Lend(lendTo)", "new WaitResolution.Await()")),
                 new Mutation(
                         "nested operations are undone in forward order",
                         ".*is undone out of order",
@@ -171,7 +171,7 @@ final class TurnMutations {
                         "a rollback runs while.*",
                         Mutant.of(
                                 OperationRun.class,
-                                "return List.of(DueAction.TELL, DueAction.STOP_BODY);",
+                                "return List.of(DueAction.NOTIFY_CALLER, DueAction.STOP_BODY);",
                                 "((WalkOperation) turn).earlyStep = bodyExited(attempt, true, null, new IllegalStateException(), now); $0")));
     }
 }

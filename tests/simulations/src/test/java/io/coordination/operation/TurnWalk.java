@@ -32,18 +32,18 @@ final class TurnWalk implements Effects {
 
     final Random random;
     final TurnRules rules;
-    final Turns turns;
+    final TurnScheduler turns;
     private final Lifecycle lifecycle;
-    final List<WalkOperation> all = new ArrayList<>();
+    final List<WalkOperation> operations = new ArrayList<>();
     final Set<WalkOperation> begun = new LinkedHashSet<>();
     final Map<String, WalkOperation> latestById = new HashMap<>();
     final Map<String, Integer> counts;
 
     private final WalkInvariants invariants;
     private final @Nullable StringBuilder trace;
-    private final PriorityQueue<Event> agenda =
+    private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::number));
-    private final boolean givesUp;
+    private final boolean shouldGiveUp;
     /** The effects of the current step. */
     private final Queue<Runnable> pendingEffects = new ArrayDeque<>();
 
@@ -69,9 +69,9 @@ final class TurnWalk implements Effects {
                 random.nextInt(4) == 0 ? 0 : 30 * MILLISECOND,
                 20 + random.nextInt(200),
                 2_000 * MILLISECOND);
-        this.turns = new Turns(rules);
+        this.turns = new TurnScheduler(rules);
         this.lifecycle = new Lifecycle(turns, Duration.ofDays(1));
-        this.givesUp = random.nextInt(4) == 0;
+        this.shouldGiveUp = random.nextInt(4) == 0;
         this.invariants = new WalkInvariants(this);
     }
 
@@ -93,30 +93,30 @@ final class TurnWalk implements Effects {
     private void heal() {
         healed = true;
         List.copyOf(begun).forEach(this::exitIfHanging);
-        for (int i = 0; i < 100_000 && !agenda.isEmpty(); i++) {
+        for (int i = 0; i < 100_000 && !events.isEmpty(); i++) {
             proceed();
             invariants.check();
         }
-        if (givesUp) {
+        if (shouldGiveUp) {
             List.copyOf(begun).forEach(this::giveUp);
         }
         // Only queue timeouts, body timeouts and open transactions may remain.
         for (int i = 0; i < 2_000 && !isIdle(); i++) {
             proceed();
-            pass(now + 100 * MILLISECOND);
+            advanceTo(now + 100 * MILLISECOND);
             invariants.check();
         }
         invariants.checkEnd();
     }
 
     private boolean isIdle() {
-        return begun.isEmpty() && turns.registry.unstartedCount() == 0 && agenda.isEmpty();
+        return begun.isEmpty() && turns.registry.unstartedCount() == 0 && events.isEmpty();
     }
 
     private void giveUp(WalkOperation operation) {
         if (operation.run != null && operation.settled == 0) {
             operation.isBodyRunning = false;
-            operation.undoing = false;
+            operation.isRollingBack = false;
             operation.isCommitting = false;
             operation.epoch++;
             step(moment -> {
@@ -180,7 +180,7 @@ final class TurnWalk implements Effects {
     }
 
     private void register(WalkOperation operation) {
-        all.add(operation);
+        operations.add(operation);
         latestById.put(operation.id, operation);
     }
 
@@ -191,8 +191,8 @@ final class TurnWalk implements Effects {
     }
 
     WalkOperation create(List<WalkOperation> batch, int depth, boolean inBatch) {
-        String id = random.nextInt(8) == 0 && !all.isEmpty()
-                ? all.get(random.nextInt(all.size())).id
+        String id = random.nextInt(8) == 0 && !operations.isEmpty()
+                ? operations.get(random.nextInt(operations.size())).id
                 : "o" + (++idSequence);
         List<Dependency> dependencies = new ArrayList<>();
         for (int i = random.nextInt(5) == 0 ? 1 + random.nextInt(3) : 0; i > 0; i--) {
@@ -200,9 +200,9 @@ final class TurnWalk implements Effects {
                     ? "unknown"
                     : inBatch && random.nextInt(3) == 0
                             ? "o" + (idSequence + random.nextInt(3))
-                            : all.isEmpty()
+                            : operations.isEmpty()
                                     ? "unknown"
-                                    : all.get(all.size() - 1 - random.nextInt(Math.min(8, all.size()))).id;
+                                    : operations.get(operations.size() - 1 - random.nextInt(Math.min(8, operations.size()))).id;
             dependencies.add(
                     random.nextInt(3) == 0 ? Dependency.onEndOf(dependencyId) : Dependency.onSuccessOf(dependencyId));
         }
@@ -245,8 +245,8 @@ final class TurnWalk implements Effects {
                 randomActions.add(new Action.Nest(create(List.of(), depth + 1, false), random.nextInt(3) > 0));
             } else if (kind == 3 && random.nextInt(8) == 0) {
                 randomActions.add(new Action.AwaitSelf());
-            } else if (kind == 2 && !all.isEmpty()) {
-                randomActions.add(new Action.Await(all.get(all.size() - 1 - random.nextInt(Math.min(6, all.size())))));
+            } else if (kind == 2 && !operations.isEmpty()) {
+                randomActions.add(new Action.Await(operations.get(operations.size() - 1 - random.nextInt(Math.min(6, operations.size())))));
             } else {
                 randomActions.add(new Action.Work(random.nextInt(30) * MILLISECOND));
             }
@@ -259,13 +259,13 @@ final class TurnWalk implements Effects {
     }
 
     private void cancelRandom() {
-        if (all.isEmpty()) {
+        if (operations.isEmpty()) {
             return;
         }
-        WalkOperation operation = all.get(all.size() - 1 - random.nextInt(Math.min(10, all.size())));
+        WalkOperation operation = operations.get(operations.size() - 1 - random.nextInt(Math.min(10, operations.size())));
         log("cancel %s", operation.id);
         if (operation.settled == 0) {
-            boolean isQueued = operation.hasNotBegun();
+            boolean isQueued = operation.isPending();
             boolean isCancelled =
                     step(moment -> lifecycle.cancel(operation, new IllegalStateException("cancelled"), moment, this));
             if (isCancelled) {
@@ -277,16 +277,16 @@ final class TurnWalk implements Effects {
     // ---------------------------------------------------------------- time
 
     private void proceed() {
-        if (!agenda.isEmpty() && random.nextInt(6) > 0) {
-            Event next = agenda.poll();
-            pass(next.at());
+        if (!events.isEmpty() && random.nextInt(6) > 0) {
+            Event next = events.poll();
+            advanceTo(next.at());
             next.action().run();
         } else {
-            pass(now + random.nextInt(10) * MILLISECOND);
+            advanceTo(now + random.nextInt(10) * MILLISECOND);
         }
     }
 
-    private void pass(long to) {
+    private void advanceTo(long to) {
         now = Math.max(now, to);
         step(moment -> {
             lifecycle.expire(moment);
@@ -322,13 +322,13 @@ final class TurnWalk implements Effects {
     private void notifyCaller(WalkOperation operation, OperationOutcome outcome) {
         operation.notifications++;
         operation.outcome = outcome;
-        invariants.told(operation);
+        invariants.checkNotification(operation);
         log("reported %s %s", operation.id, outcome);
         count("reported " + outcome);
     }
 
     @Override
-    public void stop(Turn turn, Throwable why) {
+    public void stop(Turn turn, Throwable reason) {
         WalkOperation operation = (WalkOperation) turn;
         operation.stopped = true;
         count("stopped");
@@ -338,8 +338,8 @@ final class TurnWalk implements Effects {
         boolean isBlocked = operation.currentNested != null || operation.lentTo != null;
         if (operation.isBodyRunning
                 && !isBlocked
-                && (operation.respondsToStop || operation.awaits != null || operation.wantsKey != null)) {
-            operation.awaits = null;
+                && (operation.respondsToStop || operation.awaitedOperation != null || operation.requestedKey != null)) {
+            operation.awaitedOperation = null;
             operation.waits = List.of();
             schedule(MILLISECOND, operation, () -> exitBody(operation, false));
         }
@@ -380,7 +380,7 @@ final class TurnWalk implements Effects {
         log("awaits its transaction %s", operation.id);
         count("left in a transaction");
         pendingEffects.add(() -> {
-            if (!endsLater(operation, () -> {}) && operation.outer != null) {
+            if (!scheduleTransactionEnd(operation, () -> {}) && operation.outer != null) {
                 returned(operation, (WalkOperation) operation.outer);
             }
         });
@@ -455,11 +455,11 @@ final class TurnWalk implements Effects {
                     () -> perform(operation, step(moment -> lifecycle.pauseElapsed(operation, moment, this))));
         } else if (step instanceof Step.Undo undo) {
             invariants.checkUndo(operation, undo);
-            operation.undoing = true;
-            int how = random.nextInt(10);
+            operation.isRollingBack = true;
+            int roll = random.nextInt(10);
             boolean hasNoRollback = undo.target().operation.rollback() == null;
-            if (how > 0 || healed || hasNoRollback) {
-                schedule(random.nextInt(6) * MILLISECOND, operation, () -> undone(operation, how > 3 || hasNoRollback));
+            if (roll > 0 || healed || hasNoRollback) {
+                schedule(random.nextInt(6) * MILLISECOND, operation, () -> undone(operation, roll > 3 || hasNoRollback));
             } else {
                 count("hanging rollbacks");
             }
@@ -475,14 +475,14 @@ final class TurnWalk implements Effects {
     }
 
     /** Schedules the end of the transaction for some time after the first operation called in it has returned. */
-    private boolean endsLater(WalkOperation operation, Runnable continuation) {
+    private boolean scheduleTransactionEnd(WalkOperation operation, Runnable continuation) {
         List<WalkOperation> transaction = operation.transaction;
         if (transaction == null || transaction.isEmpty() || transaction.get(0) != operation) {
             return false;
         }
         boolean commits = random.nextBoolean();
         count(commits ? "committed" : "rolled back");
-        agenda.add(new Event(
+        events.add(new Event(
                 now + random.nextInt(20) * MILLISECOND,
                 eventSequence++,
                 () -> endTransaction(transaction, commits, continuation)));
@@ -512,10 +512,10 @@ final class TurnWalk implements Effects {
     }
 
     private void undone(WalkOperation operation, boolean succeeds) {
-        if (!operation.undoing) {
+        if (!operation.isRollingBack) {
             return;
         }
-        operation.undoing = false;
+        operation.isRollingBack = false;
         operation.epoch++;
         WalkOperation target = invariants.undoing(operation);
         Throwable thrown = succeeds ? null : new IllegalStateException("undo");
@@ -578,7 +578,7 @@ final class TurnWalk implements Effects {
                 && operation.attempts.get(operation.attempt - 1).get(operation.actionIndex) instanceof Action.Hang) {
             exitBody(operation, true);
         }
-        if (operation.undoing) {
+        if (operation.isRollingBack) {
             undone(operation, true);
         }
     }
@@ -590,11 +590,11 @@ final class TurnWalk implements Effects {
         operation.epoch++;
         operation.isBodyRunning = false;
         operation.isCommitting = false;
-        operation.awaits = null;
+        operation.awaitedOperation = null;
         operation.waits = List.of();
-        if (operation.wantsKey != null) {
-            turns.registry.queue.removeWaiter(operation.wantsKey, operation.root);
-            operation.wantsKey = null;
+        if (operation.requestedKey != null) {
+            turns.registry.queue.removeWaiter(operation.requestedKey, operation.root);
+            operation.requestedKey = null;
         }
         log("exits %s %s", operation.id, succeeds);
         if (!succeeds) {
@@ -628,7 +628,7 @@ final class TurnWalk implements Effects {
                 if (isAwaited) {
                     outer.currentNested = nested;
                 } else {
-                    outer.unblocked(new Wait.OnTurn(nested));
+                    outer.removeWait(new Wait.OnTurn(nested));
                 }
             }
             return decision;
@@ -649,19 +649,19 @@ final class TurnWalk implements Effects {
     }
 
     private void awaitKey(WalkOperation outer, Wait.OnKey wait, WalkOperation nested, boolean isAwaited) {
-        if (unblock(outer, wait) instanceof Unblocking.Deadlock) {
+        if (unblock(outer, wait) instanceof WaitResolution.Deadlock) {
             count("deadlocks");
             exitBody(outer, false);
             return;
         }
         outer.waits = List.of();
-        outer.blockedBy(wait);
+        outer.addWait(wait);
         turns.registry.queue.addWaiter(wait.key(), outer.root);
-        outer.wantsKey = wait.key();
+        outer.requestedKey = wait.key();
         poll(outer, wait.key(), nested, isAwaited);
     }
 
-    private Unblocking unblock(WalkOperation blocked, Wait wait) {
+    private WaitResolution unblock(WalkOperation blocked, Wait wait) {
         if (blocked.caller != null) {
             blocked.caller.awaits = blocked;
         }
@@ -672,10 +672,10 @@ final class TurnWalk implements Effects {
     private void poll(WalkOperation outer, String key, WalkOperation nested, boolean isAwaited) {
         schedule(MILLISECOND, outer, () -> {
             if (turns.registry.queue.holder(key) == outer.root) {
-                outer.wantsKey = null;
+                outer.requestedKey = null;
                 outer.waits = List.of();
                 nest(outer, nested, isAwaited);
-            } else if (unblock(outer, new Wait.OnKey(key)) instanceof Unblocking.Deadlock) {
+            } else if (unblock(outer, new Wait.OnKey(key)) instanceof WaitResolution.Deadlock) {
                 count("deadlocks");
                 exitBody(outer, false);
             } else {
@@ -693,21 +693,21 @@ final class TurnWalk implements Effects {
             resume(operation);
             return;
         }
-        operation.awaits = target;
+        operation.awaitedOperation = target;
         block(operation, new Wait.OnTurn(target), () -> await(operation, target));
     }
 
     /** Lends the turn, waits, or fails with a deadlock. */
     private void block(WalkOperation operation, Wait wait, Runnable retry) {
         operation.waits = List.of();
-        Unblocking unblocking = unblock(operation, wait);
-        if (unblocking instanceof Unblocking.Deadlock) {
+        WaitResolution unblocking = unblock(operation, wait);
+        if (unblocking instanceof WaitResolution.Deadlock) {
             count("deadlocks");
             exitBody(operation, false);
             return;
         }
-        operation.blockedBy(wait);
-        if (unblocking instanceof Unblocking.Lend lend) {
+        operation.addWait(wait);
+        if (unblocking instanceof WaitResolution.Lend lend) {
             WalkOperation lent = (WalkOperation) lend.turn();
             count("lent");
             lent.lent = true;
@@ -725,7 +725,7 @@ final class TurnWalk implements Effects {
      */
     private void schedule(long delayNanos, WalkOperation operation, Runnable action) {
         int epoch = operation.epoch;
-        agenda.add(new Event(now + delayNanos, eventSequence++, () -> {
+        events.add(new Event(now + delayNanos, eventSequence++, () -> {
             if (operation.epoch != epoch || operation.settled > 0) {
                 return;
             }
@@ -755,7 +755,7 @@ final class TurnWalk implements Effects {
             outer.toUndo.add(operation);
         }
         Runnable returned = outer == null ? () -> {} : () -> returned(operation, outer);
-        if (operation.awaitsTransactionEnd || !endsLater(operation, returned)) {
+        if (operation.awaitsTransactionEnd || !scheduleTransactionEnd(operation, returned)) {
             returned.run();
         }
         Runnable next = operation.afterEnd;

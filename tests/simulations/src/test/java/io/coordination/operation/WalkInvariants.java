@@ -50,7 +50,7 @@ final class WalkInvariants {
                 competitors.add(operation);
             }
             require(
-                    !(operation.isBodyRunning && operation.undoing),
+                    !(operation.isBodyRunning && operation.isRollingBack),
                     "a rollback runs while its body is still running: %s",
                     operation);
         }
@@ -58,7 +58,7 @@ final class WalkInvariants {
         require(
                 nonCriticalSlots <= walk.rules.nonCriticalSlots(),
                 "the slot for critical operations was taken by a non-critical operation");
-        for (WalkOperation operation : walk.all) {
+        for (WalkOperation operation : walk.operations) {
             if (operation.state == Turn.State.WAITING
                     && operation.outer == null
                     && walk.turns.registry.find(operation.id) == operation) {
@@ -100,10 +100,10 @@ final class WalkInvariants {
      * share its outcome.
      */
     private static boolean isFinishedFor(WalkOperation operation, WalkOperation other) {
-        boolean sharesFate = operation.outer != null && other.outermost() == operation.outermost();
+        boolean sharesOutcome = operation.outer != null && other.outermost() == operation.outermost();
         return hasReturned(other)
                 && (other.outer == null
-                        || sharesFate
+                        || sharesOutcome
                         || !other.hasSucceeded()
                         || hasReturned(other.outermost())
                         || other.undone
@@ -152,11 +152,11 @@ final class WalkInvariants {
         }
     }
 
-    private int runningSlots(boolean notCritical) {
+    private int runningSlots(boolean nonCriticalOnly) {
         int slots = 0;
         for (WalkOperation operation : walk.begun) {
             boolean counts = operation.outer == null && !operation.lent && !operation.slotReleased;
-            slots += counts && !(notCritical && operation.hasCriticalSlot) ? 1 : 0;
+            slots += counts && !(nonCriticalOnly && operation.hasCriticalSlot) ? 1 : 0;
         }
         return slots;
     }
@@ -164,7 +164,7 @@ final class WalkInvariants {
     /** Checks that all prerequisites of an attempt have finished. */
     void checkAttempt(WalkOperation operation) {
         require(
-                !operation.isBodyRunning && !operation.undoing,
+                !operation.isBodyRunning && !operation.isRollingBack,
                 "a body begins while it is already running: %s",
                 operation);
         require(
@@ -215,7 +215,7 @@ final class WalkInvariants {
         }
     }
 
-    void told(WalkOperation operation) {
+    void checkNotification(WalkOperation operation) {
         require(operation.notifications == 1, "the caller of %s was notified twice", operation);
         require(!operation.isCommitting, "%s was %s during its commit", operation, operation.outcome);
     }
@@ -256,14 +256,14 @@ final class WalkInvariants {
                 "%s was evicted although no submitted operation is more urgent",
                 evicted);
         require(
-                submitted.stream().noneMatch(operation -> needs(operation, evicted)),
+                submitted.stream().noneMatch(operation -> dependsOn(operation, evicted)),
                 "%s was evicted by an operation that depends on it",
                 evicted);
     }
 
-    private static boolean needs(WalkOperation operation, WalkOperation other) {
+    private static boolean dependsOn(WalkOperation operation, WalkOperation other) {
         return operation.prerequisites.values().stream()
-                .anyMatch(first -> first == other || first.settled == 0 && needs(first, other));
+                .anyMatch(first -> first == other || first.settled == 0 && dependsOn(first, other));
     }
 
     boolean hasCycle(List<WalkOperation> batch) {
@@ -308,7 +308,7 @@ final class WalkInvariants {
         require(walk.turns.registry.unstartedCount() <= walk.rules.capacity(), "the queue capacity is exceeded");
         boolean hasNonCritical = batch.stream()
                 .anyMatch(operation -> operation.requestedPriority != Priority.CRITICAL
-                        && operation.hasNotBegun()
+                        && operation.isPending()
                         && operation.notifications == 0);
         long competitors = walk.turns.registry.unstarted().stream()
                 .filter(turn -> ((WalkOperation) turn).requestedPriority != Priority.CRITICAL)
@@ -320,7 +320,7 @@ final class WalkInvariants {
 
     /** Checks that every operation has finished and that no state is left behind. */
     void checkEnd() {
-        for (WalkOperation operation : walk.all) {
+        for (WalkOperation operation : walk.operations) {
             require(operation.notifications == 1 && operation.settled == 1, "%s never finished", operation);
         }
         require(walk.turns.registry.unstartedCount() == 0, "queued turns are left over");

@@ -38,7 +38,7 @@ final class WalkOperation extends Turn {
     final Map<Dependency, WalkOperation> prerequisites = new HashMap<>();
 
     boolean isBodyRunning;
-    boolean undoing;
+    boolean isRollingBack;
     boolean isCommitting;
     /** Whether it ran nested in another operation, succeeded, and was rolled back with that operation. */
     boolean undone;
@@ -85,10 +85,10 @@ final class WalkOperation extends Turn {
     int attempt;
     /** The operation that its body is waiting for. */
     @Nullable
-    WalkOperation awaits;
+    WalkOperation awaitedOperation;
 
     @Nullable
-    String wantsKey;
+    String requestedKey;
 
     @Nullable
     WalkOperation currentNested;

@@ -69,7 +69,7 @@ class WarningTests {
     }
 
     /** Queues an operation behind one with the key "anna", and lets it wait for the given time. */
-    private void waitBehindAnna(String key, Duration time) throws Exception {
+    private void queueBehindBlockingOperation(String key, Duration time) throws Exception {
         CountDownLatch release = new CountDownLatch(1);
         ops.submitAndAwaitEntry(Operation.of("first", context -> {
                     ops.signalEntry();
@@ -87,17 +87,17 @@ class WarningTests {
 
     @Test
     void longWaitsForSlotAreReportedOnce() throws Exception {
-        waitBehindAnna("bob", SECOND);
-        waitBehindAnna("carl", SECOND);
+        queueBehindBlockingOperation("bob", SECOND);
+        queueBehindBlockingOperation("carl", SECOND);
 
         assertThat(slotWarnings()).singleElement().asString().contains("runs 1 at a time");
     }
 
     @Test
     void shortSlotWaitsAndLongKeyWaitsAreNotReported() throws Exception {
-        waitBehindAnna("bob", SECOND.dividedBy(2));
-        waitBehindAnna("carl", SECOND.dividedBy(2));
-        waitBehindAnna("anna", SECOND.multipliedBy(10));
+        queueBehindBlockingOperation("bob", SECOND.dividedBy(2));
+        queueBehindBlockingOperation("carl", SECOND.dividedBy(2));
+        queueBehindBlockingOperation("anna", SECOND.multipliedBy(10));
 
         assertThat(slotWarnings()).isEmpty();
     }

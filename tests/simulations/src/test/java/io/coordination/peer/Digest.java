@@ -160,7 +160,7 @@ final class Digest {
         for (Part part : parts) {
             String name = part.name;
             Object value = part.of(claim);
-            if (value instanceof Replies replies && !replies.isAwaited()) {
+            if (value instanceof PendingReplies replies && !replies.isAcquisitionPending()) {
                 ignored.addAll(ATTEMPT_FIELDS);
             } else if (name.equals("Claim.collected") && Boolean.TRUE.equals(value)) {
                 ignored.add("Claim.collectDeadline");

@@ -45,24 +45,24 @@ final class Ensemble {
     private final int[] naming = new int[COUNT];
     private final LongMap messagePositions = new LongMap();
     private final List<int[]> messages = new ArrayList<>();
-    private final boolean reads;
+    private final boolean recoversByReading;
 
     Ensemble(ExploreBounds bounds) {
         this.bounds = bounds;
         this.envelopes = new Envelopes(bounds.group().fingerprint());
-        this.reads = bounds.way() != Recovery.Mode.WAIT && bounds.crashes() > 0;
+        this.recoversByReading = bounds.recoveryMode() != Recovery.Mode.WAIT && bounds.crashes() > 0;
         for (int i = 0; i < REQUESTERS; i++) {
             requesters[i] = new LocalStates(ExploreBounds.REQUESTERS.get(i), bounds, envelopes);
         }
         first = new LocalStates(ExploreBounds.VOTERS.get(0), bounds, envelopes);
         // Voters that behave identically share their state sets, under the name of one of them
-        voters[0] = new VoterSets(first, !reads);
-        voters[1] = reads
+        voters[0] = new VoterSets(first, !recoversByReading);
+        voters[1] = recoversByReading
                 ? new VoterSets(new LocalStates(ExploreBounds.VOTERS.get(1), bounds.withCrashes(0), envelopes), false)
                 : voters[0];
         voters[2] = voters[1];
         for (int i = 0; i < COUNT; i++) {
-            naming[i] = Envelopes.exchange(i, reads ? Math.min(i, 1) : 0);
+            naming[i] = Envelopes.exchange(i, recoversByReading ? Math.min(i, 1) : 0);
         }
     }
 
@@ -112,7 +112,7 @@ final class Ensemble {
     // ---- Row transitions
 
     /** Records that the voter must have sent one of the given messages. */
-    void arrived(int[] row, int from, int[] messages) {
+    void recordArrival(int[] row, int from, int[] messages) {
         int[] sent = new int[messages.length];
         for (int i = 0; i < sent.length; i++) {
             sent[i] = envelopes.renamed(messages[i], naming[from]);
@@ -144,7 +144,7 @@ final class Ensemble {
 
     /** Restarts the first voter, which loses its memory, if that is modeled as a separate event. */
     int @Nullable [] afterRestart(int[] row, int tick) {
-        LocalStates.Step step = reads && row[RESTARTED] == NONE && !voters[0].hasRestarted(row[VOTERS])
+        LocalStates.Step step = recoversByReading && row[RESTARTED] == NONE && !voters[0].hasRestarted(row[VOTERS])
                 ? first.step(LocalStates.FIRST, LocalStates.RESTART, tick)
                 : null;
         if (step == null) {
@@ -183,7 +183,7 @@ final class Ensemble {
 
     /** Returns the number of voter renamings under which the model is symmetric. */
     int renamings() {
-        return reads ? Envelopes.KEEPING_FIRST : Envelopes.ALL;
+        return recoversByReading ? Envelopes.FIRST_FIXED_COUNT : Envelopes.RENAMING_COUNT;
     }
 
     int[] renamed(int[] row, int renaming) {

@@ -22,19 +22,19 @@ final class Envelopes {
     /** All permutations of three voters. The first is the identity. */
     private static final int[][] RENAMINGS = {{0, 1, 2}, {0, 2, 1}, {1, 0, 2}, {2, 1, 0}, {1, 2, 0}, {2, 0, 1}};
 
-    static final int SAME = 0;
+    static final int IDENTITY = 0;
 
-    /** The number of renamings. {@link #KEEPING_FIRST} is the number of those that leave the first voter unchanged. */
-    static final int ALL = RENAMINGS.length;
+    /** The number of renamings. {@link #FIRST_FIXED_COUNT} is the number of those that leave the first voter unchanged. */
+    static final int RENAMING_COUNT = RENAMINGS.length;
 
-    static final int KEEPING_FIRST = 2;
+    static final int FIRST_FIXED_COUNT = 2;
 
     private static final List<String> NODES = List.of("p", "q", "a", "b", "c");
     private static final int FIRST_VOTER = 2;
 
     private final long fingerprint;
     private final Map<Envelope, Integer> numbers = new HashMap<>();
-    private final List<Envelope> all = new ArrayList<>();
+    private final List<Envelope> byNumber = new ArrayList<>();
     private final List<Integer> recipients = new ArrayList<>();
     private final LongMap renamed = new LongMap();
 
@@ -48,17 +48,17 @@ final class Envelopes {
     }
 
     int number(Envelope envelope) {
-        Integer known = numbers.putIfAbsent(envelope, all.size());
+        Integer known = numbers.putIfAbsent(envelope, byNumber.size());
         if (known == null) {
-            all.add(envelope);
+            byNumber.add(envelope);
             recipients.add(NODES.indexOf(envelope.to()));
-            return all.size() - 1;
+            return byNumber.size() - 1;
         }
         return known;
     }
 
     Envelope get(int number) {
-        return all.get(number);
+        return byNumber.get(number);
     }
 
     boolean isToRequester(int number, int index) {
@@ -96,10 +96,10 @@ final class Envelopes {
 
     /** Returns the renaming that swaps two voters. */
     static int exchange(int original, int other) {
-        for (int i = 0; i < ALL; i++) {
+        for (int i = 0; i < RENAMING_COUNT; i++) {
             int third = 3 - original - other;
             if (RENAMINGS[i][original] == other && (original == other || RENAMINGS[i][third] == third)) {
-                return original == other ? SAME : i;
+                return original == other ? IDENTITY : i;
             }
         }
         throw new IllegalArgumentException();
@@ -107,7 +107,7 @@ final class Envelopes {
 
     /** Returns the renaming that applies the first renaming and then the second. */
     static int composed(int first, int second) {
-        for (int i = 0; i < ALL; i++) {
+        for (int i = 0; i < RENAMING_COUNT; i++) {
             boolean same = true;
             for (int index = 0; index < 3; index++) {
                 same &= RENAMINGS[i][index] == RENAMINGS[second][RENAMINGS[first][index]];
@@ -120,8 +120,8 @@ final class Envelopes {
     }
 
     static int inverse(int renaming) {
-        for (int i = 0; i < ALL; i++) {
-            if (composed(i, renaming) == SAME) {
+        for (int i = 0; i < RENAMING_COUNT; i++) {
+            if (composed(i, renaming) == IDENTITY) {
                 return i;
             }
         }
@@ -129,13 +129,13 @@ final class Envelopes {
     }
 
     int renamed(int number, int renaming) {
-        if (renaming == SAME) {
+        if (renaming == IDENTITY) {
             return number;
         }
         long key = (long) number << 3 | renaming;
         int known = renamed.get(key);
         if (known == LongMap.NONE) {
-            Envelope original = all.get(number);
+            Envelope original = byNumber.get(number);
             known = number(new Envelope(
                     new ProcessId(
                             name(original.from().nodeId(), renaming),

@@ -14,9 +14,9 @@ import java.util.List;
  * @param leaseTicks the duration of a lease, which is also how long a waiting voter abstains after a restart
  * @param crashes how often a voter may lose its memory, 0 or 1. If voters recover by reading, only the first one may
  *     restart; if they wait, any of them may
- * @param way how a restarted voter recovers its vote
+ * @param recoveryMode how a restarted voter recovers its vote
  */
-record ExploreBounds(int requests, int sends, int ticks, int leaseTicks, int crashes, Recovery.Mode way) {
+record ExploreBounds(int requests, int sends, int ticks, int leaseTicks, int crashes, Recovery.Mode recoveryMode) {
 
     static final List<String> VOTERS = List.of("a", "b", "c");
     static final List<String> REQUESTERS = List.of("p", "q");
@@ -24,24 +24,24 @@ record ExploreBounds(int requests, int sends, int ticks, int leaseTicks, int cra
     /** The clocks start high enough that times before the start are not negative. */
     private static final long FIRST_TICK = 1_000;
 
-    ExploreBounds with(Recovery.Mode other) {
+    ExploreBounds withRecoveryMode(Recovery.Mode other) {
         return new ExploreBounds(requests, sends, ticks, leaseTicks, crashes, other);
     }
 
     ExploreBounds withSends(int count) {
-        return new ExploreBounds(requests, count, ticks, leaseTicks, crashes, way);
+        return new ExploreBounds(requests, count, ticks, leaseTicks, crashes, recoveryMode);
     }
 
     ExploreBounds withRequests(int count) {
-        return new ExploreBounds(count, sends, ticks, leaseTicks, crashes, way);
+        return new ExploreBounds(count, sends, ticks, leaseTicks, crashes, recoveryMode);
     }
 
     ExploreBounds withTicks(int count) {
-        return new ExploreBounds(requests, sends, count, leaseTicks, crashes, way);
+        return new ExploreBounds(requests, sends, count, leaseTicks, crashes, recoveryMode);
     }
 
     ExploreBounds withCrashes(int count) {
-        return new ExploreBounds(requests, sends, ticks, leaseTicks, count, way);
+        return new ExploreBounds(requests, sends, ticks, leaseTicks, count, recoveryMode);
     }
 
     String describe() {
@@ -53,7 +53,7 @@ record ExploreBounds(int requests, int sends, int ticks, int leaseTicks, int cra
                 leaseTicks,
                 crashes == 0
                         ? "no restarts"
-                        : way == Recovery.Mode.WAIT
+                        : recoveryMode == Recovery.Mode.WAIT
                                 ? "each voter may restart once, and waits"
                                 : "one voter may restart once, and reads or waits");
     }

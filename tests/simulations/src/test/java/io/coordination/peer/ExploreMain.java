@@ -27,7 +27,7 @@ final class ExploreMain {
         boolean passed = allPassed(unmodified);
         System.out.printf("total: %,.0f s%n", (System.nanoTime() - startedAt) / 1e9);
         // Run sequentially, because a mutant applies to all threads
-        Stream.concat(ExploreSettings.weakened().stream(), ExploreSettings.rarer().stream())
+        Stream.concat(ExploreSettings.weakened().stream(), ExploreSettings.rarelyDetected().stream())
                 .forEach(item -> item.mutation().mutant().run(() -> report(item.toString(), item.bounds())));
         return passed;
     }

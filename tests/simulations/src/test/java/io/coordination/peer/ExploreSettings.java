@@ -41,7 +41,7 @@ final class ExploreSettings {
     }
 
     /** Returns the weakened rules that take longer to detect, or are not detected within these bounds. */
-    static List<Weakened> rarer() {
+    static List<Weakened> rarelyDetected() {
         return List.of(
                 weakened("V2 the exclusion is one tick short", WAITING),
                 weakened("V4 a FREE matches the owner only", REPEATED_REQUESTS),

@@ -72,7 +72,7 @@ class ExploreTests {
     @Test
     @Tag("system")
     void reductionsMissNoObservableState() {
-        for (ExploreBounds bounds : List.of(SHORT, SHORT.withTicks(0).with(Recovery.Mode.READ_OR_WAIT))) {
+        for (ExploreBounds bounds : List.of(SHORT, SHORT.withTicks(0).withRecoveryMode(Recovery.Mode.READ_OR_WAIT))) {
             ExplorationResult full = explore(bounds, Reduction.NONE);
             for (Reduction reduction : List.of(Reduction.SILENT, Reduction.ALL)) {
                 ExplorationResult reduced = explore(bounds, reduction);

@@ -171,7 +171,7 @@ final class Explorer {
         if (holds(found, 0) && holds(found, 1)) {
             violation = "two holders";
         }
-        int renaming = reduction == Reduction.ALL ? canonicalRenaming(found) : Envelopes.SAME;
+        int renaming = reduction == Reduction.ALL ? canonicalRenaming(found) : Envelopes.IDENTITY;
         int[] row = ensemble.renamed(found, renaming);
         int head = head(row);
         if (violation == null && isCovered(row, head)) {
@@ -193,7 +193,7 @@ final class Explorer {
 
     /** Returns the renaming that produces the lexicographically smallest row. */
     private int canonicalRenaming(int[] row) {
-        int canonicalRenaming = Envelopes.SAME;
+        int canonicalRenaming = Envelopes.IDENTITY;
         int[] best = row;
         for (int renaming = 1; renaming < ensemble.renamings(); renaming++) {
             int[] other = ensemble.renamed(row, renaming);
@@ -279,7 +279,7 @@ final class Explorer {
             rowPath.add(0, current);
         }
         List<String> lines = new ArrayList<>();
-        int naming = Envelopes.SAME;
+        int naming = Envelopes.IDENTITY;
         int time = 0;
         for (int current : rowPath.subList(1, rowPath.size())) {
             int nodeIndex = rows.get(current, NODE);

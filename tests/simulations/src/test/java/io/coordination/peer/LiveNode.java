@@ -45,16 +45,16 @@ final class LiveNode {
         sent.clear();
     }
 
-    private PeerNode start(Recovery.Mode way, int tick) {
+    private PeerNode start(Recovery.Mode recoveryMode, int tick) {
         ProcessId self = process();
-        Membership member = Membership.of(self, group, times, (to, run, message) -> {
+        PeerContext membership = PeerContext.of(self, group, times, (to, incarnation, message) -> {
             // No grant depends on a confirmation. PeerSimulation delivers them under faults.
-            if (!(message instanceof PeerMessage.OfVoter answer && answer.confirmsFree())) {
+            if (!(message instanceof PeerMessage.OfVoter response && response.confirmsFree())) {
                 sent.add(new Envelope(
-                        self, to, run, envelopes.fingerprint(), Envelopes.withoutIrrelevantFields(message)));
+                        self, to, incarnation, envelopes.fingerprint(), Envelopes.withoutIrrelevantFields(message)));
             }
         });
-        return new PeerNode(member, clock, way, Ceiling.none(), resource -> isWoken = true, ExploreBounds.at(tick));
+        return new PeerNode(membership, clock, recoveryMode, Ceiling.none(), resource -> isWoken = true, ExploreBounds.at(tick));
     }
 
     private ProcessId process() {
@@ -72,7 +72,7 @@ final class LiveNode {
             isWoken = false;
             Ticket currentTicket = ticket;
             if (currentTicket != null && node.requester().claim(SEAT) != null) {
-                node.acquire(request(currentTicket, tick), answer -> {}, ExploreBounds.at(tick));
+                node.acquire(request(currentTicket, tick), response -> {}, ExploreBounds.at(tick));
             }
         }
         if (!isVoter && sent.size() > before) {
@@ -88,19 +88,19 @@ final class LiveNode {
             node.receive(envelopes.get(event), ExploreBounds.at(tick));
         } else if (event == LocalStates.TICK) {
             node.tick(ExploreBounds.at(tick));
-        } else if (event == LocalStates.WANT && !isVoter && claim == null && requestCount < bounds.requests()) {
+        } else if (event == LocalStates.ACQUIRE && !isVoter && claim == null && requestCount < bounds.requests()) {
             requestCount++;
             currentTicket = new Ticket(clock.next(ExploreBounds.at(tick).micros()), process());
             ticket = currentTicket;
-            node.acquire(request(currentTicket, tick), answer -> {}, ExploreBounds.at(tick));
+            node.acquire(request(currentTicket, tick), response -> {}, ExploreBounds.at(tick));
         } else if (event == LocalStates.RELEASE && claim != null && currentTicket != null) {
             node.release(SEAT, currentTicket, null, () -> {}, ExploreBounds.at(tick));
         } else if (event == LocalStates.RENEW && claim != null && currentTicket != null && claim.isHeld()) {
-            node.renew(request(currentTicket, tick), answer -> {}, ExploreBounds.at(tick));
+            node.renew(request(currentTicket, tick), response -> {}, ExploreBounds.at(tick));
         } else if (event == LocalStates.RESTART && isVoter && crashes < bounds.crashes()) {
             crashes++;
             clock = new HybridClock();
-            node = start(bounds.way(), tick);
+            node = start(bounds.recoveryMode(), tick);
         } else {
             return false;
         }

@@ -18,7 +18,7 @@ final class LocalStates {
 
     // Events other than messages; a message is identified by its number
     static final int TICK = -1;
-    static final int WANT = -2;
+    static final int ACQUIRE = -2;
     static final int RELEASE = -3;
     static final int RENEW = -4;
     static final int RESTART = -5;
@@ -103,7 +103,7 @@ final class LocalStates {
      * order in which a node iterates over them, and no message depends on that order.
      */
     int renamed(int state, int renaming) {
-        if (state == FIRST || renaming == Envelopes.SAME) {
+        if (state == FIRST || renaming == Envelopes.IDENTITY) {
             return state;
         }
         long key = (long) state << 3 | renaming;

@@ -117,7 +117,7 @@ final class Moves {
         int[] next = current.row.clone();
         next[nodeIndex] = step.next();
         if (event.from != Ensemble.NONE) {
-            ensemble.arrived(next, event.from, messages);
+            ensemble.recordArrival(next, event.from, messages);
         }
         if (event.isSilent) {
             addSilent(next, events);

@@ -15,7 +15,7 @@ import io.coordination.Mutant;
 record Mutation(String rule, String expected, boolean isRare, PeerWalkSetting setting, Mutant mutant) {
 
     /** Liveness violations show only in a healed phase, whereas safety violations need none. */
-    int healsOneIn() {
+    int healInterval() {
         return expected.startsWith("an instance was not served") ? 1 : Integer.MAX_VALUE;
     }
 

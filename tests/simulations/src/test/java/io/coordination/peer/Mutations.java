@@ -17,7 +17,7 @@ final class Mutations {
 
     private static final PeerWalkSetting CHANGING = READING.with(Feature.ROLLOUTS);
     private static final PeerWalkSetting DRIFTING_CLOCKS =
-            WAITING.with(Feature.DATA_DIRECTORIES).withStrayTicks(20);
+            WAITING.with(Feature.DATA_DIRECTORIES).withExcessSkewTicks(20);
     private static final PeerWalkSetting RESTORED_SNAPSHOTS = READING.with(Feature.SNAPSHOTS);
 
     private Mutations() {}
@@ -69,7 +69,7 @@ final class Mutations {
                         "V6 an owner keeps what it gave back",
                         "",
                         WAITING,
-                        Mutant.of(VoterRecord.class, "endsOwnTenure(lease, request)", "false")),
+                        Mutant.of(VoterRecord.class, "endsPreviousTenure(lease, request)", "false")),
                 common(
                         "V7 nothing is pushed",
                         STUCK,
@@ -117,7 +117,7 @@ final class Mutations {
                         Mutant.of(
                                 Claim.class,
                                 "if (disowned || !isNewGrant(",
-                                "for (Vote other : votes) if (counts(vote)) vote = other; $0")),
+                                "for (Vote other : votes) if (isValidGrant(vote)) vote = other; $0")),
                 rare(
                         "R1 bases are mixed",
                         TOKEN,
@@ -162,7 +162,7 @@ final class Mutations {
                         "R4 a late response revives the lease",
                         EITHER,
                         WAITING,
-                        Mutant.of(Claim.class, "now.nanosSince(countsFrom) >= validity()", "false")),
+                        Mutant.of(Claim.class, "now.nanosSince(validFrom) >= validity()", "false")),
                 common(
                         "R4 the deadline uses a late timer",
                         EITHER,
@@ -200,13 +200,13 @@ final class Mutations {
                         EITHER,
                         CHANGING,
                         Mutant.of(PeerNode.class, "envelope.fingerprint() != fingerprint", "false")),
-                rare("C1 two voters change at once", EITHER, CHANGING.with(Feature.LEAPS), Mutant.NONE),
+                rare("C1 two voters change at once", EITHER, CHANGING.with(Feature.DOUBLE_VOTER_CHANGES), Mutant.NONE),
                 rare(
                         "C2 a changed list is read from",
                         EITHER,
                         CHANGING,
                         Mutant.of(Recovery.class, "return Mode.WAIT;", "return Mode.READ_OR_WAIT;")),
-                rare("C3 the next change begins too soon", EITHER, CHANGING.with(Feature.HASTE), Mutant.NONE),
+                rare("C3 the next change begins too soon", EITHER, CHANGING.with(Feature.OVERLAPPING_ROLLOUTS), Mutant.NONE),
                 rare(
                         "S1 a restarted voter votes immediately",
                         EITHER,
@@ -221,8 +221,8 @@ final class Mutations {
                         "S5 a tick less of quarantine",
                         EITHER,
                         WAITING,
-                        Mutant.of(Recovery.class, "+ member.times().quarantine()", "$0 - PeerWalk.TICK")
-                                .and(Recovery.class, ">= member.times().quarantine()", "$0 - PeerWalk.TICK")),
+                        Mutant.of(Recovery.class, "+ membership.times().quarantine()", "$0 - PeerWalk.TICK")
+                                .and(Recovery.class, ">= membership.times().quarantine()", "$0 - PeerWalk.TICK")),
                 rare(
                         "S7 the floor is not the wall clock",
                         TOKEN,
@@ -251,7 +251,7 @@ final class Mutations {
                         "S4 incarnations are not adopted",
                         EITHER,
                         READING.withVoters(5),
-                        Mutant.of(Recovery.class, "member.known().learn(response.standing.incarnations());", "")),
+                        Mutant.of(Recovery.class, "membership.known().learn(response.standing.incarnations());", "")),
                 rare(
                         "S4 floors are not adopted",
                         TOKEN,
@@ -280,7 +280,7 @@ final class Mutations {
                         "S2 the incarnation of the reader is not noted",
                         EITHER,
                         READING,
-                        Mutant.of(Voter.class, "member.known().learn(from.nodeId(), from.incarnation());", "")),
+                        Mutant.of(Voter.class, "membership.known().learn(from.nodeId(), from.incarnation());", "")),
                 rare(
                         "S2 recovering voters answer like others",
                         EITHER,
@@ -290,12 +290,12 @@ final class Mutations {
                         "S6 with workers that may hold",
                         EITHER,
                         FRESH.withWorkers(2),
-                        Mutant.of(Recovery.class, "member.group().workersMayAsk()", "false")),
+                        Mutant.of(Recovery.class, "membership.group().workersMayAsk()", "false")),
                 rare(
                         "S6 a majority instead of all",
                         EITHER,
                         FRESH,
-                        Mutant.of(Recovery.class, "member.group().voters().size() - 1", "1")),
+                        Mutant.of(Recovery.class, "membership.group().voters().size() - 1", "1")),
                 rare(
                         "S6 the vector is not compared",
                         EITHER,
@@ -305,7 +305,7 @@ final class Mutations {
                         "S6 without the wait for clocks",
                         TOKEN,
                         FRESH,
-                        Mutant.of(Recovery.class, "member.times().clockDifference()", "0")),
+                        Mutant.of(Recovery.class, "membership.times().clockDifference()", "0")),
                 rare(
                         "R10 a process asks while its own voter recovers",
                         EITHER,

@@ -18,7 +18,7 @@ public final class PeerInternals {
 
     /** Whether the process may act as the holder, according to whichever of its two clocks has advanced more. */
     static boolean isHeld(Claim claim, Moment now) {
-        return !claim.ended && claim.countsFrom != null && now.nanosSince(claim.countsFrom) < claim.authority();
+        return !claim.ended && claim.validFrom != null && now.nanosSince(claim.validFrom) < claim.heldDuration();
     }
 
     private static PeerNode node(PeerLeaseStore member) {

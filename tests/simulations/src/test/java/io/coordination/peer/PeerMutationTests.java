@@ -20,7 +20,7 @@ class PeerMutationTests {
     void weakenedRuleIsDetected(Mutation mutation) {
         Violation found = mutation.mutant()
                 .run(() -> WalkSearch.search(
-                        0, PeerWalkTests.SEEDS, mutation.setting(), mutation.healsOneIn(), new TreeMap<>()));
+                        0, PeerWalkTests.SEEDS, mutation.setting(), mutation.healInterval(), new TreeMap<>()));
         assertThat(found).as("the violation caused by the mutation").isNotNull();
         assertThat(found.message()).matches(mutation.expected());
     }
@@ -30,7 +30,7 @@ class PeerMutationTests {
     void rareMutationsStillApplyToTheCode() {
         assertThat(Mutations.all().filter(Mutation::isRare))
                 .isNotEmpty()
-                .allMatch(each -> each.mutant().run(() -> true));
+                .allMatch(mutation -> mutation.mutant().run(() -> true));
     }
 
     static Stream<Mutation> common() {

@@ -80,11 +80,11 @@ final class PeerScript {
     }
 
     /** Completes the instance's pending writes to its data directory. */
-    void store(String node) {
+    void flushDisk(String node) {
         Member member = member(node);
         WalkDisk disk = member.disk;
         if (disk != null) {
-            disk.store().forEach(bound -> member.node().ceilingRaised(bound, member.now()));
+            disk.flush().forEach(bound -> member.node().ceilingRaised(bound, member.now()));
         }
     }
 
@@ -169,7 +169,7 @@ final class PeerScript {
 
     List<String> holders() {
         return members.values().stream()
-                .filter(Member::holds)
+                .filter(Member::isHolding)
                 .map(member -> member.name)
                 .toList();
     }
@@ -239,7 +239,7 @@ final class PeerScript {
             clock = new HybridClock();
             ProcessId self = new ProcessId(name, incarnation);
             node = new PeerNode(
-                    Membership.of(
+                    PeerContext.of(
                             self,
                             group,
                             setting.times(),
@@ -276,7 +276,7 @@ final class PeerScript {
             node().release(SEAT, ticket(), next, () -> {}, now());
         }
 
-        boolean holds() {
+        boolean isHolding() {
             Claim claim = node().requester().claim(SEAT);
             return claim != null && PeerInternals.isHeld(claim, now());
         }

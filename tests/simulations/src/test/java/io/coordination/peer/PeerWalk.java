@@ -83,7 +83,7 @@ final class PeerWalk {
 
     /** The configured clock difference must also cover the lead of a hybrid clock over its wall clock. */
     private long skewMicros() {
-        int ticks = setting.clockTicks() + setting.strayTicks();
+        int ticks = setting.clockTicks() + setting.excessSkewTicks();
         long max = ticks * MICROS - LEAD;
         return Math.max(0, Math.min(max, random.nextInt(ticks + 1) * MICROS));
     }
@@ -146,22 +146,22 @@ final class PeerWalk {
             rollOut();
             return;
         }
-        int dice = random.nextInt(1_000);
-        if (dice < 600 && !messages.isEmpty()) {
+        int roll = random.nextInt(1_000);
+        if (roll < 600 && !messages.isEmpty()) {
             deliverRandomMessage();
-        } else if (dice < 600 + timeWeight) {
+        } else if (roll < 600 + timeWeight) {
             advance();
-        } else if (dice < 840) {
+        } else if (roll < 840) {
             member.acquire();
-        } else if (dice < 900) {
+        } else if (roll < 900) {
             member.release();
-        } else if (dice < 940) {
+        } else if (roll < 940) {
             member.renew();
-        } else if (dice < 965) {
+        } else if (roll < 965) {
             member.requeue();
-        } else if (dice < 975) {
+        } else if (roll < 975) {
             member.tick();
-        } else if (dice < 975 + crashWeight) {
+        } else if (roll < 975 + crashWeight) {
             Member other = members.get(random.nextInt(members.size()));
             if (other.node == null) {
                 other.start();
@@ -186,7 +186,7 @@ final class PeerWalk {
             next.start(true);
         } else if (isRolloutComplete()) {
             List<String> changed = new ArrayList<>(voters);
-            for (int change = 0; change < (setting.has(Feature.LEAPS) ? 2 : 1); change++) {
+            for (int change = 0; change < (setting.has(Feature.DOUBLE_VOTER_CHANGES) ? 2 : 1); change++) {
                 String candidate = setting.allVoters()
                         .get(random.nextInt(setting.allVoters().size()));
                 if (!changed.remove(candidate)) {
@@ -204,7 +204,7 @@ final class PeerWalk {
     private boolean isRolloutComplete() {
         return members.stream()
                 .allMatch(member -> member.isRolledOut()
-                        && (setting.has(Feature.HASTE) || member.node != null && member.node.isRecovered()));
+                        && (setting.has(Feature.OVERLAPPING_ROLLOUTS) || member.node != null && member.node.isRecovered()));
     }
 
     private void deliverRandomMessage() {
@@ -212,8 +212,8 @@ final class PeerWalk {
             return;
         }
         int size = messages.size();
-        int dice = random.nextInt(10);
-        int index = dice < newestWeight ? size - 1 : dice < 9 ? 0 : random.nextInt(size);
+        int roll = random.nextInt(10);
+        int index = roll < newestWeight ? size - 1 : roll < 9 ? 0 : random.nextInt(size);
         Envelope envelope = random.nextInt(8) == 0 ? messages.get(index) : messages.remove(index);
         if (random.nextInt(lossOneIn) == 0) {
             log("lost %s", envelope);
@@ -281,10 +281,10 @@ final class PeerWalk {
                 continue;
             }
             Vote vote = claim.votes.of(member.name);
-            if (!claim.counts(vote)
+            if (!claim.isValidGrant(vote)
                     || vote.echo == null
                     || vote.incarnation != member.incarnation
-                    || holder.correctedNow().nanosSince(vote.echo) >= claim.authority()) {
+                    || holder.correctedNow().nanosSince(vote.echo) >= claim.heldDuration()) {
                 continue;
             }
             VoterRecord record = voter.record(SEAT);
@@ -325,13 +325,13 @@ final class PeerWalk {
         private long startedAt;
 
         /** The number of ticks by which its monotonic clock has been set back. */
-        private long setBack;
+        private long ticksSetBack;
 
         private int incarnation;
         private HybridClock clock = new HybridClock();
         private PeerGroup group = setting.group();
         private List<Input> inputs = new ArrayList<>();
-        private boolean mute;
+        private boolean isMuted;
 
         @Nullable
         PeerNode node;
@@ -354,7 +354,7 @@ final class PeerWalk {
         }
 
         Moment now() {
-            return new Moment(offset + (tick - startedAt - setBack) * TICK, tick * MICROS + skewMicros);
+            return new Moment(offset + (tick - startedAt - ticksSetBack) * TICK, tick * MICROS + skewMicros);
         }
 
         Moment correctedNow() {
@@ -373,19 +373,19 @@ final class PeerWalk {
         /**
          * Starts a new process.
          *
-         * @param rollsOut whether it gets the current list of voters
+         * @param usesCurrentVoters whether it gets the current list of voters
          */
-        void start(boolean rollsOut) {
+        void start(boolean usesCurrentVoters) {
             // Until every voter on the list has recovered, starting voters must wait. That is the purpose of
             // previous-members.
-            boolean changes = rollsOut && !isRolloutComplete() && setting.has(Feature.ROLLOUTS);
-            group = rollsOut ? setting.group(voters) : group;
+            boolean isVoterChange = usesCurrentVoters && !isRolloutComplete() && setting.has(Feature.ROLLOUTS);
+            group = usesCurrentVoters ? setting.group(voters) : group;
             incarnation = setting.has(Feature.REUSED_INCARNATIONS) ? 1 : incarnation + 1;
             startedAt = tick;
-            setBack = 0;
-            skewMicros = setting.strayTicks() > 0 ? skewMicros() : skewMicros;
+            ticksSetBack = 0;
+            skewMicros = setting.excessSkewTicks() > 0 ? skewMicros() : skewMicros;
             inputs = new ArrayList<>();
-            createNode(changes ? Recovery.modeAfterVoterChange() : setting.mode(), now());
+            createNode(isVoterChange ? Recovery.modeAfterVoterChange() : setting.mode(), now());
             log("%s starts, with %s", this, group.voters());
             tick();
         }
@@ -397,12 +397,12 @@ final class PeerWalk {
             ProcessId self = process();
             long fingerprint = group.fingerprint();
             if (random.nextInt(2) == 0) {
-                disk.store();
+                disk.flush();
             }
             disk.crash();
             PeerNode created = new PeerNode(
-                    Membership.of(self, group, times, (to, run, message) -> {
-                        if (!mute) {
+                    PeerContext.of(self, group, times, (to, run, message) -> {
+                        if (!isMuted) {
                             send(self, to, run, fingerprint, message);
                         }
                     }),
@@ -440,16 +440,16 @@ final class PeerWalk {
             }
             count("snapshots");
             List<Input> replayed = inputs.subList(0, 1 + random.nextInt(kept));
-            setBack += (now().nanos() - replayed.get(replayed.size() - 1).at.nanos()) / TICK;
-            log("%s is set back by %s ticks", this, setBack);
+            ticksSetBack += (now().nanos() - replayed.get(replayed.size() - 1).at.nanos()) / TICK;
+            log("%s is set back by %s ticks", this, ticksSetBack);
             inputs = new ArrayList<>();
-            mute = true;
+            isMuted = true;
             createNode(replayed.get(0).mode, replayed.get(0).at);
             for (Input input : replayed.subList(1, replayed.size())) {
                 inputs.add(input);
                 input.action.accept(Objects.requireNonNull(node), input.at);
             }
-            mute = false;
+            isMuted = false;
             tick();
             // The earlier user of the lease may have stopped since, and any current user renews the lease first.
             Claim claim = claim();
@@ -459,7 +459,7 @@ final class PeerWalk {
         }
 
         void store() {
-            for (long bound : disk.store()) {
+            for (long bound : disk.flush()) {
                 step((node, now) -> node.ceilingRaised(bound, now));
             }
         }
@@ -543,7 +543,7 @@ final class PeerWalk {
                             : ", has a claim that is due at "
                                     + (claim.due() - correctedNow().nanos()) + (claim.isHeld() ? " held" : " wanted"))
                     + (voter == null ? "" : voter.isVoting() ? ", has " + voter.size() + " records" : ", is recovering")
-                    + ", is due at " + (node.due() - now().nanos());
+                    + ", is due at " + (node.nextDeadline() - now().nanos());
         }
 
         boolean isServed() {
@@ -551,7 +551,7 @@ final class PeerWalk {
         }
 
         void tick() {
-            if (node != null && (node.due() <= now().nanos() || !healed)) {
+            if (node != null && (node.nextDeadline() <= now().nanos() || !healed)) {
                 step(PeerNode::tick);
             }
         }

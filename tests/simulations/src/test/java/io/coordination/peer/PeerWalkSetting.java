@@ -15,7 +15,7 @@ final class PeerWalkSetting {
     private int leaseTicks = 3;
     private int overlongTicks;
     private int clockTicks = 3;
-    private int strayTicks;
+    private int excessSkewTicks;
     private List<Feature> with = List.of();
 
     private PeerWalkSetting(String expression, Recovery.Mode mode) {
@@ -32,9 +32,9 @@ final class PeerWalkSetting {
         /** Voters are added and removed, one per rollout, and each rollout restarts every process. */
         ROLLOUTS,
         /** Two voters are added or removed in one rollout. */
-        LEAPS,
+        DOUBLE_VOTER_CHANGES,
         /** The list changes again before all voters of the previous list have recovered. */
-        HASTE,
+        OVERLAPPING_ROLLOUTS,
         /** Machines are restored to an earlier state, as from a snapshot. */
         SNAPSHOTS
     }
@@ -59,7 +59,7 @@ final class PeerWalkSetting {
         copy.leaseTicks = leaseTicks;
         copy.overlongTicks = overlongTicks;
         copy.clockTicks = clockTicks;
-        copy.strayTicks = strayTicks;
+        copy.excessSkewTicks = excessSkewTicks;
         copy.with = with;
         change.accept(copy);
         return copy;
@@ -89,8 +89,8 @@ final class PeerWalkSetting {
     }
 
     /** Sets by how much the wall clocks actually exceed that difference. */
-    PeerWalkSetting withStrayTicks(int ticks) {
-        return derive("withExcessSkewTicks(" + ticks + ")", copy -> copy.strayTicks = ticks);
+    PeerWalkSetting withExcessSkewTicks(int ticks) {
+        return derive("withExcessSkewTicks(" + ticks + ")", copy -> copy.excessSkewTicks = ticks);
     }
 
     PeerWalkSetting with(Feature feature) {
@@ -115,8 +115,8 @@ final class PeerWalkSetting {
         return clockTicks;
     }
 
-    int strayTicks() {
-        return strayTicks;
+    int excessSkewTicks() {
+        return excessSkewTicks;
     }
 
     boolean has(Feature feature) {

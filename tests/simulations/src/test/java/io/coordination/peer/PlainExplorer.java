@@ -43,7 +43,7 @@ final class PlainExplorer {
         for (String name : ExploreBounds.VOTERS) {
             // If voters recover by waiting, each may restart once. If a voter recovers by reading, only the first may
             // restart.
-            boolean restarts = bounds.way() == Recovery.Mode.WAIT || name.equals("a");
+            boolean restarts = bounds.recoveryMode() == Recovery.Mode.WAIT || name.equals("a");
             nodes.add(new LocalStates(name, restarts ? bounds : bounds.withCrashes(0), envelopes));
         }
     }

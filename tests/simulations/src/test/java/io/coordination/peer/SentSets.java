@@ -68,7 +68,7 @@ final class SentSets {
     }
 
     /** Returns the union of the given sets. */
-    int[] all(IntStream setIds) {
+    int[] unionOf(IntStream setIds) {
         long[] union = new long[bitOf.size() / 64 + 1];
         setIds.distinct().forEach(set -> {
             long[] words = sets.get(set);

@@ -94,7 +94,7 @@ public final class Simulate {
             for (int i = 0; i < walksNeeded.length; i++) {
                 long start = i * seeds;
                 Violation found = mutation.mutant()
-                        .run(() -> search(start, seeds, mutation.setting(), mutation.healsOneIn(), new TreeMap<>()));
+                        .run(() -> search(start, seeds, mutation.setting(), mutation.healInterval(), new TreeMap<>()));
                 walksNeeded[i] = found == null ? Long.MAX_VALUE : found.seed() - start;
                 label = found == null ? label : found.message().replaceAll("[:,].*", "");
                 if (found == null && i == 0) {
@@ -160,7 +160,7 @@ public final class Simulate {
                 PeerWalkSetting.READING
                         .with(Feature.DATA_DIRECTORIES)
                         .with(Feature.SNAPSHOTS)
-                        .withStrayTicks(20));
+                        .withExcessSkewTicks(20));
         settings.put("machines set back", PeerWalkSetting.READING.with(Feature.SNAPSHOTS));
         return settings;
     }

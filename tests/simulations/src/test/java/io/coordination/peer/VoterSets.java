@@ -124,7 +124,7 @@ final class VoterSets {
         int result = restarted.get(set);
         if (result == LongMap.NONE) {
             Value value = sets.get(set);
-            Maximal maximal = new Maximal();
+            MaximalStates maximal = new MaximalStates();
             for (long state : value.states) {
                 maximal.add(GONE, sentOf(state));
             }
@@ -222,7 +222,7 @@ final class VoterSets {
 
     /** Returns the closure of the states under all events that can occur at this time. */
     private int closure(int tick, int[] inputs, long[] states) {
-        Maximal maximal = new Maximal();
+        MaximalStates maximal = new MaximalStates();
         for (long state : states) {
             maximal.add(localOf(state), sentOf(state));
         }
@@ -241,7 +241,7 @@ final class VoterSets {
         return number(new Value(tick, false, inputs, maximal.states()));
     }
 
-    private void apply(Maximal maximal, long state, int event, int tick) {
+    private void apply(MaximalStates maximal, long state, int event, int tick) {
         int local = localOf(state);
         Step step = voter.step(local, event, tick);
         if (step != null && !step.isNoOp(local)) {
@@ -253,7 +253,7 @@ final class VoterSets {
         Integer number = numbers.putIfAbsent(value, sets.size());
         if (number == null) {
             sets.add(value);
-            messages.add(sent.all(Arrays.stream(value.states).mapToInt(VoterSets::sentOf)));
+            messages.add(sent.unionOf(Arrays.stream(value.states).mapToInt(VoterSets::sentOf)));
             return sets.size() - 1;
         }
         return number;
@@ -272,7 +272,7 @@ final class VoterSets {
     }
 
     /** For each state of the voter, the maximal sets of messages that it has sent. */
-    private final class Maximal {
+    private final class MaximalStates {
 
         private final Map<Integer, List<Integer>> sentBy = new HashMap<>();
         private final ArrayDeque<Long> frontier = new ArrayDeque<>();

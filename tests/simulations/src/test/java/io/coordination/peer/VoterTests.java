@@ -1,6 +1,6 @@
 package io.coordination.peer;
 
-import static io.coordination.peer.OneVoter.SEAT;
+import static io.coordination.peer.VoterFixture.SEAT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.Mutant;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Tests behavior of a single voter that complete processes exercise too rarely. */
 class VoterTests {
 
-    private final OneVoter a = new OneVoter();
+    private final VoterFixture a = new VoterFixture();
 
     @Test
     void deadWaiterDoesNotHideOtherWaitersFromOwner() {
@@ -37,13 +37,13 @@ class VoterTests {
     @Test
     void freeCancelsRequestWaitingForDisk() {
         Ceiling ceiling = new Ceiling(0, 2, bound -> {});
-        OneVoter slow = new OneVoter(ceiling);
+        VoterFixture slow = new VoterFixture(ceiling);
         slow.request("done", SEAT, 1, 1, false);
         slow.request("next", SEAT, 2, 2, false);
         slow.advance(10);
         slow.release("done");
-        ceiling.raised(slow.baseOffset() + 10);
-        assertThat(slow.ceilingTried())
+        ceiling.onRaised(slow.baseOffset() + 10);
+        assertThat(slow.completeCeilingWrite())
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Grant.class, grant -> assertThat(grant.base()).isEqualTo(slow.baseOffset() + 2));
@@ -109,7 +109,7 @@ class VoterTests {
     void numberOfResourcesIsBounded() {
         Mutant.of(Voter.class, "young.size() + old.size()", "$0 + MAX_RESOURCES - 1")
                 .run(() -> {
-                    OneVoter full = new OneVoter();
+                    VoterFixture full = new VoterFixture();
                     assertThat(full.request("one", SEAT, 1, 1, false)).hasExactlyElementsOfTypes(Grant.class);
                     Resource another = Resource.named("another");
                     assertThat(full.request("one", another, 2, 2, false)).hasExactlyElementsOfTypes(Refused.class);

@@ -6,23 +6,23 @@ import java.util.List;
 /** The data directory of one voter in a walk. It survives a crash. */
 final class WalkDisk {
 
-    private final List<Long> writing = new ArrayList<>();
+    private final List<Long> pendingWrites = new ArrayList<>();
     private long stored;
 
     Ceiling ceiling() {
-        return new Ceiling(stored, 2_000, writing::add);
+        return new Ceiling(stored, 2_000, pendingWrites::add);
     }
 
     /** Completes the pending writes, so that they survive a crash. */
-    List<Long> store() {
-        List<Long> written = List.copyOf(writing);
-        writing.clear();
+    List<Long> flush() {
+        List<Long> written = List.copyOf(pendingWrites);
+        pendingWrites.clear();
         written.forEach(bound -> stored = Math.max(stored, bound));
         return written;
     }
 
     /** Discards the pending writes. */
     void crash() {
-        writing.clear();
+        pendingWrites.clear();
     }
 }

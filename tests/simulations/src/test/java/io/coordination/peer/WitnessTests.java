@@ -28,13 +28,13 @@ class WitnessTests {
     private static final PeerWalkSetting CHANGING = READING.with(PeerWalkSetting.Feature.ROLLOUTS);
     private static final PeerWalkSetting SKEWED_CLOCKS = WAITING.withLeaseTicks(3)
             .with(PeerWalkSetting.Feature.DATA_DIRECTORIES)
-            .withStrayTicks(20);
+            .withExcessSkewTicks(20);
 
     // ---- voters
 
     @Test
     void duplicateYieldRevokesCountedGrant() {
-        twoHoldersWithout("V4 a yield matches the owner only", WAITING.withLeaseTicks(30), peers -> {
+        assertTwoHoldersWithout("V4 a yield matches the owner only", WAITING.withLeaseTicks(30), peers -> {
             peers.recoverAllVoters();
             peers.acquire("q");
             peers.advance(1);
@@ -63,7 +63,7 @@ class WitnessTests {
 
     @Test
     void oldAskLetsStaleYieldRevokeCountedGrant() {
-        twoHoldersWithout("V4 an older ASK lowers the echo", WAITING.withLeaseTicks(30), peers -> {
+        assertTwoHoldersWithout("V4 an older ASK lowers the echo", WAITING.withLeaseTicks(30), peers -> {
             peers.recoverAllVoters();
             peers.acquire("q");
             peers.advance(1);
@@ -88,7 +88,7 @@ class WitnessTests {
 
     @Test
     void lateGrantFromBeforeYieldIsCounted() {
-        twoHoldersWithout("R3 grants from before its yield count", WAITING.withLeaseTicks(30), peers -> {
+        assertTwoHoldersWithout("R3 grants from before its yield count", WAITING.withLeaseTicks(30), peers -> {
             peers.recoverAllVoters();
             peers.acquire("q");
             peers.advance(1);
@@ -108,7 +108,7 @@ class WitnessTests {
 
     @Test
     void overlongLeaseOutlivesQuarantine() {
-        twoHoldersWithout("V11 any length is granted", WAITING, peers -> {
+        assertTwoHoldersWithout("V11 any length is granted", WAITING, peers -> {
             peers.recoverAllVoters();
             peers.acquire("p", 6);
             peers.exchange("p", "a");
@@ -122,7 +122,7 @@ class WitnessTests {
 
     @Test
     void floorIsLostWithItsRecord() {
-        tokenDecreasesWithout("V12 floors are forgotten with their records", WAITING.withClockTicks(20), peers -> {
+        assertTokenDecreasesWithout("V12 floors are forgotten with their records", WAITING.withClockTicks(20), peers -> {
             peers.setClockAhead("p", 20);
             peers.recoverAllVoters();
             peers.acquire("p");
@@ -145,7 +145,7 @@ class WitnessTests {
 
     @Test
     void askOvertakingItsFreeJumpsTheQueue() {
-        servesWithout("V6 an owner keeps what it gave back", WAITING.withLeaseTicks(30), "p", peers -> {
+        assertServedWithout("V6 an owner keeps what it gave back", WAITING.withLeaseTicks(30), "p", peers -> {
             heldWhileQWaits(peers);
             peers.release("p");
             peers.acquire("p");
@@ -158,7 +158,7 @@ class WitnessTests {
 
     @Test
     void namedSuccessorPrecedesEarlierWaiter() {
-        servesWithout("V10 a named successor is passed over", WAITING.withLeaseTicks(30), "q", peers -> {
+        assertServedWithout("V10 a named successor is passed over", WAITING.withLeaseTicks(30), "q", peers -> {
             heldWhileQWaits(peers);
             requestFrom(peers, "c", "a", "b", "c");
             peers.release("p", "c");
@@ -172,7 +172,7 @@ class WitnessTests {
 
     @Test
     void grantedBaseIsUnknownAfterRestart() {
-        tokenDecreasesWithout("V13 bases above what is stored are granted", SKEWED_CLOCKS, peers -> {
+        assertTokenDecreasesWithout("V13 bases above what is stored are granted", SKEWED_CLOCKS, peers -> {
             peers.setClockAhead("p", 20);
             peers.recoverAllVoters();
             peers.acquire("p");
@@ -196,7 +196,7 @@ class WitnessTests {
 
     @Test
     void grantsWithDifferentBasesAreCountedTogether() {
-        tokenDecreasesWithout("R1 bases are mixed", WAITING.withLeaseTicks(30), peers -> {
+        assertTokenDecreasesWithout("R1 bases are mixed", WAITING.withLeaseTicks(30), peers -> {
             peers.recoverAllVoters();
             // Raise a's floor above the first base that p will use.
             peers.setClockAhead("q", 2);
@@ -227,7 +227,7 @@ class WitnessTests {
 
     @Test
     void voterRecoversOneTickTooEarly() {
-        twoHoldersWithout("S5 a tick less of quarantine", WAITING, peers -> {
+        assertTwoHoldersWithout("S5 a tick less of quarantine", WAITING, peers -> {
             peers.recoverAllVoters();
             peers.acquire("p");
             peers.exchange("p", "a");
@@ -243,7 +243,7 @@ class WitnessTests {
 
     @Test
     void floorAfterWaitingIsBelowEarlierGrant() {
-        tokenDecreasesWithout("S7 the floor is not the wall clock", WAITING.withClockTicks(6), peers -> {
+        assertTokenDecreasesWithout("S7 the floor is not the wall clock", WAITING.withClockTicks(6), peers -> {
             peers.setClockAhead("p", 6);
             peers.recoverAllVoters();
             peers.acquire("p");
@@ -265,7 +265,7 @@ class WitnessTests {
 
     @Test
     void quarantineIgnoresClockDifference() {
-        tokenDecreasesWithout(
+        assertTokenDecreasesWithout(
                 "S7 less than the difference of clocks",
                 WAITING.withLeaseTicks(2).withClockTicks(9),
                 peers -> {
@@ -290,7 +290,7 @@ class WitnessTests {
 
     @Test
     void voterReadsFromTooFewOthers() {
-        twoHoldersWithout("S3 one answer less", READING, peers -> {
+        assertTwoHoldersWithout("S3 one answer less", READING, peers -> {
             heldByAAndB(peers);
             peers.restart("a");
             peers.exchange("a", "c");
@@ -300,7 +300,7 @@ class WitnessTests {
 
     @Test
     void voterDiscardsLeasesItReads() {
-        twoHoldersWithout("S4 leases are not adopted", READING, peers -> {
+        assertTwoHoldersWithout("S4 leases are not adopted", READING, peers -> {
             heldByAAndB(peers);
             peers.restart("a");
             peers.exchange("a", "b");
@@ -311,7 +311,7 @@ class WitnessTests {
 
     @Test
     void voterDiscardsFloorsItReads() {
-        tokenDecreasesWithout("S4 floors are not adopted", READING.withClockTicks(9), peers -> {
+        assertTokenDecreasesWithout("S4 floors are not adopted", READING.withClockTicks(9), peers -> {
             peers.setClockAhead("p", 9);
             heldByAAndB(peers);
             peers.release("p");
@@ -326,7 +326,7 @@ class WitnessTests {
 
     @Test
     void oneOfTwoConflictingOwnersIsAdopted() {
-        twoHoldersWithout("S4 one of two differing owners is adopted", READING, peers -> {
+        assertTwoHoldersWithout("S4 one of two differing owners is adopted", READING, peers -> {
             peers.recoverAllVoters();
             peers.acquire("q");
             peers.exchange("q", "a");
@@ -358,13 +358,13 @@ class WitnessTests {
             peers.deliver("a", "p", Grant.class);
             peers.exchange("p", "b");
         };
-        twoHoldersWithout("GRANT without the incarnations it knows", READING, script);
-        twoHoldersWithout("S2 the incarnation of the reader is not noted", READING, script);
+        assertTwoHoldersWithout("GRANT without the incarnations it knows", READING, script);
+        assertTwoHoldersWithout("S2 the incarnation of the reader is not noted", READING, script);
     }
 
     @Test
     void twoRestartedVotersVouchForEachOther() {
-        twoHoldersWithout("S2 recovering voters answer like others", READING, peers -> {
+        assertTwoHoldersWithout("S2 recovering voters answer like others", READING, peers -> {
             heldByAAndB(peers);
             peers.restart("a");
             peers.restart("b");
@@ -376,8 +376,8 @@ class WitnessTests {
 
     @Test
     void responseOfReplacedProcessIsCounted() {
-        twoHoldersWithout("S3 answers are not checked against each other", READING.withVoters(5), peers -> {
-            lostGrantOfB(peers);
+        assertTwoHoldersWithout("S3 answers are not checked against each other", READING.withVoters(5), peers -> {
+            delayGrantOfBAndRestart(peers);
             peers.exchange("b", "a");
             peers.restart("a");
             peers.exchange("a", "c");
@@ -385,14 +385,14 @@ class WitnessTests {
             peers.exchange("a", "e");
             peers.exchange("b", "d");
             peers.exchange("b", "e");
-            lostGrantOfBCountsWithAAndC(peers);
+            deliverDelayedGrantOfB(peers);
         });
     }
 
     @Test
     void reportedIncarnationsAreNotAdopted() {
-        twoHoldersWithout("S4 incarnations are not adopted", READING.withVoters(5), peers -> {
-            lostGrantOfB(peers);
+        assertTwoHoldersWithout("S4 incarnations are not adopted", READING.withVoters(5), peers -> {
+            delayGrantOfBAndRestart(peers);
             peers.exchange("b", "a");
             peers.exchange("b", "d");
             peers.exchange("b", "e");
@@ -400,18 +400,18 @@ class WitnessTests {
             peers.exchange("a", "c");
             peers.exchange("a", "d");
             peers.exchange("a", "e");
-            lostGrantOfBCountsWithAAndC(peers);
+            deliverDelayedGrantOfB(peers);
         });
     }
 
-    private static void lostGrantOfB(PeerScript peers) {
+    private static void delayGrantOfBAndRestart(PeerScript peers) {
         peers.recoverAllVoters();
         peers.acquire("p");
         peers.deliver("p", "b", Ask.class);
         peers.restart("b");
     }
 
-    private static void lostGrantOfBCountsWithAAndC(PeerScript peers) {
+    private static void deliverDelayedGrantOfB(PeerScript peers) {
         requestFrom(peers, "q", "b", "d", "e");
         peers.deliver("b", "p", Grant.class);
         peers.exchange("p", "a");
@@ -422,7 +422,7 @@ class WitnessTests {
 
     @Test
     void voterReadsFromNewListAndMissesEarlierGrant() {
-        twoHoldersWithout("C2 a changed list is read from", CHANGING, peers -> {
+        assertTwoHoldersWithout("C2 a changed list is read from", CHANGING, peers -> {
             heldUnderPreviousList(peers);
             peers.rollOut("c", "a", "b", "c", "d");
             peers.exchange("c", "a");
@@ -450,7 +450,7 @@ class WitnessTests {
 
     @Test
     void voterGrantsToRequesterWithDifferentList() {
-        twoHoldersWithout("I3 groups that differ talk to each other", CHANGING, peers -> {
+        assertTwoHoldersWithout("I3 groups that differ talk to each other", CHANGING, peers -> {
             peers.recoverAllVoters();
             peers.rollOut("d", "a", "c", "d");
             peers.rollOut("q", "a", "c", "d");
@@ -479,7 +479,7 @@ class WitnessTests {
 
     @Test
     void workerHoldsLeaseThroughColdStart() {
-        twoHoldersWithout("S6 with workers that may hold", FRESH.withWorkers(2), peers -> {
+        assertTwoHoldersWithout("S6 with workers that may hold", FRESH.withWorkers(2), peers -> {
             heldByAAndB(peers);
             coldStart(peers, "a", "b", "c");
             requestFrom(peers, "q", "a", "b");
@@ -488,7 +488,7 @@ class WitnessTests {
 
     @Test
     void majorityAloneConfirmsColdStart() {
-        twoHoldersWithout("S6 a majority instead of all", FRESH, peers -> {
+        assertTwoHoldersWithout("S6 a majority instead of all", FRESH, peers -> {
             peers.recoverAllVoters();
             requestFrom(peers, "a", "b", "c");
             coldStart(peers, "b", "c");
@@ -498,7 +498,7 @@ class WitnessTests {
 
     @Test
     void voterFromEarlierColdStartConfirmsAnother() {
-        twoHoldersWithout("S6 the vector is not compared", FRESH, peers -> {
+        assertTwoHoldersWithout("S6 the vector is not compared", FRESH, peers -> {
             coldStart(peers, "a", "b", "c");
             requestFrom(peers, "a", "b", "c");
             peers.restart("b");
@@ -516,9 +516,9 @@ class WitnessTests {
 
     @Test
     void processHoldsLeaseWhileItsVoterRecovers() {
-        twoHoldersWithout("R10 a process asks while its own voter recovers", FRESH, peers -> {
+        assertTwoHoldersWithout("R10 a process asks while its own voter recovers", FRESH, peers -> {
             peers.loseAll();
-            coldStartOf(peers, "b", "c", "a");
+            partialColdStart(peers, "b", "c", "a");
             requestFrom(peers, "a", "b", "c");
             peers.restart("b");
             peers.restart("c");
@@ -535,7 +535,7 @@ class WitnessTests {
 
     @Test
     void coldStartIgnoresClockDifference() {
-        tokenDecreasesWithout("S6 without the wait for clocks", FRESH, peers -> {
+        assertTokenDecreasesWithout("S6 without the wait for clocks", FRESH, peers -> {
             peers.setClockAhead("a", 3);
             peers.recoverAllVoters();
             requestFrom(peers, "a", "a", "b", "c");
@@ -599,7 +599,7 @@ class WitnessTests {
     }
 
     /** Two voters recover, and their messages to the third are lost. */
-    private static void coldStartOf(PeerScript peers, String first, String second, String third) {
+    private static void partialColdStart(PeerScript peers, String first, String second, String third) {
         peers.advance(4);
         peers.tick(first);
         peers.tick(second);
@@ -612,19 +612,19 @@ class WitnessTests {
         }
     }
 
-    private static void twoHoldersWithout(String rule, PeerWalkSetting setting, Consumer<PeerScript> script) {
+    private static void assertTwoHoldersWithout(String rule, PeerWalkSetting setting, Consumer<PeerScript> script) {
         assertViolatedOnlyWithout(
                 rule, setting, script, peers -> peers.holders().size() > 1);
     }
 
     /** Asserts that the given instance is served if, and only if, the rule is removed. */
-    private static void servesWithout(
+    private static void assertServedWithout(
             String rule, PeerWalkSetting setting, String served, Consumer<PeerScript> script) {
         assertViolatedOnlyWithout(
                 rule, setting, script, peers -> peers.holders().equals(List.of(served)));
     }
 
-    private static void tokenDecreasesWithout(String rule, PeerWalkSetting setting, Consumer<PeerScript> script) {
+    private static void assertTokenDecreasesWithout(String rule, PeerWalkSetting setting, Consumer<PeerScript> script) {
         assertViolatedOnlyWithout(rule, setting, script, PeerScript::hasTokenDecreased);
     }
 

@@ -52,19 +52,19 @@ class PeerJobStoreTests {
                         LinkedVoters.VOTERS.stream(), IntStream.range(0, 17).mapToObj(i -> "worker-" + i))
                 .toList();
         cluster.start(nodes.toArray(String[]::new));
-        List<Proposal> all = new ArrayList<>();
+        List<Proposal> proposals = new ArrayList<>();
         for (String node : nodes) {
             List<Proposal> claims = names(500).stream()
                     .map(job -> new Proposal(job, Kind.READ, new Change(job, 0, new Row(1, node), "")))
                     .toList();
             cluster.store(node).submit(claims);
-            all.addAll(claims);
+            proposals.addAll(claims);
         }
 
         cluster.time.advance(Duration.ofSeconds(1));
 
-        assertThat(all).allMatch(claim -> claim.result.isDone());
-        assertThat(all.stream().filter(claim -> claim.result.join().isWritten()).map(claim -> claim.name))
+        assertThat(proposals).allMatch(claim -> claim.result.isDone());
+        assertThat(proposals.stream().filter(claim -> claim.result.join().isWritten()).map(claim -> claim.name))
                 .containsExactlyInAnyOrderElementsOf(names(500));
     }
 
@@ -195,9 +195,9 @@ class PeerJobStoreTests {
         cluster.start("a", "b", "c");
         String name = "€".repeat(JobWire.MAX_NAME_LENGTH);
         Row row = new Row(1, "s".repeat(JobWire.MAX_STATE_LENGTH));
-        Change longest = new Change(name, 0, row, "h".repeat(JobStore.HISTORY_LENGTH));
+        Change largest = new Change(name, 0, row, "h".repeat(JobStore.HISTORY_LENGTH));
 
-        assertThat(cluster.replace("a", List.of(longest))).containsExactly(name);
+        assertThat(cluster.replace("a", List.of(largest))).containsExactly(name);
         assertThatThrownBy(() -> cluster.store("a").read(List.of(name + "!")))
                 .hasMessageContaining("must have at most 4000 characters");
         assertThatThrownBy(() ->

@@ -46,7 +46,7 @@ final class VoterWalk {
     private final List<String> violations = new ArrayList<>();
 
     /** Whether the wall clocks advance. If they do not, writers choose equal ballots. */
-    private final boolean clocksRun;
+    private final boolean clocksAdvance;
 
     private long confirmedVersion;
     private int changes;
@@ -55,7 +55,7 @@ final class VoterWalk {
     VoterWalk(long seed) {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
         voters = List.of("a", "b", "c", "d", "e").subList(0, seed % 4 == 3 ? 4 + random.nextInt(2) : 3);
-        clocksRun = random.nextBoolean();
+        clocksAdvance = random.nextBoolean();
         voters.forEach(voter -> nodes.put(voter, new Node(voter, 1)));
         List.of("x", "y").forEach(worker -> nodes.put(worker, new Node(worker, 1)));
     }
@@ -119,12 +119,12 @@ final class VoterWalk {
 
         Node(String name, long incarnation) {
             id = new ProcessId(name, incarnation);
-            Voters all = new Voters(name, voters, new TreeSet<>(voters), Set.of());
-            protocol = new JobNode(id, all, Duration.ofHours(1), () -> true, this::send);
+            Voters voterSet = new Voters(name, voters, new TreeSet<>(voters), Set.of());
+            protocol = new JobNode(id, voterSet, Duration.ofHours(1), () -> true, this::send);
         }
 
         Moment now() {
-            return new Moment(time.nanos(), clocksRun ? time.micros() + skew : 0);
+            return new Moment(time.nanos(), clocksAdvance ? time.micros() + skew : 0);
         }
 
         void step(Consumer<JobNode> step) {

@@ -180,12 +180,12 @@ final class StateWalk {
     private void check(List<TransitionRecord<Integer>> records, long from) {
         long version = from;
         List<String> changes = new ArrayList<>();
-        for (TransitionRecord<Integer> item : records) {
-            if (item.status() == TransitionStatus.COMMITTED) {
+        for (TransitionRecord<Integer> entry : records) {
+            if (entry.status() == TransitionStatus.COMMITTED) {
                 version++;
-                changes.add(item.from() + " > " + item.to());
+                changes.add(entry.from() + " > " + entry.to());
             }
-            if (item.version() != version) {
+            if (entry.version() != version) {
                 throw violation("version " + version + " is missing in " + records);
             }
         }

@@ -44,8 +44,8 @@ record Released(String name) {
     List<Path> programSources() {
         List<Released> all = all();
         return all.subList(0, all.indexOf(this) + 1).stream()
-                .flatMap(each ->
-                        list(Path.of("src/test/java", each.programPackage().split("\\."))).stream())
+                .flatMap(release ->
+                        list(Path.of("src/test/java", release.programPackage().split("\\."))).stream())
                 .filter(Files::isRegularFile)
                 .toList();
     }

@@ -58,7 +58,7 @@ record Build(String name, ClassLoader classes, String application) {
         thread.setContextClassLoader(classes);
         try {
             Method method = Stream.of(classes.loadClass(type.getName()).getDeclaredMethods())
-                    .filter(each -> each.getName().equals(name))
+                    .filter(candidate -> candidate.getName().equals(name))
                     .findAny()
                     .orElseThrow();
             method.setAccessible(true);

@@ -12,20 +12,20 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** The highest tokens that the guard has seen. */
 final class FenceSample {
 
-    private static final long SEEN = Long.MAX_VALUE - 1_024;
+    private static final long HIGHEST_TOKEN = Long.MAX_VALUE - 1_024;
 
     private FenceSample() {}
 
     static void check(Product product) {
-        LockSamples.RESOURCES.forEach(resource -> check(product, resource, SEEN));
+        LockSamples.RESOURCES.forEach(resource -> check(product, resource, HIGHEST_TOKEN));
     }
 
-    static void isKept(Product product) {
+    static void assertKept(Product product) {
         for (Resource resource : LockSamples.RESOURCES) {
-            assertThatThrownBy(() -> check(product, resource, SEEN - 1))
+            assertThatThrownBy(() -> check(product, resource, HIGHEST_TOKEN - 1))
                     .as("write to " + resource + " with an older token")
                     .isInstanceOf(StaleTokenException.class);
-            assertThatCode(() -> check(product, resource, SEEN))
+            assertThatCode(() -> check(product, resource, HIGHEST_TOKEN))
                     .as("write to " + resource + " with the same token")
                     .doesNotThrowAnyException();
         }

@@ -21,26 +21,26 @@ final class InboxSample {
     static void handle(Product product) throws Exception {
         for (String subscriber : SUBSCRIBERS) {
             for (MessageId message : LAST) {
-                assertThat(isHandledNow(product, subscriber, message)).isTrue();
+                assertThat(tryHandle(product, subscriber, message)).isTrue();
             }
         }
     }
 
-    static void isKept(Product product) throws Exception {
+    static void assertKept(Product product) throws Exception {
         for (String subscriber : SUBSCRIBERS) {
             for (MessageId last : LAST) {
-                assertThat(isHandledNow(product, subscriber, last))
+                assertThat(tryHandle(product, subscriber, last))
                         .as(subscriber + " handles " + last + " again")
                         .isFalse();
                 MessageId next = new MessageId(last.sender(), last.number() + 1);
-                assertThat(isHandledNow(product, subscriber, next))
+                assertThat(tryHandle(product, subscriber, next))
                         .as(subscriber + " handles " + next)
                         .isTrue();
             }
         }
     }
 
-    static boolean isHandledNow(Product product, String subscriber, MessageId message) throws Exception {
+    static boolean tryHandle(Product product, String subscriber, MessageId message) throws Exception {
         return new JdbcInbox(product.database(), new DataSourceTransactionManager(product.database()), BOX_A.nodeId())
                 .handleOnce(subscriber, message, () -> {});
     }

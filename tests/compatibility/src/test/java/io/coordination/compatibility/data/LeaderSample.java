@@ -30,9 +30,9 @@ final class LeaderSample {
         LockSamples.hold(product.leases(), LEADER);
     }
 
-    static void isFollowed(Product product) throws Exception {
+    static void assertSuccessorIsElected(Product product) throws Exception {
         BlockingLeaseStore leases = product.leases();
-        long previousTokenBase = LockSamples.endHeld(leases, LEADER);
+        long previousTokenBase = LockSamples.verifyAndRelease(leases, LEADER);
         SystemTimeSource time = new SystemTimeSource();
         try (SystemScheduler scheduler = new SystemScheduler(time);
                 ThreadedLeaseStore store =

@@ -22,10 +22,10 @@ import java.util.List;
 final class LockSamples {
 
     /** A lease that is still held whenever a sample is read. */
-    static final Duration FOR_A_CENTURY = Duration.ofDays(36_500);
+    static final Duration UNEXPIRED_LEASE = Duration.ofDays(36_500);
 
     /** A lease that has expired whenever a sample is read, even if the clock is off by years. */
-    static final Duration UNTIL_HALF_A_CENTURY_AGO = Duration.ofDays(-18_250);
+    static final Duration EXPIRED_LEASE = Duration.ofDays(-18_250);
 
     /** Some databases may treat several of these as the same string. */
     static final List<Resource> RESOURCES = List.of(
@@ -52,11 +52,11 @@ final class LockSamples {
         }
     }
 
-    static void areHeld(Product product) throws Exception {
+    static void assertHeld(Product product) throws Exception {
         BlockingLeaseStore leases = product.leases();
         for (Resource resource : RESOURCES) {
-            long token = endHeld(leases, resource);
-            assertThat(granted(leases, request(resource, SECOND, FOR_A_CENTURY)))
+            long token = verifyAndRelease(leases, resource);
+            assertThat(acquireGranted(leases, request(resource, SECOND, UNEXPIRED_LEASE)))
                     .as("next token of " + resource)
                     .isGreaterThan(token);
         }
@@ -64,12 +64,12 @@ final class LockSamples {
 
     static void holdInBoth(Product product) throws Exception {
         hold(product.leases(), IN_BOTH_APPLICATIONS);
-        granted(otherApplication(product), request(IN_BOTH_APPLICATIONS, THIRD, FOR_A_CENTURY));
+        acquireGranted(otherApplication(product), request(IN_BOTH_APPLICATIONS, THIRD, UNEXPIRED_LEASE));
     }
 
-    static void areHeldInBoth(Product product) throws Exception {
-        endHeld(product.leases(), IN_BOTH_APPLICATIONS);
-        assertThat(otherApplication(product).renew(request(IN_BOTH_APPLICATIONS, THIRD, FOR_A_CENTURY)))
+    static void assertHeldInBoth(Product product) throws Exception {
+        verifyAndRelease(product.leases(), IN_BOTH_APPLICATIONS);
+        assertThat(otherApplication(product).renew(request(IN_BOTH_APPLICATIONS, THIRD, UNEXPIRED_LEASE)))
                 .as("renewal of " + IN_BOTH_APPLICATIONS + " in the other application")
                 .isInstanceOf(Renewed.class);
     }
@@ -82,48 +82,48 @@ final class LockSamples {
         BlockingLeaseStore leases = product.leases();
         hold(leases, CONTENDED);
         for (Ticket waiting : List.of(SECOND, THIRD)) {
-            assertThat(leases.acquire(request(CONTENDED, waiting, FOR_A_CENTURY)))
+            assertThat(leases.acquire(request(CONTENDED, waiting, UNEXPIRED_LEASE)))
                     .isInstanceOf(Busy.class);
         }
     }
 
-    static void areQueued(Product product) throws Exception {
+    static void assertQueued(Product product) throws Exception {
         BlockingLeaseStore leases = product.leases();
-        LeaseRequest holder = request(CONTENDED, FIRST, FOR_A_CENTURY);
+        LeaseRequest holder = request(CONTENDED, FIRST, UNEXPIRED_LEASE);
         assertThat(leases.renew(holder))
                 .as("renewal of a lock for which others wait")
                 .isEqualTo(new Renewed(holder.sentAt(), true));
         leases.release(CONTENDED, FIRST);
-        granted(leases, request(CONTENDED, SECOND, FOR_A_CENTURY));
+        acquireGranted(leases, request(CONTENDED, SECOND, UNEXPIRED_LEASE));
     }
 
     static void expire(Product product) throws Exception {
-        granted(product.leases(), request(EXPIRED, FIRST, UNTIL_HALF_A_CENTURY_AGO));
+        acquireGranted(product.leases(), request(EXPIRED, FIRST, EXPIRED_LEASE));
     }
 
-    static void isExpired(Product product) throws Exception {
+    static void assertExpired(Product product) throws Exception {
         BlockingLeaseStore leases = product.leases();
-        LeaseRequest before = request(EXPIRED, FIRST, UNTIL_HALF_A_CENTURY_AGO);
-        long token = granted(leases, before);
-        assertThat(granted(leases, request(EXPIRED, SECOND, FOR_A_CENTURY)))
+        LeaseRequest before = request(EXPIRED, FIRST, EXPIRED_LEASE);
+        long token = acquireGranted(leases, before);
+        assertThat(acquireGranted(leases, request(EXPIRED, SECOND, UNEXPIRED_LEASE)))
                 .as("next token of " + EXPIRED)
                 .isGreaterThan(token);
         assertThat(leases.renew(before)).as("renewal of the previous lease").isEqualTo(new RenewAnswer.NotHeld());
     }
 
-    /** Stores the token in the thread name, so that {@link #endHeld} can verify it. */
+    /** Stores the token in the thread name, so that {@link #verifyAndRelease} can verify it. */
     static void hold(BlockingLeaseStore leases, Resource resource) throws Exception {
-        long token = granted(leases, request(resource, FIRST, FOR_A_CENTURY));
-        granted(leases, new LeaseRequest(resource, FIRST, FOR_A_CENTURY, holder(token), new Moment(0, 0)));
+        long token = acquireGranted(leases, request(resource, FIRST, UNEXPIRED_LEASE));
+        acquireGranted(leases, new LeaseRequest(resource, FIRST, UNEXPIRED_LEASE, holder(token), new Moment(0, 0)));
     }
 
     /** Verifies that a lease is still held, ends it, and returns its token base. */
-    static long endHeld(BlockingLeaseStore leases, Resource resource) throws Exception {
-        LeaseRequest holder = request(resource, FIRST, FOR_A_CENTURY);
+    static long verifyAndRelease(BlockingLeaseStore leases, Resource resource) throws Exception {
+        LeaseRequest holder = request(resource, FIRST, UNEXPIRED_LEASE);
         assertThat(leases.renew(holder)).as("renewal of " + resource).isEqualTo(new Renewed(holder.sentAt(), false));
         AcquireAnswer other = requestAsOtherInstance(leases, resource);
         leases.release(resource, SECOND);
-        long token = granted(leases, holder);
+        long token = acquireGranted(leases, holder);
         assertThat(other)
                 .as("response to another instance that requests " + resource)
                 .isInstanceOfSatisfying(
@@ -136,10 +136,10 @@ final class LockSamples {
 
     /** Returns the response that another instance gets when it requests the lock. */
     static AcquireAnswer requestAsOtherInstance(BlockingLeaseStore leases, Resource resource) throws Exception {
-        return leases.acquire(request(resource, SECOND, FOR_A_CENTURY));
+        return leases.acquire(request(resource, SECOND, UNEXPIRED_LEASE));
     }
 
-    private static long granted(BlockingLeaseStore leases, LeaseRequest request) throws Exception {
+    private static long acquireGranted(BlockingLeaseStore leases, LeaseRequest request) throws Exception {
         AcquireAnswer answer = leases.acquire(request);
         assertThat(answer)
                 .as("response to " + request.holder() + ", which requests " + request.resource())

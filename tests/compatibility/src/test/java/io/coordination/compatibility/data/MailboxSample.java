@@ -25,7 +25,7 @@ final class MailboxSample {
                         .toList());
     }
 
-    static void arrives(Product product) {
+    static void assertDelivered(Product product) {
         Mailbox mailbox = mailbox(product);
         // Each mailbox generates its own random address
         new JdbcTemplate(product.database())

@@ -21,7 +21,7 @@ final class NodeSample {
         }
     }
 
-    static void isKept(Product product) {
+    static void assertKept(Product product) {
         try (DataDirectory directory = open(product)) {
             assertThat(directory.stored()).as("token ceiling").isEqualTo(BOUND);
             assertThat(directory.nextIncarnation(0)).as("next incarnation").isEqualTo(BOX_B.incarnation() + 1);

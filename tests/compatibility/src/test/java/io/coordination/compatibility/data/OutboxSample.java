@@ -33,7 +33,7 @@ final class OutboxSample {
         outbox(product, "bar").add(BOX_A, TOPIC, SENT);
     }
 
-    static void isTakenOver(Product product) {
+    static void assertTakenOver(Product product) {
         Outbox outbox = outbox(product, product.application());
         assertThat(outbox.owners()).as("owners of messages").containsOnlyKeys(BOX_A);
         assertThat(outbox.senders()).as("senders of messages").containsExactly(ID.sender());
@@ -52,14 +52,14 @@ final class OutboxSample {
     }
 
     static void handle(Product product) throws Exception {
-        assertThat(InboxSample.isHandledNow(product, "shipments", ID)).isTrue();
+        assertThat(InboxSample.tryHandle(product, "shipments", ID)).isTrue();
     }
 
-    static void staysHandled(Product product) throws Exception {
-        assertThat(InboxSample.isHandledNow(product, "shipments", ID))
+    static void assertStillHandled(Product product) throws Exception {
+        assertThat(InboxSample.tryHandle(product, "shipments", ID))
                 .as(ID + " is handled again")
                 .isFalse();
-        assertThat(InboxSample.isHandledNow(product, "shipments", new MessageId(ID.sender(), 8)))
+        assertThat(InboxSample.tryHandle(product, "shipments", new MessageId(ID.sender(), 8)))
                 .as("the next message is handled")
                 .isTrue();
     }

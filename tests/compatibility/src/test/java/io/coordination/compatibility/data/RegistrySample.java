@@ -22,12 +22,12 @@ final class RegistrySample {
     private RegistrySample() {}
 
     static void register(Product product) {
-        registry(product, CLUSTER).put(RUNNING, BOX_B, DETAILS, LockSamples.FOR_A_CENTURY);
-        registry(product, CLUSTER).put("e".repeat(32), BOX_A, "1 expired", LockSamples.UNTIL_HALF_A_CENTURY_AGO);
-        registry(product, "staging").put("f".repeat(32), BOX_A, "1 staging", LockSamples.FOR_A_CENTURY);
+        registry(product, CLUSTER).put(RUNNING, BOX_B, DETAILS, LockSamples.UNEXPIRED_LEASE);
+        registry(product, CLUSTER).put("e".repeat(32), BOX_A, "1 expired", LockSamples.EXPIRED_LEASE);
+        registry(product, "staging").put("f".repeat(32), BOX_A, "1 staging", LockSamples.UNEXPIRED_LEASE);
     }
 
-    static void isListed(Product product) {
+    static void assertListed(Product product) {
         Registry registry = registry(product, CLUSTER);
         assertThat(registry.list())
                 .as("registered instances")
@@ -36,7 +36,7 @@ final class RegistrySample {
                         Registry.Entry::details,
                         entry -> Duration.ofNanos((entry.until() - entry.since()) * 1_000)
                                 .toDays())
-                .containsExactly(tuple(BOX_B, DETAILS, LockSamples.FOR_A_CENTURY.toDays()));
+                .containsExactly(tuple(BOX_B, DETAILS, LockSamples.UNEXPIRED_LEASE.toDays()));
         registry.remove(RUNNING);
         assertThat(registry.list()).as("registered instances after a removal").isEmpty();
         assertThat(registry(product, "staging").list())

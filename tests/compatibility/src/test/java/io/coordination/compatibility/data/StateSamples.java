@@ -67,7 +67,7 @@ final class StateSamples {
         changeParcel(product, Parcel.NEW, Parcel.PACKED);
     }
 
-    static void isPacked(Product product) throws Exception {
+    static void assertPacked(Product product) throws Exception {
         changeParcel(product, Parcel.PACKED, Parcel.SENT);
     }
 
@@ -89,7 +89,7 @@ final class StateSamples {
         assertThat(fireUnderLock(product, Event.PAY, PAID_AT)).isEqualTo(TransitionStatus.COMMITTED);
     }
 
-    static void acceptsNextChange(Product product) throws Exception {
+    static void assertAcceptsNextChange(Product product) throws Exception {
         StoredState before = load(product, PAID);
         assertThat(fireUnderLock(product, Event.PRINT, PAID_AT - 1))
                 .as("change under an older token")
@@ -104,10 +104,10 @@ final class StateSamples {
     }
 
     static void begin(Product product) throws Exception {
-        startPrinting(product, BEGUN, LockSamples.FOR_A_CENTURY);
+        startPrinting(product, BEGUN, LockSamples.UNEXPIRED_LEASE);
     }
 
-    static void isStillPending(Product product) throws Exception {
+    static void assertStillPending(Product product) throws Exception {
         try (StateManagers managers = StateManagers.create()) {
             AtomicStateManager<Order, Event> order =
                     new SharedStates(managers, product.states()).of(orders(print -> {}, undo -> {}), BEGUN);
@@ -119,10 +119,10 @@ final class StateSamples {
     }
 
     static void abandon(Product product) throws Exception {
-        startPrinting(product, ABANDONED, LockSamples.UNTIL_HALF_A_CENTURY_AGO);
+        startPrinting(product, ABANDONED, LockSamples.EXPIRED_LEASE);
     }
 
-    static void isRolledBack(Product product) throws Exception {
+    static void assertRolledBack(Product product) throws Exception {
         AtomicInteger rollbacks = new AtomicInteger();
         try (StateManagers managers = StateManagers.create()) {
             AtomicStateManager<Order, Event> order = new SharedStates(managers, product.states())

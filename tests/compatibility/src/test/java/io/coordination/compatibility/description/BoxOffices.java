@@ -38,8 +38,8 @@ final class BoxOffices implements AutoCloseable {
             WebApplicationType.SERVLET,
             "--coordination.node-id=box-a",
             "--coordination.election.groups.expiry.may-lead=true");
-    private final ConfigurableApplicationContext otherDiscovered = copy("copy-b", WebApplicationType.NONE);
-    private final ConfigurableApplicationContext copy = copy("copy-a", WebApplicationType.SERVLET);
+    private final ConfigurableApplicationContext otherDiscovered = discovered("copy-b", WebApplicationType.NONE);
+    private final ConfigurableApplicationContext discovered = discovered("copy-a", WebApplicationType.SERVLET);
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Lease printer = other.getBean(DistributedLockManager.class).acquire(PRINTER);
 
@@ -56,7 +56,7 @@ final class BoxOffices implements AutoCloseable {
                 .run(Stream.concat(members.stream(), Stream.of(arguments)).toArray(String[]::new));
     }
 
-    private static ConfigurableApplicationContext copy(String node, WebApplicationType type) {
+    private static ConfigurableApplicationContext discovered(String node, WebApplicationType type) {
         return application(type)
                 .run(
                         "--coordination.node-id=" + node,
@@ -84,8 +84,8 @@ final class BoxOffices implements AutoCloseable {
                         "coordination.websocket.span-instances=true");
     }
 
-    ConfigurableApplicationContext copy() {
-        return copy;
+    ConfigurableApplicationContext discovered() {
+        return discovered;
     }
 
     @SuppressWarnings("unchecked")
@@ -101,11 +101,11 @@ final class BoxOffices implements AutoCloseable {
                 .withLock(PRINTER, LockOptions.defaults().withWaitAtMost(Duration.ofHours(1))));
         operations.submit(Operation.of("mail", context -> "").dependsOn("sell-12"));
         operations.submit(Operation.of("charge", context -> {
-                    context.execute(Operation.of("reserve", nested -> "").withRollback(undo -> {}));
+                    context.execute(Operation.of("reserve", nested -> "").withRollback(rollback -> {}));
                     throw new IllegalStateException("The card has expired.");
                 })
                 .withOptions(options -> options.withRollbackAttempts(1))
-                .withRollback(undo -> {
+                .withRollback(rollback -> {
                     throw new IllegalStateException("The bank is not responding.");
                 }));
 
@@ -123,7 +123,7 @@ final class BoxOffices implements AutoCloseable {
         closing.countDown();
         busy.close();
         other.close();
-        copy.close();
+        discovered.close();
         otherDiscovered.close();
     }
 }

@@ -16,21 +16,21 @@ import org.springframework.context.ConfigurableApplicationContext;
 final class Description {
 
     private final ConfigurableApplicationContext application;
-    private final ConfigurableApplicationContext copy;
+    private final ConfigurableApplicationContext discovered;
     private final Endpoints endpoints;
-    private final SortedSet<Fact> constant;
+    private final SortedSet<Fact> constantFacts;
 
     Description(BoxOffices instances) throws InterruptedException {
         this.application = instances.busy();
-        this.copy = instances.copy();
+        this.discovered = instances.discovered();
         this.endpoints = new Endpoints(application);
-        this.constant = Stream.of(Properties.facts(), Defaults.facts(), Beans.facts())
+        this.constantFacts = Stream.of(Properties.facts(), Defaults.facts(), Beans.facts())
                 .flatMap(facts -> facts)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     List<Meter.Id> meters() {
-        return Stream.of(application, copy)
+        return Stream.of(application, discovered)
                 .flatMap(context -> context.getBean(MeterRegistry.class).getMeters().stream())
                 .map(Meter::getId)
                 .filter(meter -> meter.getName().startsWith("coordination."))
@@ -40,10 +40,10 @@ final class Description {
     /** Returns the current facts. More facts appear while the application runs. */
     SortedSet<Fact> facts() throws InterruptedException {
         return Stream.of(
-                        constant.stream(),
+                        constantFacts.stream(),
                         endpoints.facts(),
                         endpoints.actions(),
-                        new Endpoints(copy).facts(),
+                        new Endpoints(discovered).facts(),
                         Meters.facts(meters()),
                         application.getBean(Signals.class).facts())
                 .flatMap(facts -> facts)

@@ -184,12 +184,12 @@ class PeerCostTests {
     void timedOutWaiterNotifiesEachVoterOnce() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 2);
         cluster.acquire(worker(1), SEAT);
-        TrackedAcquisition impatient =
+        TrackedAcquisition shortWaiter =
                 cluster.request(worker(2), SEAT, SimulatedCluster.LONG_WAIT.withWaitAtMost(Duration.ofSeconds(1)));
         cluster.advance(999 * MILLIS);
         cluster.resetCounts();
         cluster.advance(1_000 * MILLIS);
-        assertThat(impatient.isRefused()).isTrue();
+        assertThat(shortWaiter.isRefused()).isTrue();
         assertThat(cluster.sent()).isEqualTo(Map.of("Free", 3, "confirmation", 3));
     }
 }

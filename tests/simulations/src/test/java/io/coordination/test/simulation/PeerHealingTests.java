@@ -62,7 +62,7 @@ class PeerHealingTests {
         for (String node : nodes) {
             if (!cluster.isRunning(node)) {
                 cluster.start(node, random.nextInt(500));
-            } else if (!cluster.process(node).machine.canAct()) {
+            } else if (!cluster.process(node).machine.isRunning()) {
                 cluster.process(node).machine.resume(0);
             }
         }
@@ -94,7 +94,7 @@ class PeerHealingTests {
     /** Repeatedly requests, holds and releases the lock while faults are active. */
     private void requestRepeatedly(SimulatedCluster cluster, String node, SplittableRandom random, boolean[] faulty) {
         if (faulty[0]) {
-            if (cluster.isRunning(node) && cluster.process(node).machine.canAct()) {
+            if (cluster.isRunning(node) && cluster.process(node).machine.isRunning()) {
                 holdAndClose(
                         cluster,
                         cluster.request(
@@ -112,7 +112,7 @@ class PeerHealingTests {
             if (request.isServed()) {
                 cluster.schedule(
                         HOLD - 5 * MILLIS,
-                        () -> request.process.machine.act(() -> request.lease().close()));
+                        () -> request.process.machine.execute(() -> request.lease().close()));
             } else if (!request.isRefused()) {
                 holdAndClose(cluster, request);
             }
@@ -127,7 +127,7 @@ class PeerHealingTests {
             String node = nodes.get(random.nextInt(nodes.size()));
             String other = nodes.get(random.nextInt(nodes.size()));
             boolean canAct =
-                    cluster.isRunning(node) && cluster.process(node).machine.canAct();
+                    cluster.isRunning(node) && cluster.process(node).machine.isRunning();
             switch (random.nextInt(4)) {
                 case 0, 1 -> {
                     if (canAct) {

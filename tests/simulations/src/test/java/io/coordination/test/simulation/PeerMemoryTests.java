@@ -34,7 +34,7 @@ class PeerMemoryTests {
                         lease.close();
                         served[0]++;
                     });
-            cluster.arriveAll();
+            cluster.deliverAll();
             cluster.advance(MILLIS);
             maxRecords = Math.max(maxRecords, cluster.process(voter(2)).member.records());
         }

@@ -28,12 +28,12 @@ class PeerOrderTests {
      */
     @ParameterizedTest
     @CsvSource({"0, false", "50, true", "500, true"})
-    void requestsAreServedInOrderWithinClockDifference(int clocksMillis, boolean overtaken) {
+    void requestsAreServedInOrderWithinClockDifference(int clockSkewMillis, boolean overtaken) {
         int served = 0;
         int outOfOrder = 0;
         long maxLead = 0;
         for (long seed = 0; seed < 40; seed++) {
-            List<TrackedAcquisition> acquisitions = runRandomRequests(new SplittableRandom(seed), clocksMillis);
+            List<TrackedAcquisition> acquisitions = runRandomRequests(new SplittableRandom(seed), clockSkewMillis);
             served += acquisitions.size();
             for (TrackedAcquisition first : acquisitions) {
                 long reached = first.requestedAt + DELAY;
@@ -45,7 +45,7 @@ class PeerOrderTests {
                 }
             }
         }
-        System.out.println("clocks within " + clocksMillis + " ms: " + served + " served, " + outOfOrder
+        System.out.println("clocks within " + clockSkewMillis + " ms: " + served + " served, " + outOfOrder
                 + " pairs out of order, overtaken by " + maxLead / MILLIS + " ms at most");
         assertThat(served).isEqualTo(40 * 5 * PROCESSES);
         assertThat(outOfOrder > 0)
@@ -53,16 +53,16 @@ class PeerOrderTests {
                 .isEqualTo(overtaken);
         assertThat(maxLead)
                 .as("how much later the overtaking request was sent")
-                .isLessThanOrEqualTo(clocksMillis * MILLIS);
+                .isLessThanOrEqualTo(clockSkewMillis * MILLIS);
     }
 
-    private static List<TrackedAcquisition> runRandomRequests(SplittableRandom random, int clocksMillis) {
+    private static List<TrackedAcquisition> runRandomRequests(SplittableRandom random, int clockSkewMillis) {
         SimulatedCluster cluster = new SimulatedCluster(3);
         for (int i = 1; i <= 3; i++) {
-            cluster.start(SimulatedCluster.voter(i), random.nextInt(clocksMillis + 1));
+            cluster.start(SimulatedCluster.voter(i), random.nextInt(clockSkewMillis + 1));
         }
         for (int i = 1; i <= PROCESSES; i++) {
-            cluster.start(worker(i), random.nextInt(clocksMillis + 1));
+            cluster.start(worker(i), random.nextInt(clockSkewMillis + 1));
         }
         cluster.awaitRecovery();
         List<TrackedAcquisition> acquisitions = new ArrayList<>();
@@ -113,41 +113,41 @@ class PeerOrderTests {
     @Test
     void waiterPausedForThreeKeepAlivesLosesItsPlace() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 3);
-        Queue queue = new Queue(cluster);
+        WaiterScenario scenario = new WaiterScenario(cluster);
         cluster.advance(LEASE.toNanos());
-        assertThat(queue.holder.handOverTo(queue.next, cluster)).isEqualTo(2);
+        assertThat(scenario.holder.handOverTo(scenario.next, cluster)).isEqualTo(2);
 
         cluster.process(worker(2)).machine.resume(0);
         cluster.advance(1_000 * MILLIS);
-        assertThat(queue.paused.isServed()).isFalse();
-        assertThat(queue.next.handOverTo(queue.paused, cluster)).isEqualTo(2);
+        assertThat(scenario.paused.isServed()).isFalse();
+        assertThat(scenario.next.handOverTo(scenario.paused, cluster)).isEqualTo(2);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 5, 6})
     void brieflyPausedWaiterKeepsItsPlace(int tenthsOfLease) {
         SimulatedCluster cluster = SimulatedCluster.of(3, 3);
-        Queue queue = new Queue(cluster);
+        WaiterScenario scenario = new WaiterScenario(cluster);
         cluster.advance(LEASE.toNanos() * tenthsOfLease / 10);
-        queue.holder.lease().close();
+        scenario.holder.lease().close();
         cluster.advance(100 * MILLIS);
-        assertThat(queue.next.isServed())
+        assertThat(scenario.next.isServed())
                 .as("the lease is reserved for the paused waiter")
                 .isFalse();
         cluster.process(worker(2)).machine.resume(0);
         cluster.advance(100 * MILLIS);
-        assertThat(queue.paused.isServed()).isTrue();
-        assertThat(queue.paused.handOverTo(queue.next, cluster)).isEqualTo(2);
+        assertThat(scenario.paused.isServed()).isTrue();
+        assertThat(scenario.paused.handOverTo(scenario.next, cluster)).isEqualTo(2);
     }
 
     /** One holder, one waiter that is paused, and a second waiter behind it. */
-    private static final class Queue {
+    private static final class WaiterScenario {
 
         final TrackedAcquisition holder;
         final TrackedAcquisition paused;
         final TrackedAcquisition next;
 
-        Queue(SimulatedCluster cluster) {
+        WaiterScenario(SimulatedCluster cluster) {
             holder = cluster.acquire(worker(1), SEAT);
             paused = cluster.request(worker(2), SEAT);
             cluster.advance(MILLIS);

@@ -57,23 +57,23 @@ class PeerSplitTests {
      */
     @ParameterizedTest
     @CsvSource({"3, 0", "3, 500", "5, 0", "5, 500"})
-    void splitsResolveWithClockSkewAndFiveVoters(int voters, int clocksMillis) {
+    void splitsResolveWithClockSkewAndFiveVoters(int voters, int clockSkewMillis) {
         for (long seed = 0; seed < 60; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             SimulatedCluster cluster = new SimulatedCluster(voters);
             int requesters = 2 + random.nextInt(7);
-            List<String> all = new ArrayList<>();
+            List<String> nodes = new ArrayList<>();
             for (int i = 1; i <= voters; i++) {
-                all.add(voter(i));
+                nodes.add(voter(i));
             }
             for (int i = 1; i <= requesters; i++) {
-                all.add(worker(i));
+                nodes.add(worker(i));
             }
-            all.forEach(node -> cluster.start(node, random.nextInt(clocksMillis + 1)));
+            nodes.forEach(node -> cluster.start(node, random.nextInt(clockSkewMillis + 1)));
             cluster.awaitRecovery();
             List<String> names = new ArrayList<>();
             for (int i = 0; i < requesters; i++) {
-                names.add(all.remove(random.nextInt(all.size())));
+                names.add(nodes.remove(random.nextInt(nodes.size())));
             }
             for (int i = 0; i < 4 * voters; i++) {
                 String requester = names.get(random.nextInt(requesters));

@@ -44,7 +44,7 @@ final class SimulatedCluster {
             .withWaitAtMost(Duration.ofHours(10))
             .withMaximumHold(Duration.ofHours(10));
 
-    private final Agenda agenda = new Agenda();
+    private final EventQueue eventQueue = new EventQueue();
     private final PeerGroup group;
     private final Map<String, SimulatedProcess> running = new LinkedHashMap<>();
     private final Map<String, Long> incarnations = new HashMap<>();
@@ -53,7 +53,7 @@ final class SimulatedCluster {
     private final Map<String, Long> speedUp = new HashMap<>();
     private final Set<String> cut = new HashSet<>();
     private final Set<String> oldVoters = new HashSet<>();
-    private final Queue<Envelope> arriving = new ArrayDeque<>();
+    private final Queue<Envelope> undelivered = new ArrayDeque<>();
     private boolean withoutDelay;
 
     /** Returns a cluster with equal clocks, in which all voters have recovered. */
@@ -98,7 +98,7 @@ final class SimulatedCluster {
      */
     void start(String node, long aheadMillis) {
         long incarnation = incarnations.merge(node, 1L, Long::sum);
-        SimulatedMachine machine = new SimulatedMachine(agenda, 1, aheadMillis * 1_000);
+        SimulatedMachine machine = new SimulatedMachine(eventQueue, 1, aheadMillis * 1_000);
         running.put(
                 node, new SimulatedProcess(new ProcessId(node, incarnation), group, machine, this::send, member -> {}));
     }
@@ -167,16 +167,16 @@ final class SimulatedCluster {
             return;
         }
         if (withoutDelay) {
-            arriving.add(envelope);
+            undelivered.add(envelope);
         } else {
-            agenda.schedule(DELAY - speedUp.getOrDefault(link, 0L), () -> arrive(envelope));
+            eventQueue.schedule(DELAY - speedUp.getOrDefault(link, 0L), () -> deliver(envelope));
         }
     }
 
-    private void arrive(Envelope envelope) {
+    private void deliver(Envelope envelope) {
         SimulatedProcess to = running.get(envelope.to());
         if (to != null) {
-            to.machine.act(() -> to.member.receive(envelope));
+            to.machine.execute(() -> to.member.receive(envelope));
         }
     }
 
@@ -188,9 +188,9 @@ final class SimulatedCluster {
         withoutDelay = true;
     }
 
-    void arriveAll() {
-        for (Envelope next = arriving.poll(); next != null; next = arriving.poll()) {
-            arrive(next);
+    void deliverAll() {
+        for (Envelope next = undelivered.poll(); next != null; next = undelivered.poll()) {
+            deliver(next);
         }
     }
 
@@ -217,27 +217,27 @@ final class SimulatedCluster {
     // ---- time
 
     long now() {
-        return agenda.now();
+        return eventQueue.now();
     }
 
     void schedule(long nanos, Runnable action) {
-        agenda.schedule(nanos, action);
+        eventQueue.schedule(nanos, action);
     }
 
     void advance(long nanos) {
-        long end = agenda.now() + nanos;
-        while (agenda.next(end)) {}
+        long end = eventQueue.now() + nanos;
+        while (eventQueue.next(end)) {}
     }
 
     /** Advances time until the condition holds, up to a timeout. Returns the elapsed time. */
     long advanceUntil(BooleanSupplier condition, long timeout) {
-        long begin = agenda.now();
+        long begin = eventQueue.now();
         while (!condition.getAsBoolean()) {
-            if (!agenda.next(begin + timeout)) {
+            if (!eventQueue.next(begin + timeout)) {
                 throw new AssertionError("The condition was not met within " + timeout / MILLIS + " ms");
             }
         }
-        return agenda.now() - begin;
+        return eventQueue.now() - begin;
     }
 
     // ---- acquisitions
@@ -247,7 +247,7 @@ final class SimulatedCluster {
     }
 
     TrackedAcquisition request(String node, Resource resource, LockOptions options) {
-        return new TrackedAcquisition(process(node), resource, options, agenda);
+        return new TrackedAcquisition(process(node), resource, options, eventQueue);
     }
 
     /** Requests the resource, and advances time until it is granted. */

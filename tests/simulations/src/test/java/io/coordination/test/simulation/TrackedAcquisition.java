@@ -18,18 +18,18 @@ final class TrackedAcquisition {
     final long requestedAt;
 
     private final List<LeaseLoss> losses = new ArrayList<>();
-    private final Agenda agenda;
+    private final EventQueue eventQueue;
     private long settledAt = Long.MAX_VALUE;
     private @Nullable Lease lease;
     private @Nullable Throwable refused;
 
     @SuppressWarnings("FutureReturnValueIgnored") // both outcomes are recorded
-    TrackedAcquisition(SimulatedProcess process, Resource resource, LockOptions options, Agenda agenda) {
+    TrackedAcquisition(SimulatedProcess process, Resource resource, LockOptions options, EventQueue eventQueue) {
         this.process = process;
-        this.agenda = agenda;
-        this.requestedAt = agenda.now();
+        this.eventQueue = eventQueue;
+        this.requestedAt = eventQueue.now();
         process.locks.acquireAsync(resource, options).whenComplete((granted, failure) -> {
-            settledAt = agenda.now();
+            settledAt = eventQueue.now();
             lease = granted;
             refused = failure;
             if (granted != null) {
@@ -69,7 +69,7 @@ final class TrackedAcquisition {
 
     /** Releases the lease, and returns the number of message delays until the next waiter holds it. */
     double handOverTo(TrackedAcquisition next, SimulatedCluster cluster) {
-        long released = agenda.now();
+        long released = eventQueue.now();
         lease().close();
         cluster.advanceUntil(next::isServed, 10 * SimulatedCluster.LEASE.toNanos());
         return (double) (next.settledAt - released) / SimulatedCluster.DELAY;

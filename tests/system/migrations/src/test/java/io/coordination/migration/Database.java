@@ -25,11 +25,11 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 /** One database on a server. */
 record Database(Server server, String url) {
 
-    private static final Map<Server, List<String>> AUTOMATIC = new EnumMap<>(Server.class);
+    private static final Map<Server, List<String>> AUTOMATIC_SCHEMAS = new EnumMap<>(Server.class);
 
     /** Returns the schema that {@code initialize-schema: always} creates in an empty database. */
     static List<String> automaticSchema(Server server) {
-        return AUTOMATIC.computeIfAbsent(server, unused -> {
+        return AUTOMATIC_SCHEMAS.computeIfAbsent(server, unused -> {
             Database database = server.emptyDatabase();
             AutomaticTables.create(database.dataSource());
             return database.schema();

@@ -193,7 +193,7 @@ class MigrationToolsTests {
     void releasesWithDifferentTablesStartInAnyOrder(@TempDir Path earlier) throws IOException {
         Database database = Server.POSTGRESQL.emptyDatabase();
         Files.writeString(
-                earlier.resolve("R__coordination_tables.sql"), Database.read(Server.POSTGRESQL.scriptOf("0.1")));
+                earlier.resolve("R__coordination_tables.sql"), Database.read(Server.POSTGRESQL.releaseScript("0.1")));
         String earlierRelease = "spring.flyway.locations=classpath:db/migration,filesystem:" + earlier;
 
         migrate(database, FLYWAY, earlierRelease);
@@ -209,7 +209,7 @@ class MigrationToolsTests {
         Database database = server.emptyDatabase();
         for (int minor = 1; minor <= 3; minor++) {
             Files.writeString(
-                    folder.resolve("V" + minor + "__coordination.sql"), Database.read(server.scriptOf("0." + minor)));
+                    folder.resolve("V" + minor + "__coordination.sql"), Database.read(server.releaseScript("0." + minor)));
         }
 
         Flyway.configure()

@@ -87,13 +87,13 @@ class MissingTablesTests {
         Database database = withTables(server, prefix);
         try (ConfigurableApplicationContext started = start(database, prefix)) {
             for (TableUsage usage : usages(started, database, prefix)) {
-                withoutTable(database, prefix, usage);
-                withoutColumn(database, prefix, usage);
+                assertMissingTableIsReported(database, prefix, usage);
+                assertMissingColumnIsReported(database, prefix, usage);
             }
         }
     }
 
-    private static void withoutTable(Database database, String prefix, TableUsage usage) {
+    private static void assertMissingTableIsReported(Database database, String prefix, TableUsage usage) {
         String table = prefix + usage.table();
         database.jdbc().execute("alter table " + table + " rename to away");
         Throwable failure = failureOf(usage);
@@ -102,7 +102,7 @@ class MissingTablesTests {
         assertThat(failure).as(usage.feature()).message().contains(advice(database.server(), prefix, usage.table()));
     }
 
-    private static void withoutColumn(Database database, String prefix, TableUsage usage) {
+    private static void assertMissingColumnIsReported(Database database, String prefix, TableUsage usage) {
         String rename = "alter table " + prefix + usage.table() + " rename column ";
         database.jdbc().execute(rename + usage.column() + " to away");
         Throwable failure = failureOf(usage);
@@ -114,7 +114,7 @@ class MissingTablesTests {
                 .contains(
                         prefix + usage.table(),
                         "lacks a column",
-                        database.server().scriptOfAllTables())
+                        database.server().allTablesScript())
                 .containsIgnoringCase(usage.column())
                 .doesNotContain("Create it", "initialize-schema");
     }
@@ -171,18 +171,18 @@ class MissingTablesTests {
         assertThat(catchThrowable(
                         () -> Shop.start(asGuest, List.of(Shop.class), "coordination.jdbc.initialize-schema=always")))
                 .message()
-                .contains("could not be created. Create it with " + Server.POSTGRESQL.scriptOfAllTables());
+                .contains("could not be created. Create it with " + Server.POSTGRESQL.allTablesScript());
     }
 
     private static String advice(Server server, String prefix, String table) {
         String first = table.split("_")[0];
-        return "table " + prefix + table + " is missing. Create it with " + server.scriptOfAllTables()
+        return "table " + prefix + table + " is missing. Create it with " + server.allTablesScript()
                 + " from the jar of the starter. "
                 + (prefix.equals("shop_") ? "Replace coordination_" + first + " with shop_" + first + " in" : "Or set");
     }
 
     private static Database withTables(Server server, String prefix) {
-        return server.emptyDatabase().run(server.scriptOfAllTables(), sql -> sql.replace("coordination_", prefix));
+        return server.emptyDatabase().run(server.allTablesScript(), sql -> sql.replace("coordination_", prefix));
     }
 
     private static ConfigurableApplicationContext start(Database database, String prefix) {

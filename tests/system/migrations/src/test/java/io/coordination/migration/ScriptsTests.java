@@ -25,7 +25,7 @@ class ScriptsTests {
     @ParameterizedTest
     @EnumSource
     void oneScriptCreatesAllTables(Server server) {
-        assertThat(server.emptyDatabase().run(server.scriptOfAllTables()).schema())
+        assertThat(server.emptyDatabase().run(server.allTablesScript()).schema())
                 .isEqualTo(Database.automaticSchema(server))
                 .contains("coordination_outbox_delivery unique key_id log_position")
                 .anyMatch(line -> line.startsWith("coordination_job state "));
@@ -35,7 +35,7 @@ class ScriptsTests {
     @EnumSource
     void releaseScriptsCreateAllTables(Server server) {
         Database database = server.emptyDatabase();
-        List.of("0.1", "0.2", "0.3").forEach(release -> database.run(server.scriptOf(release)));
+        List.of("0.1", "0.2", "0.3").forEach(release -> database.run(server.releaseScript(release)));
 
         assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
     }
@@ -43,7 +43,7 @@ class ScriptsTests {
     @ParameterizedTest
     @EnumSource
     void oneScriptUpdatesTablesOfRelease02(Server server) throws IOException {
-        Database database = createdBy("0.2", server).run(server.scriptOf("0.3"));
+        Database database = createdBy("0.2", server).run(server.releaseScript("0.3"));
 
         assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
     }
@@ -52,13 +52,13 @@ class ScriptsTests {
     @ParameterizedTest
     @EnumSource
     void tablesOfRelease01GetNoApplicationColumn(Server server) throws IOException {
-        Database database = createdBy("0.1", server).run(server.scriptOf("0.2")).run(server.scriptOf("0.3"));
+        Database database = createdBy("0.1", server).run(server.releaseScript("0.2")).run(server.releaseScript("0.3"));
         List<String> expected = Database.automaticSchema(server).stream()
                 .filter(line -> !line.matches("coordination_(lock|fence|state) application .*"))
                 .toList();
         assertThat(database.schema()).isEqualTo(expected);
 
-        AutomaticTables.create(database.run(server.scriptOfAllTables()).dataSource());
+        AutomaticTables.create(database.run(server.allTablesScript()).dataSource());
         assertThat(database.schema()).isEqualTo(expected);
     }
 
@@ -105,10 +105,10 @@ class ScriptsTests {
         Process client = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (OutputStream input = client.getOutputStream()) {
             for (String script : List.of(
-                    server.scriptOf("0.1"),
-                    server.scriptOf("0.2"),
-                    server.scriptOfAllTables(),
-                    server.scriptOf("0.3"))) {
+                    server.releaseScript("0.1"),
+                    server.releaseScript("0.2"),
+                    server.allTablesScript(),
+                    server.releaseScript("0.3"))) {
                 input.write(new ClassPathResource(script).getContentAsByteArray());
             }
         }

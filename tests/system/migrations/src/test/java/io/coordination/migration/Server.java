@@ -53,11 +53,11 @@ enum Server {
         return new Database(this, create("shop" + DATABASES.incrementAndGet()));
     }
 
-    String scriptOfAllTables() {
+    String allTablesScript() {
         return "io/coordination/jdbc/" + folder() + "/R__coordination_tables.sql";
     }
 
-    String scriptOf(String release) {
+    String releaseScript(String release) {
         return "io/coordination/jdbc/releases/" + folder() + "/" + release + ".sql";
     }
 

@@ -38,7 +38,7 @@ class StatesInRedisTests {
     void emptyTableLeavesStatesInRedis() throws Exception {
         Database database = Server.H2.emptyDatabase();
         Object unused = inRedis("first").replace("order", "1", "", PAID);
-        database.run(Server.H2.scriptOfAllTables());
+        database.run(Server.H2.allTablesScript());
 
         try (ConfigurableApplicationContext started = start(database, "first")) {
             assertThat(started.getBean(SharedStateStore.class).load("order", "1"))
@@ -48,7 +48,7 @@ class StatesInRedisTests {
 
     @Test
     void tableWithStatesStaysInUse() throws Exception {
-        Database database = Server.H2.emptyDatabase().run(Server.H2.scriptOfAllTables());
+        Database database = Server.H2.emptyDatabase().run(Server.H2.allTablesScript());
         try (ConfigurableApplicationContext started = start(database, "second")) {
             Object unused = started.getBean(SharedStateStore.class).replace("order", "1", "", PAID);
         }

@@ -44,8 +44,8 @@ class BankInstance {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         SpringApplication application = new SpringApplication(BankInstance.class);
         application.setWebApplicationType(WebApplicationType.NONE);
-        ConfigurableApplicationContext started = application.run(arguments);
-        Bank bank = started.getBean(Bank.class);
+        ConfigurableApplicationContext context = application.run(arguments);
+        Bank bank = context.getBean(Bank.class);
         for (int i = 0; i < THREADS; i++) {
             Thread teller = new Thread(() -> transferRandomly(bank), "teller-" + i);
             teller.setDaemon(true);
@@ -55,7 +55,7 @@ class BankInstance {
         while (input.readLine() != null) {
             // Without a lease frame, only the guard checks the leases before the commit
             try (Lease lease =
-                    started.getBean(DistributedLockManager.class).acquireAll(List.of(account(0), account(1)))) {
+                    context.getBean(DistributedLockManager.class).acquireAll(List.of(account(0), account(1)))) {
                 bank.report("holds");
                 if (input.readLine() != null) {
                     bank.transferUnder(lease, 0, 1, 1);

@@ -240,11 +240,11 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Waits until both ends of each pair of instances report a link of the given type. */
-    void awaitLinks(LinkType way) {
+    void awaitLinks(LinkType linkType) {
         for (String node : nodes) {
             String expected = nodes.stream()
                     .filter(other -> !other.equals(node))
-                    .map(other -> other + "=" + way)
+                    .map(other -> other + "=" + linkType)
                     .sorted()
                     .collect(Collectors.joining(" "));
             await(node + " has the links " + expected, () -> {

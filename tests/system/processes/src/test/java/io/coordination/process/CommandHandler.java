@@ -30,14 +30,14 @@ final class CommandHandler {
     private final DistributedLockManager locks;
     private final Channel channel;
     private final Ledger ledger;
-    private final Reporter voice;
+    private final Reporter reporter;
     private final LinkedBlockingQueue<String> holderCommands = new LinkedBlockingQueue<>();
 
-    CommandHandler(DistributedLockManager locks, Channel channel, Ledger ledger, Reporter voice) {
+    CommandHandler(DistributedLockManager locks, Channel channel, Ledger ledger, Reporter reporter) {
         this.locks = locks;
         this.channel = channel;
         this.ledger = ledger;
-        this.voice = voice;
+        this.reporter = reporter;
     }
 
     /** Returns when the parent process has closed the input. */
@@ -48,9 +48,9 @@ final class CommandHandler {
             switch (parts[0]) {
                 case "hold" -> new Thread(() -> hold(parts[1]), "holder").start();
                 case "write", "release" -> holderCommands.add(parts[0]);
-                case "links" -> voice.report(Kind.LINKS, links());
-                case "link-types" -> voice.report(Kind.LINKS, linkTypes());
-                default -> voice.report(Kind.BROKEN, "Unknown command: " + command);
+                case "links" -> reporter.report(Kind.LINKS, links());
+                case "link-types" -> reporter.report(Kind.LINKS, linkTypes());
+                default -> reporter.report(Kind.BROKEN, "Unknown command: " + command);
             }
         }
     }
@@ -75,20 +75,20 @@ final class CommandHandler {
         Resource resource = Resource.of(Load.NAME, seat);
         try {
             Lease lease = locks.acquire(resource, locks.optionsFor(resource).withWaitAtMost(Duration.ofSeconds(30)));
-            LeaseSession turn = new LeaseSession(voice, ledger, lease, requestedAt, LEASE_DETAIL);
-            turn.begin();
+            LeaseSession session = new LeaseSession(reporter, ledger, lease, requestedAt, LEASE_DETAIL);
+            session.begin();
             String command = null;
             while (!"release".equals(command)) {
                 command = holderCommands.poll(CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
                 if (command == null) {
-                    turn.reportHeld();
+                    session.reportHeld();
                 } else if (command.equals("write")) {
-                    turn.write();
+                    session.write();
                 }
             }
-            turn.release();
+            session.release();
         } catch (LockNotAcquiredException | InterruptedException e) {
-            voice.report(Kind.BROKEN, "The command to hold " + seat + " has failed: " + e);
+            reporter.report(Kind.BROKEN, "The command to hold " + seat + " has failed: " + e);
         }
     }
 }

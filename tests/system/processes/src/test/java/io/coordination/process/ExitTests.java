@@ -61,10 +61,10 @@ class ExitTests {
         MINIMUM_HOLD(false),
         WITHOUT_A_FRAME(false);
 
-        final boolean freesTheLock;
+        final boolean releasesLock;
 
-        ExitPoint(boolean freesTheLock) {
-            this.freesTheLock = freesTheLock;
+        ExitPoint(boolean releasesLock) {
+            this.releasesLock = releasesLock;
         }
     }
 
@@ -98,7 +98,7 @@ class ExitTests {
 
         assertThat(process.exitValue()).as(Files.readString(log)).isEqualTo(STATUS);
         try (RedisLeaseStore store = new RedisLeaseStore(RealRedis.connections(), prefix, 0)) {
-            assertThat(store.free(List.of(EXPORT))).hasSize(exitPoint.freesTheLock ? 1 : 0);
+            assertThat(store.free(List.of(EXPORT))).hasSize(exitPoint.releasesLock ? 1 : 0);
         }
     }
 

@@ -37,15 +37,15 @@ class ExportingInstance {
     private static final Logger log = LoggerFactory.getLogger(ExportingInstance.class);
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        ApplicationContext started = new SpringApplicationBuilder(ExportingInstance.class)
+        ApplicationContext context = new SpringApplicationBuilder(ExportingInstance.class)
                 .web(WebApplicationType.NONE)
                 .run(arguments);
-        Exports exports = started.getBean(Exports.class);
+        Exports exports = context.getBean(Exports.class);
         for (int i = 0; i < PERMITS; i++) {
             new Thread(() -> exportForever(exports), "exporter-" + i).start();
         }
-        DistributedLockManager locks = started.getBean(DistributedLockManager.class);
-        JdbcTemplate jdbc = started.getBean(JdbcTemplate.class);
+        DistributedLockManager locks = context.getBean(DistributedLockManager.class);
+        JdbcTemplate jdbc = context.getBean(JdbcTemplate.class);
         Resource lock = Resource.named("exports");
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         while (input.readLine() != null) {

@@ -63,7 +63,7 @@ enum Fault {
         }
     },
     /** Drops the traffic in one direction only. */
-    DEAF {
+    ONE_WAY_CUT {
         @Override
         void begin(Cluster cluster, String node, Random random) {
             cluster.wires().silence(randomOtherNode(node, random), node);

@@ -47,8 +47,8 @@ final class HandledMessages {
             }
             Set<String> seen = new HashSet<>();
             cluster.journal().handled(node).stream()
-                    .filter(word -> !seen.add(word))
-                    .forEach(word -> history.addViolation(node + " has handled the message " + word + " twice."));
+                    .filter(message -> !seen.add(message))
+                    .forEach(message -> history.addViolation(node + " has handled the message " + message + " twice."));
         }
         settled = published;
     }

@@ -30,7 +30,7 @@ final class History {
     private final Map<String, Line> refusals = new HashMap<>();
     private final Map<String, Run> lastHolders = new HashMap<>();
     private final Set<String> violations = new LinkedHashSet<>();
-    private final MessageHistory talk = new MessageHistory();
+    private final MessageHistory messages = new MessageHistory();
     private final Progress progress = new Progress();
     private final Set<String> stateVersions = new HashSet<>();
     private long handovers;
@@ -48,7 +48,7 @@ final class History {
             refusals.put(run.node, line);
         }
         if (line.kind() == Kind.SAID || line.kind() == Kind.UNSAID || line.kind() == Kind.HEARD) {
-            talk.add(run, line);
+            messages.add(run, line);
         } else if (line.kind() == Kind.CHANGED && !stateVersions.add(line.detail())) {
             violations.add("Shared state: " + run + " wrote version " + line.detail() + ", which already existed.");
         } else if (line.kind() == Kind.BROKEN) {
@@ -99,11 +99,11 @@ final class History {
         long now = System.nanoTime();
         journal.check(this, accepted());
         checkLeases(now);
-        checkTalk();
+        checkMessages();
     }
 
-    private synchronized void checkTalk() {
-        violations.addAll(talk.violations());
+    private synchronized void checkMessages() {
+        violations.addAll(messages.violations());
     }
 
     private synchronized Map<String, Long> accepted() {
@@ -188,17 +188,17 @@ final class History {
 
     /** Returns the messages that all instances should receive. */
     synchronized Set<String> published() {
-        return talk.published();
+        return messages.published();
     }
 
     /** See {@link MessageHistory#published(long, long)}. */
     synchronized Set<String> published(long from, long until) {
-        return talk.published(from, until);
+        return messages.published(from, until);
     }
 
     /** See {@link MessageHistory#missed}. */
     synchronized Set<String> missed(Run run, long from, long until) {
-        return talk.missed(run, from, until);
+        return messages.missed(run, from, until);
     }
 
     /** Returns the last refused request of an instance, if that request started after the given time. */

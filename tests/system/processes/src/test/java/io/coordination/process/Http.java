@@ -26,7 +26,7 @@ final class Http {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     interface Handler {
-        String respond(List<String> words) throws InterruptedException;
+        String respond(List<String> arguments) throws InterruptedException;
     }
 
     private Http() {}
@@ -44,10 +44,10 @@ final class Http {
      *
      * @throws UncheckedIOException if the call fails at either end or times out
      */
-    static String call(int port, Duration timeout, String... words) throws InterruptedException {
+    static String call(int port, Duration timeout, String... arguments) throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + HOST + ":" + port + "/"))
                 .timeout(timeout)
-                .POST(HttpRequest.BodyPublishers.ofString(String.join("\n", words)))
+                .POST(HttpRequest.BodyPublishers.ofString(String.join("\n", arguments)))
                 .build();
         try {
             HttpResponse<String> response = CLIENT.send(request, HttpResponse.BodyHandlers.ofString());

@@ -16,7 +16,7 @@ class InboxListener {
     }
 
     @CausalListener(topic = "talk", name = "inbox", exactlyOnce = true)
-    void handle(String word) {
-        jdbc.update("insert into handled (node, word) values (?, ?)", node, word);
+    void handle(String message) {
+        jdbc.update("insert into handled (node, word) values (?, ?)", node, message);
     }
 }

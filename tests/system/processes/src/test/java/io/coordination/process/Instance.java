@@ -23,18 +23,18 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class Instance {
 
     public static void main(String[] arguments) throws IOException {
-        Reporter voice = new Reporter(System.out);
+        Reporter reporter = new Reporter(System.out);
         // Log output must not be interleaved with the events reported on standard output
         System.setOut(System.err);
         SpringApplication application = new SpringApplication(Instance.class);
         application.setWebApplicationType(WebApplicationType.NONE);
-        application.addInitializers(context -> context.getBeanFactory().registerSingleton("reporter", voice));
+        application.addInitializers(context -> context.getBeanFactory().registerSingleton("reporter", reporter));
         ConfigurableApplicationContext context = application.run(arguments);
         new CommandHandler(
                         context.getBean(DistributedLockManager.class),
                         context.getBean(Channel.class),
                         context.getBean(Ledger.class),
-                        voice)
+                        reporter)
                 .readCommands(System.in);
         Runtime.getRuntime().halt(1);
     }
@@ -58,9 +58,9 @@ class Instance {
             DistributedLockManager locks,
             BoxOffice boxOffice,
             Ledger ledger,
-            Reporter voice,
+            Reporter reporter,
             @Value("${process.seed}") long seed) {
-        return new Load(locks, boxOffice, ledger, voice, seed);
+        return new Load(locks, boxOffice, ledger, reporter, seed);
     }
 
     @Bean
@@ -70,17 +70,17 @@ class Instance {
     }
 
     @Bean
-    LeaderWorkload leaderWorkload(InstanceCoordinator coordinator, Ledger ledger, Reporter voice) {
-        return new LeaderWorkload(coordinator, ledger, voice);
+    LeaderWorkload leaderWorkload(InstanceCoordinator coordinator, Ledger ledger, Reporter reporter) {
+        return new LeaderWorkload(coordinator, ledger, reporter);
     }
 
     @Bean
     MessageLoad messageLoad(
             CrossInstanceSynchronizer messages,
-            Reporter voice,
+            Reporter reporter,
             @Value("${process.writer}") String writer,
             @Value("${process.seed}") long seed,
             @Value("${process.talk-pause:200}") int maxPauseMillis) {
-        return new MessageLoad(messages, voice, writer, seed, maxPauseMillis);
+        return new MessageLoad(messages, reporter, writer, seed, maxPauseMillis);
     }
 }

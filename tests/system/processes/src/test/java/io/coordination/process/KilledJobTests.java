@@ -135,11 +135,11 @@ class KilledJobTests {
                         .boxed()
                         .toList());
         for (Attempt first : interrupted) {
-            List<Attempt> all =
+            List<Attempt> tickAttempts =
                     attempts(cluster, "attempt where job = ? and tick = ? order by id", RELIABLE, first.tick());
-            assertThat(all).extracting(Attempt::number).containsExactly(1, 2);
+            assertThat(tickAttempts).extracting(Attempt::number).containsExactly(1, 2);
             assertThat(attempts(cluster, "done where job = ? and tick = ?", RELIABLE, first.tick()))
-                    .containsExactly(all.get(1));
+                    .containsExactly(tickAttempts.get(1));
         }
         assertThat(cluster.queryLong("select count(*) - count(distinct tick) from attempt where job = ?", RELIABLE))
                 .as("repeated runs")

@@ -61,7 +61,7 @@ class KilledListenerTests {
                         await("all sales are booked", () -> booked(jdbc).contains(last));
                     }
                 } finally {
-                    end(listener, run);
+                    terminate(listener, run);
                 }
             }
 
@@ -75,7 +75,7 @@ class KilledListenerTests {
     }
 
     /** Stops the first process gracefully, and kills the later ones. */
-    private static void end(Process listener, int run) throws InterruptedException {
+    private static void terminate(Process listener, int run) throws InterruptedException {
         if (run == 0) {
             listener.destroy();
         } else {
@@ -86,20 +86,20 @@ class KilledListenerTests {
 
     /** Publishes probe messages, which are not counted as sales, until the current listener has booked one. */
     private static void awaitListenerJoined(CrossInstanceSynchronizer messages, JdbcTemplate jdbc) {
-        int before = count(jdbc);
+        int before = probeCount(jdbc);
         Awaitility.await("the listener has joined")
                 .atMost(TIMEOUT)
                 // The publisher itself joins only shortly after it has started
                 .ignoreExceptionsInstanceOf(MessageRefusedException.class)
                 .until(() -> {
                     messages.publish("sales", 0);
-                    return count(jdbc) > before;
+                    return probeCount(jdbc) > before;
                 });
     }
 
-    private static int count(JdbcTemplate jdbc) {
-        Integer count = jdbc.queryForObject("select count(*) from booked where number = 0", Integer.class);
-        return count == null ? 0 : count;
+    private static int probeCount(JdbcTemplate jdbc) {
+        Integer probeCount = jdbc.queryForObject("select count(*) from booked where number = 0", Integer.class);
+        return probeCount == null ? 0 : probeCount;
     }
 
     private static List<Integer> booked(JdbcTemplate jdbc) {

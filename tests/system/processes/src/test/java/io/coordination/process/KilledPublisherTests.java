@@ -40,8 +40,8 @@ class KilledPublisherTests {
             jdbc.execute("create table sold (number int not null)");
             jdbc.execute("create table booked (id bigint generated always as identity, number int not null)");
             String database = postgres.getJdbcUrl("postgres", "postgres");
-            ConfigurableApplicationContext books = books(database);
-            try (books) {
+            ConfigurableApplicationContext bookkeeper = bookkeeper(database);
+            try (bookkeeper) {
                 for (int run = 0; run < KILLS; run++) {
                     int target = numbers(jdbc, "sold").size() + SALES_BETWEEN_KILLS;
                     Process seller = seller(database);
@@ -73,7 +73,7 @@ class KilledPublisherTests {
         Awaitility.await(description).atMost(TIMEOUT).until(condition);
     }
 
-    private ConfigurableApplicationContext books(String database) {
+    private ConfigurableApplicationContext bookkeeper(String database) {
         SpringApplication application = new SpringApplication(ListeningInstance.class);
         application.setWebApplicationType(WebApplicationType.NONE);
         return application.run(arguments("books", database).toArray(String[]::new));

@@ -25,44 +25,44 @@ class LeaderWorkload implements LeadershipListener {
 
     private final InstanceCoordinator coordinator;
     private final Ledger ledger;
-    private final Reporter voice;
+    private final Reporter reporter;
 
     /** A lower bound on the time at which any lease was granted. */
     private final long createdAt = System.nanoTime();
 
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private volatile @Nullable LeaseSession turn;
-    private long ending;
+    private volatile @Nullable LeaseSession session;
+    private long releaseStartedAt;
 
-    LeaderWorkload(InstanceCoordinator coordinator, Ledger ledger, Reporter voice) {
+    LeaderWorkload(InstanceCoordinator coordinator, Ledger ledger, Reporter reporter) {
         this.coordinator = coordinator;
         this.ledger = ledger;
-        this.voice = voice;
+        this.reporter = reporter;
     }
 
     @Override
     public void elected(Leadership leadership) {
-        LeaseSession started = new LeaseSession(voice, ledger, leadership.lease(), createdAt, "leads");
+        LeaseSession started = new LeaseSession(reporter, ledger, leadership.lease(), createdAt, "leads");
         started.begin();
-        turn = started;
+        session = started;
     }
 
     @Override
     public void revoked(Leadership leadership) {
-        LeaseSession ended = turn;
+        LeaseSession ended = session;
         if (ended != null) {
-            ending = ended.reportReleasing();
+            releaseStartedAt = ended.reportReleasing();
         }
     }
 
     /** Also called after the lease has been released. */
     @Override
     public void changed(String group, @Nullable Leader leader) {
-        LeaseSession ended = turn;
-        if (ended != null && ending != 0) {
-            ended.reportReleased(ending);
-            turn = null;
-            ending = 0;
+        LeaseSession ended = session;
+        if (ended != null && releaseStartedAt != 0) {
+            ended.reportReleased(releaseStartedAt);
+            session = null;
+            releaseStartedAt = 0;
         }
     }
 
@@ -84,14 +84,14 @@ class LeaderWorkload implements LeadershipListener {
                 write();
             }
         } catch (InterruptedException | RuntimeException failure) {
-            voice.report(Kind.BROKEN, "leader: " + failure);
+            reporter.report(Kind.BROKEN, "leader: " + failure);
         }
     }
 
     private void write() throws InterruptedException {
         try {
             coordinator.<Void, RuntimeException>callAsLeader(GROUP, leadership -> {
-                LeaseSession current = turn;
+                LeaseSession current = session;
                 // The elected callback may not have run yet
                 if (current != null && current.lease().token().equals(leadership.term())) {
                     current.write();

@@ -11,13 +11,13 @@ import org.springframework.transaction.TransactionException;
  * Performs and reports the work done under a lease. It never checks the lease before writing, because rejecting stale
  * writes is the guard's job.
  */
-record LeaseSession(Reporter voice, Ledger ledger, Lease lease, long requestedAt, String details) {
+record LeaseSession(Reporter reporter, Ledger ledger, Lease lease, long requestedAt, String details) {
 
     void begin() {
-        voice.report(Kind.GRANTED, lease, requestedAt, details);
+        reporter.report(Kind.GRANTED, lease, requestedAt, details);
         lease.onLost(loss -> {
             long now = System.nanoTime();
-            voice.report(new Line(
+            reporter.report(new Line(
                     Kind.LOST,
                     lease.resource().key(),
                     lease.token().value(),
@@ -29,43 +29,43 @@ record LeaseSession(Reporter voice, Ledger ledger, Lease lease, long requestedAt
     }
 
     void reportHeld() {
-        voice.report(Kind.HELD, lease, requestedAt, details);
+        reporter.report(Kind.HELD, lease, requestedAt, details);
     }
 
     void write() {
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         try {
             ledger.write(lease);
-            voice.report(Kind.ACCEPTED, lease, began, details);
+            reporter.report(Kind.ACCEPTED, lease, startedAt, details);
         } catch (StaleTokenException stale) {
-            voice.report(Kind.REJECTED, lease, began, details);
+            reporter.report(Kind.REJECTED, lease, startedAt, details);
         } catch (DataAccessException | TransactionException failure) {
-            voice.report(Kind.FAILED, lease, began, String.valueOf(failure.getMessage()));
+            reporter.report(Kind.FAILED, lease, startedAt, String.valueOf(failure.getMessage()));
         }
     }
 
     void release() {
-        long began = reportReleasing();
+        long startedAt = reportReleasing();
         lease.close();
-        reportReleased(began);
+        reportReleased(startedAt);
     }
 
     /** Reports the start of the release and returns its time. The caller must release the lease afterwards. */
     long reportReleasing() {
-        long began = System.nanoTime();
-        voice.report(Kind.RELEASING, lease, began, details);
-        return began;
+        long startedAt = System.nanoTime();
+        reporter.report(Kind.RELEASING, lease, startedAt, details);
+        return startedAt;
     }
 
     /** Reports that the release has completed. */
-    void reportReleased(long began) {
+    void reportReleased(long startedAt) {
         long at = System.nanoTime();
         boolean released = lease.state() == LeaseState.RELEASED;
-        voice.report(new Line(
+        reporter.report(new Line(
                 Kind.RELEASED,
                 lease.resource().key(),
                 lease.token().value(),
-                began,
+                startedAt,
                 at,
                 released ? at + 1 : at,
                 details));

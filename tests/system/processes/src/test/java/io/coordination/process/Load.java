@@ -34,24 +34,24 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
     private final DistributedLockManager locks;
     private final BoxOffice boxOffice;
     private final Ledger ledger;
-    private final Reporter voice;
+    private final Reporter reporter;
     private final long seed;
     private final List<Thread> workers = new ArrayList<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile boolean running;
 
-    Load(DistributedLockManager locks, BoxOffice boxOffice, Ledger ledger, Reporter voice, long seed) {
+    Load(DistributedLockManager locks, BoxOffice boxOffice, Ledger ledger, Reporter reporter, long seed) {
         this.locks = locks;
         this.boxOffice = boxOffice;
         this.ledger = ledger;
-        this.voice = voice;
+        this.reporter = reporter;
         this.seed = seed;
     }
 
     @Override
     public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
         if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC && workers.isEmpty()) {
-            voice.report(Kind.READY, "ready");
+            reporter.report(Kind.READY, "ready");
             for (int i = 0; i < WORKERS; i++) {
                 Random random = new Random(seed + i);
                 boolean annotated = i == 0;
@@ -77,12 +77,12 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
                     }
                 } catch (LockNotAcquiredException refused) {
                     long now = System.nanoTime();
-                    voice.report(
+                    reporter.report(
                             new Line(Kind.REFUSED, seat, 0, requestedAt, now, now, refused.reason() + " " + refused));
                 }
             }
         } catch (InterruptedException | RuntimeException failure) {
-            voice.report(Kind.BROKEN, Thread.currentThread().getName() + " has failed: " + failure);
+            reporter.report(Kind.BROKEN, Thread.currentThread().getName() + " has failed: " + failure);
         }
     }
 
@@ -93,9 +93,9 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
 
     private void acquire(String seat, int hold, long requestedAt) throws InterruptedException {
         Lease lease = locks.acquire(Resource.of(NAME, seat));
-        LeaseSession turn = new LeaseSession(voice, ledger, lease, requestedAt, "acquired");
-        useLease(turn, hold);
-        turn.release();
+        LeaseSession session = new LeaseSession(reporter, ledger, lease, requestedAt, "acquired");
+        useLease(session, hold);
+        session.release();
     }
 
     private void sell(String seat, int hold, long requestedAt) {
@@ -103,27 +103,27 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
         long[] began = {requestedAt};
         try {
             boxOffice.sell(seat, lease -> {
-                LeaseSession turn = new LeaseSession(voice, ledger, lease, requestedAt, "annotated");
-                created.set(turn);
-                useLease(turn, hold);
-                began[0] = turn.reportReleasing();
+                LeaseSession session = new LeaseSession(reporter, ledger, lease, requestedAt, "annotated");
+                created.set(session);
+                useLease(session, hold);
+                began[0] = session.reportReleasing();
             });
         } catch (LeaseLostException lost) {
             // Already reported by the loss listener
         } finally {
-            LeaseSession turn = created.get();
-            if (turn != null) {
-                turn.reportReleased(began[0]);
+            LeaseSession session = created.get();
+            if (session != null) {
+                session.reportReleased(began[0]);
             }
         }
     }
 
-    private void useLease(LeaseSession turn, int hold) {
-        turn.begin();
+    private void useLease(LeaseSession session, int hold) {
+        session.begin();
         pause(hold / 2);
-        turn.write();
+        session.write();
         pause(hold / 2);
-        turn.reportHeld();
+        session.reportHeld();
     }
 
     /** Returns true, without waiting for the full time, if the instance stops. */

@@ -23,7 +23,7 @@ final class MessageHistory {
 
     private final Map<Run, ProcessLog> processLogs = new LinkedHashMap<>();
     private final Map<String, Integer> numbers = new HashMap<>();
-    private final List<BitSet> past = new ArrayList<>();
+    private final List<BitSet> causalPasts = new ArrayList<>();
     private final Map<String, Long> publishedAt = new HashMap<>();
     private final Map<String, Run> publishers = new HashMap<>();
     private final Set<String> receivedElsewhere = new HashSet<>();
@@ -53,8 +53,8 @@ final class MessageHistory {
         boolean progressed = true;
         while (progressed) {
             progressed = false;
-            for (Map.Entry<Run, ProcessLog> each : processLogs.entrySet()) {
-                progressed |= replay(each.getKey(), each.getValue());
+            for (Map.Entry<Run, ProcessLog> entry : processLogs.entrySet()) {
+                progressed |= replay(entry.getKey(), entry.getValue());
             }
         }
     }
@@ -99,10 +99,10 @@ final class MessageHistory {
         for (Event next = processLog.events.peek(); next != null; next = processLog.events.peek()) {
             Integer message = numbers.get(next.message);
             if (next.kind == Kind.SAID) {
-                numbers.put(next.message, past.size());
+                numbers.put(next.message, causalPasts.size());
                 publishers.put(next.message, run);
-                past.add((BitSet) processLog.known.clone());
-                processLog.known.set(past.size() - 1);
+                causalPasts.add((BitSet) processLog.known.clone());
+                processLog.known.set(causalPasts.size() - 1);
             } else if (message == null) {
                 return progressed;
             } else if (next.kind == Kind.HEARD) {
@@ -126,8 +126,8 @@ final class MessageHistory {
             receivedElsewhere.add(text);
         }
         processLog.received.set(message);
-        processLog.pastOfReceived.or(past.get(message));
-        processLog.known.or(past.get(message));
+        processLog.pastOfReceived.or(causalPasts.get(message));
+        processLog.known.or(causalPasts.get(message));
         processLog.known.set(message);
     }
 

@@ -24,16 +24,16 @@ class MessageLoad {
     private static final Logger log = LoggerFactory.getLogger(MessageLoad.class);
 
     private final CrossInstanceSynchronizer messages;
-    private final Reporter voice;
+    private final Reporter reporter;
     private final String writer;
     private final Random random;
     private final int maxPauseMillis;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Thread publisher = new Thread(this::talk, "talker");
 
-    MessageLoad(CrossInstanceSynchronizer messages, Reporter voice, String writer, long seed, int maxPauseMillis) {
+    MessageLoad(CrossInstanceSynchronizer messages, Reporter reporter, String writer, long seed, int maxPauseMillis) {
         this.messages = messages;
-        this.voice = voice;
+        this.reporter = reporter;
         this.writer = writer;
         this.random = new Random(seed);
         this.maxPauseMillis = maxPauseMillis;
@@ -42,7 +42,7 @@ class MessageLoad {
     /** Any message that is published afterwards, here or on another instance, is causally after this one. */
     @CausalListener("talk")
     void onMessage(String text) {
-        voice.report(Kind.HEARD, text);
+        reporter.report(Kind.HEARD, text);
     }
 
     @EventListener
@@ -64,19 +64,19 @@ class MessageLoad {
                 publish(writer + ":" + number);
             }
         } catch (InterruptedException | RuntimeException failure) {
-            voice.report(Kind.BROKEN, "talk: " + failure);
+            reporter.report(Kind.BROKEN, "talk: " + failure);
         }
     }
 
     private void publish(String text) {
         // Report the message before any instance can receive it
-        voice.report(Kind.SAID, text);
+        reporter.report(Kind.SAID, text);
         try {
             Object unused =
                     messages.publish("talk", text, PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
         } catch (MessageRefusedException refused) {
             log.info("The message {} was refused: {}", text, refused.reason());
-            voice.report(Kind.UNSAID, text);
+            reporter.report(Kind.UNSAID, text);
         }
     }
 }

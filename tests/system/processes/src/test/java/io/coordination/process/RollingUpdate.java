@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RollingUpdate {
 
-    private static final Map<Kind, String> WORK = Map.of(
+    private static final Map<Kind, String> WORK_DESCRIPTIONS = Map.of(
             Kind.ACCEPTED, "write under a lock",
             Kind.HEARD, "message from another instance",
             Kind.CHANGED, "change of the shared state");
@@ -50,7 +50,7 @@ final class RollingUpdate {
                     Locale.ROOT,
                     "%.1f s without a %s at %s, while %s restarted in %.1f s",
                     length.toMillis() / 1e3,
-                    WORK.get(work),
+                    WORK_DESCRIPTIONS.get(work),
                     node,
                     replaced,
                     restart.toMillis() / 1e3);
@@ -62,15 +62,15 @@ final class RollingUpdate {
     private final History history;
 
     /** Null for listed instances. */
-    private final @Nullable LinkType way;
+    private final @Nullable LinkType linkType;
 
     private final HandledMessages messages;
     private final MessageLossChecker lossChecker;
 
-    private RollingUpdate(Cluster cluster, @Nullable LinkType way, PrintStream out) {
+    private RollingUpdate(Cluster cluster, @Nullable LinkType linkType, PrintStream out) {
         this.out = out;
         this.cluster = cluster;
-        this.way = way;
+        this.linkType = linkType;
         this.history = cluster.history();
         cluster.awaitProgress(cluster.nodes);
         awaitDiscoveredLinks();
@@ -86,7 +86,7 @@ final class RollingUpdate {
         List<String> names =
                 chosen.stream().filter(argument -> !argument.startsWith("--")).toList();
         List<Store> stores = named(Store.values(), names);
-        List<LinkType> ways = named(LinkType.values(), names);
+        List<LinkType> linkTypes = named(LinkType.values(), names);
         List<String> known = Stream.concat(Stream.of(Store.values()), Stream.of(LinkType.values()))
                 .map(RollingUpdate::name)
                 .toList();
@@ -101,10 +101,10 @@ final class RollingUpdate {
         for (Store store : stores) {
             // Instances on a database or Redis discover each other, unless their release does not support that
             if (store == Store.PEERS || released.name().equals("0.1")) {
-                passed &= passes(released, current, store, null, out);
+                passed &= runAndCheck(released, current, store, null, out);
             } else {
-                for (LinkType way : ways) {
-                    passed &= passes(released, current, store, way, out);
+                for (LinkType linkType : linkTypes) {
+                    passed &= runAndCheck(released, current, store, linkType, out);
                 }
             }
         }
@@ -112,24 +112,24 @@ final class RollingUpdate {
     }
 
     /** Returns the named values, or all values if none is named. */
-    private static <E extends Enum<E>> List<E> named(E[] all, List<String> names) {
+    private static <E extends Enum<E>> List<E> named(E[] values, List<String> names) {
         List<E> named =
-                Stream.of(all).filter(each -> names.contains(name(each))).toList();
-        return named.isEmpty() ? List.of(all) : named;
+                Stream.of(values).filter(value -> names.contains(name(value))).toList();
+        return named.isEmpty() ? List.of(values) : named;
     }
 
     private static String name(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    private static boolean passes(
-            Product released, Product current, Store store, @Nullable LinkType way, PrintStream out) {
-        String name = released.name() + "-" + name(store) + (way == null ? "" : "-" + name(way));
-        try (Cluster cluster = start("update-" + name, store, way, released)) {
-            RollingUpdate update = new RollingUpdate(cluster, way, out);
+    private static boolean runAndCheck(
+            Product released, Product current, Store store, @Nullable LinkType linkType, PrintStream out) {
+        String name = released.name() + "-" + name(store) + (linkType == null ? "" : "-" + name(linkType));
+        try (Cluster cluster = start("update-" + name, store, linkType, released)) {
+            RollingUpdate update = new RollingUpdate(cluster, linkType, out);
             boolean passed = true;
             for (Product next : List.of(current, released)) {
-                passed &= update.passes(name + " to " + next.name(), next);
+                passed &= update.runAndCheck(name + " to " + next.name(), next);
             }
             return passed;
         } catch (IllegalStateException stuck) {
@@ -138,22 +138,22 @@ final class RollingUpdate {
         }
     }
 
-    private static Cluster start(String name, Store store, @Nullable LinkType way, Product released) {
+    private static Cluster start(String name, Store store, @Nullable LinkType linkType, Product released) {
         List<String> arguments = new ArrayList<>(List.of(
                 "--spring.application.name=update",
                 "--coordination.jdbc.initialize-schema=always",
                 "--spring.main.sources=" + InboxListener.class.getName() + "," + StateLoad.class.getName()));
-        if (way == null) {
+        if (linkType == null) {
             return new Cluster(name, 1, store, released, arguments.toArray(String[]::new));
         }
-        arguments.add("--coordination.peers.direct=" + (way == LinkType.DIRECT));
+        arguments.add("--coordination.peers.direct=" + (linkType == LinkType.DIRECT));
         // About 40 messages per second from each instance, so that every start and stop overlaps with some
         arguments.add("--process.talk-pause=50");
         return Cluster.ofDiscovered(name, Cluster.NODES.size(), store, released, arguments.toArray(String[]::new));
     }
 
     /** Runs one update, and prints its result. */
-    private boolean passes(String title, Product next) {
+    private boolean runAndCheck(String title, Product next) {
         int known = history.violations().size();
         String details = "";
         long began = System.nanoTime();
@@ -167,7 +167,7 @@ final class RollingUpdate {
                     .filter(pause -> !pause.isExplained())
                     .forEach(pause ->
                             history.addViolation("The pause is longer than the restart explains: " + pause + "."));
-            if (way != null) {
+            if (linkType != null) {
                 cluster.nodes.forEach(lossChecker::awaitAll);
             }
             messages.check();
@@ -189,7 +189,7 @@ final class RollingUpdate {
 
     private List<Pause> replace(String replaced, Product next) {
         Child stopping = cluster.child(replaced);
-        if (way != null) {
+        if (linkType != null) {
             lossChecker.awaitAll(replaced);
         }
         Progress progress = history.progress();
@@ -201,15 +201,15 @@ final class RollingUpdate {
         long ready = System.nanoTime();
         List<Pause> pauses = new ArrayList<>();
         for (String node : cluster.nodes) {
-            for (Kind kind : WORK.keySet()) {
+            for (Kind kind : WORK_DESCRIPTIONS.keySet()) {
                 cluster.await(
-                        "a " + WORK.get(kind) + " at " + node + " after " + replaced + " started with " + next.name(),
+                        "a " + WORK_DESCRIPTIONS.get(kind) + " at " + node + " after " + replaced + " started with " + next.name(),
                         () -> progress.hasReported(node, kind, ready));
                 pauses.add(new Pause(
                         node, kind, progress.longestPause(node, kind), replaced, Duration.ofNanos(ready - began)));
             }
         }
-        if (way != null) {
+        if (linkType != null) {
             lossChecker.checkStopped(stopping);
         }
         awaitDiscoveredLinks();
@@ -217,8 +217,8 @@ final class RollingUpdate {
     }
 
     private void awaitDiscoveredLinks() {
-        if (way != null) {
-            cluster.awaitLinks(way);
+        if (linkType != null) {
+            cluster.awaitLinks(linkType);
         }
     }
 }

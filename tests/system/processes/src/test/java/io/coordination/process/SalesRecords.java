@@ -66,11 +66,11 @@ final class SalesRecords {
         jdbc.execute(TABLES);
     }
 
-    void faultBegan(ServerFault fault, String node) {
+    void recordFaultStart(ServerFault fault, String node) {
         jdbc.update("insert into fault (kind, node) values (?, ?)", fault.name(), node);
     }
 
-    void faultEnds(String node) {
+    void recordFaultEnd(String node) {
         jdbc.update("update fault set ended = clock_timestamp() where node = ? and ended is null", node);
     }
 

@@ -56,7 +56,7 @@ class SchedulingInstance {
     }
 
     public static void main(String[] arguments) throws IOException {
-        OrderingInstance.start(arguments, SchedulingInstance.class, DistantRedis.class)
+        OrderingInstance.start(arguments, SchedulingInstance.class, DelayedRedisConfiguration.class)
                 .getBean(JdbcTemplate.class)
                 .update("insert into event values ('ready')");
         OrderingInstance.forEachLine(lines::release);
@@ -117,7 +117,7 @@ class SchedulingInstance {
 
     /** Delays each request to Redis, as {@link DelayedSockets} does for PostgreSQL. */
     @ConditionalOnProperty("process.redis")
-    static class DistantRedis {
+    static class DelayedRedisConfiguration {
 
         @Bean
         LettuceConnectionFactory redis(@Value("${process.redis}") int port) {

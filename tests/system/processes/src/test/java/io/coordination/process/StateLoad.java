@@ -30,14 +30,14 @@ class StateLoad {
     private static final int MAX_PAUSE_MILLIS = 200;
 
     private final AtomicStateManager<Light, String> lamp;
-    private final Reporter voice;
+    private final Reporter reporter;
     private final Random random;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Thread worker = new Thread(this::work, "state");
 
-    StateLoad(SharedStates states, Reporter voice, @Value("${process.seed}") long seed) {
+    StateLoad(SharedStates states, Reporter reporter, @Value("${process.seed}") long seed) {
         this.lamp = states.of(DEFINITION, "hall");
-        this.voice = voice;
+        this.reporter = reporter;
         this.random = new Random(seed);
     }
 
@@ -58,11 +58,11 @@ class StateLoad {
             while (!stopped.await(random.nextInt(MAX_PAUSE_MILLIS), TimeUnit.MILLISECONDS)) {
                 TransitionResult<Light> result = lamp.fire("press");
                 if (result.isDone()) {
-                    voice.report(Kind.CHANGED, String.valueOf(result.version()));
+                    reporter.report(Kind.CHANGED, String.valueOf(result.version()));
                 }
             }
         } catch (InterruptedException | RuntimeException failure) {
-            voice.report(Kind.BROKEN, "state: " + failure);
+            reporter.report(Kind.BROKEN, "state: " + failure);
         }
     }
 }

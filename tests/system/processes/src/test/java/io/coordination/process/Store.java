@@ -37,13 +37,13 @@ enum Store {
      */
     Journal journal(Path log) {
         return switch (this) {
-            case PEERS, POSTGRESQL, REDIS -> inPostgres(log);
+            case PEERS, POSTGRESQL, REDIS -> startPostgres(log);
             case MARIADB -> new Journal(MariaDb.start().getUrl(), () -> {});
-            case H2 -> inH2();
+            case H2 -> startH2();
         };
     }
 
-    private static Journal inPostgres(Path log) {
+    private static Journal startPostgres(Path log) {
         try {
             EmbeddedPostgres postgres = EmbeddedPostgres.builder()
                     .setServerConfig("fsync", "off")
@@ -57,7 +57,7 @@ enum Store {
         }
     }
 
-    private static Journal inH2() {
+    private static Journal startH2() {
         try {
             Server server =
                     Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();

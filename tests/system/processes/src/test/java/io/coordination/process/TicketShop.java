@@ -53,11 +53,11 @@ final class TicketShop implements AutoCloseable {
 
     void begin(ServerFault fault, TicketServer server) throws IOException, InterruptedException {
         fault.begin(server);
-        records.faultBegan(fault, server.node());
+        records.recordFaultStart(fault, server.node());
     }
 
     void end(ServerFault fault, TicketServer server) throws IOException, InterruptedException {
-        records.faultEnds(server.node());
+        records.recordFaultEnd(server.node());
         fault.end(server);
     }
 

@@ -42,13 +42,13 @@ class StompJsTests {
                             "RECEIPT 1")
                     .contains("MESSAGE /coordination/echo 1 \"\u00fcber \ud83d\ude00\\u0000 all\"")
                     .contains("DISCONNECTED");
-            TestEnd end = hub.nextEnd();
+            TestEndpoint end = hub.nextEnd();
             assertThat(end.next()).isEqualTo(new Frame.Hello(Greeting.of(Map.of("node", "js"))));
             assertThat(end.next()).isEqualTo(new Frame.Proof(""));
-            assertThat(end.next()).isEqualTo(TestEnd.message(0, "tell", "x"));
-            assertThat(end.next()).isEqualTo(TestEnd.message(1, "echo", "\u00fcber \ud83d\ude00\0 all"));
+            assertThat(end.next()).isEqualTo(TestEndpoint.message(0, "tell", "x"));
+            assertThat(end.next()).isEqualTo(TestEndpoint.message(1, "echo", "\u00fcber \ud83d\ude00\0 all"));
             assertThat(end.next()).isEqualTo(new Frame.Acknowledged(1));
-            assertThat(end.end()).isEqualTo("the other end disconnected");
+            assertThat(end.closeReason()).isEqualTo("the other end disconnected");
             assertThat(end.violations).isEmpty();
         }
     }

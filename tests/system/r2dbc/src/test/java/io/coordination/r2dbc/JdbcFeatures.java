@@ -12,9 +12,9 @@ final class JdbcFeatures {
 
     private JdbcFeatures() {}
 
-    record Guarded(JdbcFencingGuard guard) {}
+    record FencingGuardUser(JdbcFencingGuard guard) {}
 
-    record Shared(SharedStates states) {}
+    record SharedStatesUser(SharedStates states) {}
 
     static class ExactlyOnce {
 

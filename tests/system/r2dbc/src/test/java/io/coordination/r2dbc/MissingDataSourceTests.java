@@ -23,8 +23,8 @@ class MissingDataSourceTests {
     @ParameterizedTest
     @ValueSource(
             classes = {
-                JdbcFeatures.Guarded.class,
-                JdbcFeatures.Shared.class,
+                JdbcFeatures.FencingGuardUser.class,
+                JdbcFeatures.SharedStatesUser.class,
                 JdbcFeatures.ExactlyOnce.class,
                 JdbcFeatures.Durable.class
             })

@@ -28,7 +28,7 @@ import reactor.core.publisher.Mono;
 class WithStarterJdbcTests {
 
     /** The beans that the error messages in {@link MissingDataSourceTests} recommend. */
-    static class Advice {
+    static class RecommendedBeans {
 
         @Bean
         DataSource dataSource(Environment environment) {
@@ -54,9 +54,9 @@ class WithStarterJdbcTests {
         try (ConfigurableApplicationContext bank = Bank.at(
                         database.r2dbcUrl(), "bank.jdbc-url=" + database.jdbcUrl(), JdbcFeatures.DURABLE_TOPIC)
                 .sources(
-                        Advice.class,
-                        JdbcFeatures.Guarded.class,
-                        JdbcFeatures.Shared.class,
+                        RecommendedBeans.class,
+                        JdbcFeatures.FencingGuardUser.class,
+                        JdbcFeatures.SharedStatesUser.class,
                         JdbcFeatures.ExactlyOnce.class,
                         JdbcFeatures.Durable.class)
                 .run()) {

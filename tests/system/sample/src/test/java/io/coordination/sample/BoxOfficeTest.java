@@ -8,10 +8,10 @@ import org.springframework.boot.resttestclient.autoconfigure.AutoConfigureRestTe
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.context.ContextConfiguration;
 
-/** Starts three instances with {@link Trio}, and injects an HTTP client for the first one. */
+/** Starts three instances with {@link BoxOfficeCluster}, and injects an HTTP client for the first one. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.DEFINED_PORT)
-@ContextConfiguration(initializers = Trio.class)
+@ContextConfiguration(initializers = BoxOfficeCluster.class)
 @AutoConfigureRestTestClient
 public @interface BoxOfficeTest {}

@@ -25,11 +25,11 @@ class RedisTests {
     RestTestClient http;
 
     @Autowired
-    Trio trio;
+    BoxOfficeCluster cluster;
 
     @DynamicPropertySource
     static void redis(DynamicPropertyRegistry properties) throws IOException {
-        int port = Trio.FREE.next();
+        int port = BoxOfficeCluster.FREE_PORTS.next();
         server = new RedisServer(port);
         server.start();
         properties.add("spring.data.redis.port", () -> port);
@@ -45,7 +45,7 @@ class RedisTests {
 
     @Test
     void lockedRushSellsEverySeatOnce() {
-        assertThat(trio.instance("box-b").getBean(CoordinationNode.class).store())
+        assertThat(cluster.instance("box-b").getBean(CoordinationNode.class).store())
                 .isEqualTo("redis");
         LockedRush.assertSellsEverySeatOnce(http);
     }

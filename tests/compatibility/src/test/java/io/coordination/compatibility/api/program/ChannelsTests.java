@@ -42,21 +42,21 @@ class ChannelsTests {
 
     @Test
     void instancesExchangeMessageBodies() {
-        PeerChannel one = cluster.channel(Cluster.ONE);
-        PeerChannel two = cluster.channel(Cluster.TWO);
+        PeerChannel first = cluster.channel(Cluster.ONE);
+        PeerChannel second = cluster.channel(Cluster.TWO);
         List<String> received = new ArrayList<>();
         List<Resource> woken = new ArrayList<>();
         List<MemberChange> changes = new ArrayList<>();
         Channel.Receiver receiver = (from, body) -> received.add(from + ": " + new String(body.bytes(), UTF_8));
-        two.receive(NEWS, receiver);
-        SharedWakeUps.over(two, Cluster.TWO).subscribe(woken::add);
-        SharedWakeUps wakeUps = SharedWakeUps.over(one, Cluster.ONE);
-        Channel.Subscription subscription = one.watch(changes::add);
-        one.start();
-        two.start();
+        second.receive(NEWS, receiver);
+        SharedWakeUps.over(second, Cluster.TWO).subscribe(woken::add);
+        SharedWakeUps wakeUps = SharedWakeUps.over(first, Cluster.ONE);
+        Channel.Subscription subscription = first.watch(changes::add);
+        first.start();
+        second.start();
         cluster.time.advance(Duration.ofSeconds(5));
 
-        assertThat(send(one, "sold")).isTrue();
+        assertThat(send(first, "sold")).isTrue();
         wakeUps.free(Resource.named("seat"));
         cluster.time.advance(Duration.ofSeconds(1));
         subscription.close();
@@ -67,7 +67,7 @@ class ChannelsTests {
         assertThat(change).isEqualTo(new MemberChange(change.before(), change.now()));
         assertThat(change.linked()).isEqualTo(Cluster.TWO);
         assertThat(change.unlinked()).isNull();
-        Member member = one.members().stream()
+        Member member = first.members().stream()
                 .filter(candidate -> candidate.node().equals(Cluster.TWO.nodeId()))
                 .findFirst()
                 .orElseThrow();
@@ -82,19 +82,19 @@ class ChannelsTests {
                         member.sameGroup(),
                         member.problem()));
         assertThat(member.linked()).isEqualTo(Cluster.TWO);
-        assertThat(one.waiting(Lane.CONTROL)).isZero();
-        one.refused(Cause.ORIGIN, "it came from a browser", "10.0.0.7");
-        ChannelCounts counts = one.counts();
+        assertThat(first.waiting(Lane.CONTROL)).isZero();
+        first.refused(Cause.ORIGIN, "it came from a browser", "10.0.0.7");
+        ChannelCounts counts = first.counts();
         assertThat(counts.opened()).isOne();
         assertThat(counts.refused(Cause.ORIGIN)).isOne();
         assertThat(counts.dropped(Lane.DATA)).isZero();
         assertThat(counts.dialFailures()).isZero();
 
-        two.close();
+        second.close();
         cluster.time.advance(Duration.ofSeconds(5));
-        assertThat(one.members()).extracting(Member::state).contains(MemberState.GONE);
-        assertThat(one.counts().dialFailures()).isPositive();
-        one.close();
+        assertThat(first.members()).extracting(Member::state).contains(MemberState.GONE);
+        assertThat(first.counts().dialFailures()).isPositive();
+        first.close();
     }
 
     private static boolean send(Channel channel, String text) {
@@ -123,11 +123,11 @@ class ChannelsTests {
                 new Frame.Refused("late"));
         RecordingListener acceptorSide = new RecordingListener();
         RecordingListener dialerSide = new RecordingListener();
-        try (Transport two = cluster.network.transport("two");
-                Transport one = cluster.network.transport("one")) {
+        try (Transport second = cluster.network.transport("two");
+                Transport first = cluster.network.transport("one")) {
             Transport.Acceptor acceptor = () -> acceptorSide;
-            two.listen(acceptor);
-            one.dial(InMemoryNetwork.address("two"), dialerSide);
+            second.listen(acceptor);
+            first.dial(InMemoryNetwork.address("two"), dialerSide);
             cluster.time.advance(Duration.ofSeconds(1));
             dialerSide.pipe.write(frames, () -> dialerSide.lines.add("written"));
             cluster.time.advance(Duration.ofSeconds(1));

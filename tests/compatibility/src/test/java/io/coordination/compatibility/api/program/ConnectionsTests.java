@@ -51,23 +51,23 @@ class ConnectionsTests {
     @Test
     void allInstancesSeeAllConnections() throws InterruptedException {
         List<String> updates = new ArrayList<>();
-        ConnectionStateSynchronizer one = start(Cluster.ONE);
-        ConnectionStateSynchronizer two = start(Cluster.TWO);
+        ConnectionStateSynchronizer first = start(Cluster.ONE);
+        ConnectionStateSynchronizer second = start(Cluster.TWO);
         cluster.time.advance(Duration.ofSeconds(10));
-        ConnectionStateSynchronizer.Subscription subscription = two.watch(status -> updates.add(describe(status)));
+        ConnectionStateSynchronizer.Subscription subscription = second.watch(status -> updates.add(describe(status)));
 
-        AtomicStateManager<ConnectionState, Void> bank = one.register("bank");
-        one.register("printer", ConnectionState.definition("printer")).transitionTo(ConnectionState.CONNECTING);
+        AtomicStateManager<ConnectionState, Void> bank = first.register("bank");
+        first.register("printer", ConnectionState.definition("printer")).transitionTo(ConnectionState.CONNECTING);
         bank.transitionTo(ConnectionState.CONNECTING);
         bank.transitionTo(ConnectionState.CONNECTED);
         cluster.time.advance(Duration.ofSeconds(1));
         subscription.close();
 
         assertThat(updates).contains("one bank connected");
-        assertThat(two.connections())
+        assertThat(second.connections())
                 .extracting(ConnectionStatus::name)
                 .contains("bank", "printer", ConnectionStateSynchronizer.INSTANCES);
-        assertThat(two.connections())
+        assertThat(second.connections())
                 .allSatisfy(status -> assertThat(status)
                         .isEqualTo(new ConnectionStatus(
                                 status.owner(),
@@ -76,8 +76,8 @@ class ConnectionsTests {
                                 status.version(),
                                 status.age(),
                                 status.isSuspected())));
-        one.close();
-        two.close();
+        first.close();
+        second.close();
         managers.close();
     }
 

@@ -39,10 +39,10 @@ class ElectionsTests {
             .scheduler(cluster.time)
             .executor(cluster.workers)
             .build();
-    private final PeerChannel oneChannel = cluster.channel(Cluster.ONE);
-    private final PeerChannel twoChannel = cluster.channel(Cluster.TWO);
-    private final InstanceCoordinator one = coordinator(Cluster.ONE, oneChannel, 1);
-    private final InstanceCoordinator two = coordinator(Cluster.TWO, twoChannel, 2);
+    private final PeerChannel firstChannel = cluster.channel(Cluster.ONE);
+    private final PeerChannel secondChannel = cluster.channel(Cluster.TWO);
+    private final InstanceCoordinator first = coordinator(Cluster.ONE, firstChannel, 1);
+    private final InstanceCoordinator second = coordinator(Cluster.TWO, secondChannel, 2);
 
     private InstanceCoordinator coordinator(ProcessId self, PeerChannel channel, int priority) {
         return new CoordinatorBuilder(self, locks)
@@ -61,7 +61,7 @@ class ElectionsTests {
 
     @Test
     void highestPriorityInstanceLeadsAndHandsOver() throws Exception {
-        InstanceCoordinator.Subscription subscription = two.watch(new LeadershipListener() {
+        InstanceCoordinator.Subscription subscription = second.watch(new LeadershipListener() {
             @Override
             public void elected(Leadership leadership) {
                 log.add("elected with " + leadership.lease().resource().key());
@@ -77,38 +77,38 @@ class ElectionsTests {
                 log.add("changed " + group);
             }
         });
-        one.start();
-        two.start();
-        oneChannel.start();
-        twoChannel.start();
+        first.start();
+        second.start();
+        firstChannel.start();
+        secondChannel.start();
         advanceTime();
 
-        assertThat(two.isLeader(EXPIRY)).isTrue();
+        assertThat(second.isLeader(EXPIRY)).isTrue();
         LeaderBody<String, RuntimeException> expire = leadership -> {
             leadership.ensureHeld();
             return leadership.group() + " " + leadership.isHeld();
         };
-        assertThat(two.callAsLeader(EXPIRY, expire)).isEqualTo("expiry true");
+        assertThat(second.callAsLeader(EXPIRY, expire)).isEqualTo("expiry true");
         assertThatExceptionOfType(NotLeaderException.class)
-                .isThrownBy(() -> one.callAsLeader(EXPIRY, expire))
+                .isThrownBy(() -> first.callAsLeader(EXPIRY, expire))
                 .satisfies(notLeader -> assertThat(notLeader.group()).isEqualTo(EXPIRY));
-        Leadership leadership = two.leadership(EXPIRY).orElseThrow();
-        Leader leader = two.status(EXPIRY).leader();
+        Leadership leadership = second.leadership(EXPIRY).orElseThrow();
+        Leader leader = second.status(EXPIRY).leader();
         assertThat(leader).isEqualTo(new Leader(Cluster.TWO, leadership.term()));
         assertThat(leader.process() + " " + leader.term()).isEqualTo(Cluster.TWO + " " + leadership.term());
-        assertCopyIsEqual(two.groups().get(0));
+        assertCopyIsEqual(second.groups().get(0));
 
-        two.handOver(EXPIRY, Cluster.ONE.nodeId());
+        second.handOver(EXPIRY, Cluster.ONE.nodeId());
         advanceTime();
-        assertThat(one.isLeader(EXPIRY)).isTrue();
-        one.stepDown(EXPIRY);
+        assertThat(first.isLeader(EXPIRY)).isTrue();
+        first.stepDown(EXPIRY);
         advanceTime();
         subscription.close();
-        one.shutDown();
-        two.shutDown();
+        first.shutDown();
+        second.shutDown();
         advanceTime();
-        one.close();
-        two.close();
+        first.close();
+        second.close();
 
         assertThat(log)
                 .contains(

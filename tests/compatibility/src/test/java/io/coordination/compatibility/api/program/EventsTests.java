@@ -107,9 +107,9 @@ class EventsTests {
 
     @Test
     void subscribersCanBeCollected() {
-        List<Subscriber<?>> all = new ArrayList<>();
-        SubscriberRegistry registry = all::add;
+        List<Subscriber<?>> subscribers = new ArrayList<>();
+        SubscriberRegistry registry = subscribers::add;
         registry.add(Subscriber.of("seats", String.class, message -> {}));
-        assertThat(all).hasSize(1);
+        assertThat(subscribers).hasSize(1);
     }
 }

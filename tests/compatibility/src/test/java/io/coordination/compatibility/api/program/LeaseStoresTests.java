@@ -183,7 +183,7 @@ class LeaseStoresTests {
     }
 
     @Test
-    void everyStoreAnswerHasAType() {
+    void everyStoreResponseHasItsOwnType() {
         LocalLeaseStore store = new LocalLeaseStore(time);
         Moment now = time.now();
         Holder holder = new Holder(SELF, "main");
@@ -247,7 +247,7 @@ class LeaseStoresTests {
     }
 
     @Test
-    void wakeUpsTravelAsText() {
+    void wakeUpsAreSentAsText() {
         List<String> sent = new ArrayList<>();
         SharedWakeUps wakeUps = new SharedWakeUps(SELF, sent::add);
         List<Resource> woken = new ArrayList<>();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class LocksTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
-    private static final LockOptions ONCE = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
+    private static final LockOptions NO_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
 
     private final DistributedLockManager locks = DistributedLockManager.inThisJvm();
 
@@ -47,15 +47,15 @@ class LocksTests {
             assertThat(lease.resource()).isEqualTo(SEAT);
             assertThat(lease.state()).isEqualTo(LeaseState.HELD);
             assertThat(lease.remaining()).isPositive();
-            assertThat(locks.tryAcquire(SEAT, ONCE)).isEmpty();
+            assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isEmpty();
             assertThatExceptionOfType(LockNotAcquiredException.class)
-                    .isThrownBy(() -> locks.acquire(SEAT, ONCE))
+                    .isThrownBy(() -> locks.acquire(SEAT, NO_WAIT))
                     .satisfies(busy -> {
                         assertThat(busy.resource()).isEqualTo(SEAT);
                         assertThat(busy.reason()).isEqualTo(LockNotAcquiredException.Reason.BUSY);
                     });
         }
-        assertThat(locks.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isPresent();
     }
 
     @Test
@@ -67,18 +67,18 @@ class LocksTests {
             return locks.current().orElseThrow().token();
         };
         locks.run(SEAT, recordToken);
-        locks.run(SEAT, ONCE, recordToken);
-        tokens.add(locks.call(SEAT, ONCE, readToken));
-        tokens.add(locks.callAsync(SEAT, ONCE, lease -> CompletableFuture.completedFuture(lease.token()))
+        locks.run(SEAT, NO_WAIT, recordToken);
+        tokens.add(locks.call(SEAT, NO_WAIT, readToken));
+        tokens.add(locks.callAsync(SEAT, NO_WAIT, lease -> CompletableFuture.completedFuture(lease.token()))
                 .join());
         assertThat(tokens).isSorted().doesNotHaveDuplicates();
         assertThat(tokens.get(0)).isEqualTo(new FencingToken(tokens.get(0).value()));
         assertThat(tokens.get(0).compareTo(tokens.get(1))).isNegative();
         assertThat(tokens.get(0).value() % FencingToken.BLOCK).isZero();
 
-        Lease outer = locks.acquireAsync(SEAT, ONCE).join();
+        Lease outer = locks.acquireAsync(SEAT, NO_WAIT).join();
         LeaseFrame frame = outer.enter();
-        locks.acquire(SEAT, ONCE).close();
+        locks.acquire(SEAT, NO_WAIT).close();
         frame.close();
         Lease second = outer.reenter();
         outer.close();

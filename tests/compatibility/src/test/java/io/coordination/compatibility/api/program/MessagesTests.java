@@ -46,10 +46,10 @@ class MessagesTests {
     private final Cluster cluster = new Cluster();
     private final List<DeadLetter> deadLetters = new ArrayList<>();
     private final RecordingObserver observer = new RecordingObserver();
-    private final PeerChannel oneChannel = cluster.channel(Cluster.ONE);
-    private final PeerChannel twoChannel = cluster.channel(Cluster.TWO);
-    private final CrossInstanceSynchronizer one = messages(Cluster.ONE, oneChannel);
-    private final CrossInstanceSynchronizer two = messages(Cluster.TWO, twoChannel);
+    private final PeerChannel senderChannel = cluster.channel(Cluster.ONE);
+    private final PeerChannel receiverChannel = cluster.channel(Cluster.TWO);
+    private final CrossInstanceSynchronizer sender = messages(Cluster.ONE, senderChannel);
+    private final CrossInstanceSynchronizer receiver = messages(Cluster.TWO, receiverChannel);
 
     private CrossInstanceSynchronizer messages(ProcessId self, PeerChannel channel) {
         DeadLetters letters = deadLetters::add;
@@ -66,19 +66,19 @@ class MessagesTests {
     }
 
     private void start() {
-        one.start();
-        two.start();
-        oneChannel.start();
-        twoChannel.start();
+        sender.start();
+        receiver.start();
+        senderChannel.start();
+        receiverChannel.start();
         cluster.time.advance(SECOND.multipliedBy(10));
     }
 
     @AfterEach
     void close() {
-        one.close();
-        two.close();
-        oneChannel.close();
-        twoChannel.close();
+        sender.close();
+        receiver.close();
+        senderChannel.close();
+        receiverChannel.close();
     }
 
     private static final class TextCodec implements PayloadCodec {
@@ -139,14 +139,14 @@ class MessagesTests {
     @Test
     void publishedMessagesAreHandledByOtherInstances() {
         Board board = new Board();
-        CrossInstanceSynchronizer.Subscription subscription = two.subscribe(Subscriber.of("seats", String.class, board)
+        CrossInstanceSynchronizer.Subscription subscription = receiver.subscribe(Subscriber.of("seats", String.class, board)
                 .withName("board")
                 .withOptions(SubscriberOptions.defaults().withInbox(new InMemoryInbox()))
                 .withTransfer(String.class, board));
         start();
 
-        CompletionStage<MessageId> handled = one.publish("seats", "A-12", NO_WAIT.withGuarantee(Guarantee.HANDLED));
-        CompletionStage<MessageId> accepted = one.publish("seats", "A-13");
+        CompletionStage<MessageId> handled = sender.publish("seats", "A-12", NO_WAIT.withGuarantee(Guarantee.HANDLED));
+        CompletionStage<MessageId> accepted = sender.publish("seats", "A-13");
         cluster.time.advance(SECOND);
 
         assertThat(board.sold).containsExactly("A-12", "A-13");
@@ -164,7 +164,7 @@ class MessagesTests {
                         first.toPrevious()));
         assertThat(first.order(board.messages.get(1))).isEqualTo(ClockOrder.BEFORE);
         assertThat(observer.lines).contains("joined", "published seats", "handled board");
-        assertCopyIsEqual(two.status());
+        assertCopyIsEqual(receiver.status());
         subscription.close();
     }
 
@@ -204,12 +204,12 @@ class MessagesTests {
 
     @Test
     void unhandledMessageBecomesDeadLetter() {
-        two.subscribe(Subscriber.of("seats", String.class, message -> {
+        receiver.subscribe(Subscriber.of("seats", String.class, message -> {
                     throw new IllegalStateException("no such seat");
                 })
                 .withOptions(SubscriberOptions.defaults().withAttempts(1)));
         start();
-        one.publish("seats", "Z-99", NO_WAIT);
+        sender.publish("seats", "Z-99", NO_WAIT);
         cluster.time.advance(SECOND);
 
         DeadLetter letter = deadLetters.get(0);
@@ -230,16 +230,16 @@ class MessagesTests {
     @Test
     void publisherIsNotifiedOfFailures() {
         assertThatExceptionOfType(MessageRefusedException.class)
-                .isThrownBy(() -> one.publish("seats", "early", NO_WAIT))
+                .isThrownBy(() -> sender.publish("seats", "early", NO_WAIT))
                 .satisfies(early -> assertThat(early.reason()).isEqualTo(MessageRefusedException.Reason.NOT_JOINED));
-        two.subscribe(Subscriber.of("seats", String.class, message -> {
+        receiver.subscribe(Subscriber.of("seats", String.class, message -> {
             throw new IllegalStateException("not yet");
         }));
         start();
         PublishOptions shortConfirmation =
                 NO_WAIT.withGuarantee(Guarantee.HANDLED).withConfirmWithin(Duration.ofMillis(10));
 
-        var unconfirmed = one.publish("seats", "A-12", shortConfirmation).toCompletableFuture();
+        var unconfirmed = sender.publish("seats", "A-12", shortConfirmation).toCompletableFuture();
         cluster.time.advance(SECOND);
 
         assertThatExceptionOfType(CompletionException.class)

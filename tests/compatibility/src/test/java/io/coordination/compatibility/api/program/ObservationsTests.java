@@ -106,7 +106,7 @@ class ObservationsTests {
         }
     }
 
-    private static final class Times implements TurnTimes {
+    private static final class RecordingTurnTimes implements TurnTimes {
 
         private final List<String> log = new CopyOnWriteArrayList<>();
 
@@ -141,7 +141,7 @@ class ObservationsTests {
             }
         });
         OperationObservationConvention convention = new ShopConvention();
-        Times times = new Times();
+        RecordingTurnTimes times = new RecordingTurnTimes();
         LayeredSurroundings surroundings = new LayeredSurroundings(List.of(
                 new ObservedOperations("purchases", OperationOptions.defaults(), () -> registry, convention, times),
                 new LogKeys(),

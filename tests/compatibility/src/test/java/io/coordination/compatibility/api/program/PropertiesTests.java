@@ -225,7 +225,7 @@ class PropertiesTests {
      */
     @Test
     void autoConfigurationsCanBeReferenced() {
-        List<Supplier<?>> all = List.of(
+        List<Supplier<?>> configurations = List.of(
                 AnnotatedMethodsAutoConfiguration::new,
                 AnnotatedMethodsConfiguration::new,
                 CoordinationAutoConfiguration::new,
@@ -243,6 +243,6 @@ class PropertiesTests {
                 LockReleaseEndpointAutoConfiguration::new,
                 RedisLocksAutoConfiguration::new,
                 SharedStatesAutoConfiguration::new);
-        assertThat(all).extracting(Supplier::get).doesNotContainNull();
+        assertThat(configurations).extracting(Supplier::get).doesNotContainNull();
     }
 }

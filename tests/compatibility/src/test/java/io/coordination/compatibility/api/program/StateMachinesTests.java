@@ -57,7 +57,7 @@ class StateMachinesTests {
             .timeSource(time)
             .scheduler(time)
             .workers(Runnable::run)
-            .observer(new Journal())
+            .observer(new RecordingObserver())
             .mostWaiting(10)
             .waitAtMost(Duration.ofSeconds(1))
             .history(10)
@@ -241,7 +241,7 @@ class StateMachinesTests {
         }
     }
 
-    private final class Journal implements StateObserver {
+    private final class RecordingObserver implements StateObserver {
 
         @Override
         public void began(AtomicStateManager<?, ?> manager) {

@@ -79,7 +79,7 @@ class StoreContractsTests {
     }
 
     @Nested
-    class AsAStore extends LeaseStoreContract {
+    class LeaseStoreTests extends LeaseStoreContract {
 
         @Override
         protected StoreUnderTest newStore() {
@@ -88,7 +88,7 @@ class StoreContractsTests {
     }
 
     @Nested
-    class UnderAManager extends LockManagerContract {
+    class LockManagerTests extends LockManagerContract {
 
         @Override
         protected StoreUnderTest newStore() {
@@ -97,7 +97,7 @@ class StoreContractsTests {
     }
 
     @Nested
-    class AsATransport extends ChannelContract {
+    class TransportTests extends ChannelContract {
 
         @Override
         protected ChannelsUnderTest newNetwork() {

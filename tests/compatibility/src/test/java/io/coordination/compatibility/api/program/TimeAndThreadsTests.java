@@ -53,10 +53,10 @@ class TimeAndThreadsTests {
     @Test
     void systemTimersAndWorkersRunTasks() throws Exception {
         TimeSource clocks = new SystemTimeSource();
-        CompletableFuture<String> rung = new CompletableFuture<>();
+        CompletableFuture<String> fired = new CompletableFuture<>();
         try (Scheduler timer = new SystemScheduler(clocks)) {
-            timer.at(clocks.now().nanos(), () -> rung.complete("fired"));
-            assertThat(Callbacks.orTimeout(rung, 1, TimeUnit.MINUTES).get()).isEqualTo("fired");
+            timer.at(clocks.now().nanos(), () -> fired.complete("fired"));
+            assertThat(Callbacks.orTimeout(fired, 1, TimeUnit.MINUTES).get()).isEqualTo("fired");
         }
         assertThat(Callbacks.completeOnTimeout(new CompletableFuture<>(), "late", 1, TimeUnit.MILLISECONDS)
                         .get())

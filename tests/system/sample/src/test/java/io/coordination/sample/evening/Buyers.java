@@ -24,7 +24,7 @@ final class Buyers implements AutoCloseable {
     private static final int BUYERS_PER_INSTANCE = 3;
     private static final List<String> FAULTS = List.of("NONE", "NONE", "NONE", "CARD_DECLINED", "OUT_OF_PAPER");
 
-    private final Boxes boxes;
+    private final BoxOfficeProcesses boxes;
     private final Supplier<Long> seats;
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
@@ -38,13 +38,13 @@ final class Buyers implements AutoCloseable {
     private final AtomicInteger unanswered = new AtomicInteger();
 
     /** @param seats supplies the seat of the next purchase */
-    Buyers(Boxes boxes, Supplier<Long> seats) {
+    Buyers(BoxOfficeProcesses boxes, Supplier<Long> seats) {
         this.boxes = boxes;
         this.seats = seats;
     }
 
     void start() {
-        for (String box : Boxes.ALL) {
+        for (String box : BoxOfficeProcesses.NODE_IDS) {
             for (int i = 0; i < BUYERS_PER_INSTANCE; i++) {
                 Random random = new Random(box.hashCode() + i);
                 threads.execute(() -> buyUntilClosed(box, random));

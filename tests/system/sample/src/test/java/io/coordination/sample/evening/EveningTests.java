@@ -43,20 +43,20 @@ class EveningTests {
     private static final int FINAL_SEATS = 6;
 
     private static EmbeddedPostgres postgres;
-    private static Boxes boxes;
+    private static BoxOfficeProcesses boxes;
     private static JdbcTemplate jdbc;
 
     private Buyers buyers;
 
     @BeforeAll
-    static void startTheDatabase() throws IOException {
+    static void startDatabase() throws IOException {
         postgres = EmbeddedPostgres.builder()
                 .setServerConfig("fsync", "off")
                 // Ends the transaction of a paused instance, which would otherwise block instances that need the same
                 // seat or are starting
                 .setServerConfig("idle_in_transaction_session_timeout", "10s")
                 .start();
-        boxes = new Boxes(postgres.getJdbcUrl("postgres", "postgres"));
+        boxes = new BoxOfficeProcesses(postgres.getJdbcUrl("postgres", "postgres"));
         jdbc = new JdbcTemplate(postgres.getPostgresDatabase());
         // If two processes create the same table concurrently, PostgreSQL fails one of them, even with "if not exists"
         new ResourceDatabasePopulator(new ClassPathResource("schema.sql")).execute(postgres.getPostgresDatabase());
@@ -160,25 +160,25 @@ class EveningTests {
                 SEATS);
     }
 
-    private void awaitSales(String when) {
+    private void awaitSales(String phase) {
         int target = buyers.sold() + SALES_PER_PHASE;
-        Awaitility.await("seats are sold " + when).atMost(Duration.ofMinutes(2)).until(() -> buyers.sold() >= target);
+        Awaitility.await("seats are sold " + phase).atMost(Duration.ofMinutes(2)).until(() -> buyers.sold() >= target);
     }
 
     /** Checks that every instance receives the reservation and then the sale of each seat. */
-    private void assertNewsReachAllInstances(List<Long> last) throws InterruptedException {
-        for (int i = 0; i < last.size(); i++) {
-            assertThat(buyers.buy(Boxes.ALL.get(i % Boxes.ALL.size()), last.get(i), "NONE"))
+    private void assertNewsReachAllInstances(List<Long> finalSeats) throws InterruptedException {
+        for (int i = 0; i < finalSeats.size(); i++) {
+            assertThat(buyers.buy(BoxOfficeProcesses.NODE_IDS.get(i % BoxOfficeProcesses.NODE_IDS.size()), finalSeats.get(i), "NONE"))
                     .isTrue();
         }
-        for (String box : Boxes.ALL) {
+        for (String box : BoxOfficeProcesses.NODE_IDS) {
             RestClient client = RestClient.create(boxes.address(box).toString());
             Awaitility.await(box + " receives the news")
                     .atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> {
                         JsonNode news = client.get().uri("/api/news").retrieve().body(JsonNode.class);
                         assertThat(news).isNotNull();
-                        for (long seat : last) {
+                        for (long seat : finalSeats) {
                             assertThat(news.valueStream()
                                             .filter(line -> line.path("seatId").asLong() == seat)
                                             .map(line -> line.path("change").asString()))

@@ -3,7 +3,7 @@ package io.coordination.sample.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.sample.BoxOfficeTest;
-import io.coordination.sample.Trio;
+import io.coordination.sample.BoxOfficeCluster;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -18,16 +18,16 @@ import tools.jackson.databind.JsonNode;
 class StoppedInstanceTests {
 
     @Autowired
-    Trio trio;
+    BoxOfficeCluster cluster;
 
     @BeforeEach
     void stopOneInstance() {
-        trio.stop("box-c");
+        cluster.stop("box-c");
     }
 
     @Test
     void remainingInstancesSellEverySeatOnce() {
-        JsonNode result = trio.http("box-b")
+        JsonNode result = cluster.http("box-b")
                 .post()
                 .uri("/api/rush?locked=true&buyers=32&seats=10")
                 .exchange()
@@ -45,10 +45,10 @@ class StoppedInstanceTests {
 
     @Test
     void stoppedInstanceIsReportedAsNotReady() {
-        JsonNode gone = trio.get("box-a", "/api/instances").path(2);
+        JsonNode stopped = cluster.get("box-a", "/api/instances").path(2);
 
-        assertThat(gone.path("name").asString()).isEqualTo("box-c");
-        assertThat(gone.path("ready").asBoolean()).isFalse();
-        assertThat(gone.path("report").isNull()).isTrue();
+        assertThat(stopped.path("name").asString()).isEqualTo("box-c");
+        assertThat(stopped.path("ready").asBoolean()).isFalse();
+        assertThat(stopped.path("report").isNull()).isTrue();
     }
 }

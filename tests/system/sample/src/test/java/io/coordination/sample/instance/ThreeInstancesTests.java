@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Resource;
 import io.coordination.sample.BoxOfficeTest;
-import io.coordination.sample.Trio;
+import io.coordination.sample.BoxOfficeCluster;
 import io.coordination.sample.show.Show;
 import io.coordination.sample.show.Shows;
 import java.time.Duration;
@@ -28,7 +28,7 @@ class ThreeInstancesTests {
     private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
 
     @Autowired
-    Trio trio;
+    BoxOfficeCluster cluster;
 
     @Autowired
     Shows shows;
@@ -36,11 +36,11 @@ class ThreeInstancesTests {
     @ParameterizedTest
     @ValueSource(strings = {"box-a", "box-b", "box-c"})
     void everyInstanceReportsAllInstances(String box) {
-        JsonNode all = trio.get(box, "/api/instances");
+        JsonNode instances = cluster.get(box, "/api/instances");
 
-        assertThat(all.valueStream().map(instance -> instance.path("name").asString()))
+        assertThat(instances.valueStream().map(instance -> instance.path("name").asString()))
                 .containsExactlyElementsOf(BOXES);
-        for (JsonNode instance : all) {
+        for (JsonNode instance : instances) {
             assertThat(instance.path("self").asBoolean())
                     .isEqualTo(instance.path("name").asString().equals(box));
             assertThat(instance.path("ready").asBoolean()).isTrue();
@@ -55,7 +55,7 @@ class ThreeInstancesTests {
         List<Long> tokens = new ArrayList<>();
         for (int round = 0; round < 2; round++) {
             for (String box : BOXES) {
-                trio.http(box)
+                cluster.http(box)
                         .post()
                         .uri("/api/seats/{id}/reservation?buyer=ada", seat)
                         .exchange()
@@ -85,11 +85,11 @@ class ThreeInstancesTests {
     }
 
     private DistributedLockManager locks(String box) {
-        return trio.instance(box).getBean(DistributedLockManager.class);
+        return cluster.instance(box).getBean(DistributedLockManager.class);
     }
 
     private HttpStatusCode buy(String box, long seat) {
-        return trio.http(box)
+        return cluster.http(box)
                 .post()
                 .uri("/api/seats/{id}/purchase?buyer=ada", seat)
                 .exchange()
@@ -111,7 +111,7 @@ class ThreeInstancesTests {
     }
 
     private Stream<JsonNode> rows(String box, String kind, long seat) {
-        return trio.get(box, "/actuator/coordination?name=seat")
+        return cluster.get(box, "/actuator/coordination?name=seat")
                 .path(kind)
                 .valueStream()
                 .filter(row -> row.path("key").asString().equals(Long.toString(seat)));

@@ -8,7 +8,7 @@ import io.coordination.causal.Guarantee;
 import io.coordination.causal.PublishOptions;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.sample.BoxOfficeTest;
-import io.coordination.sample.Trio;
+import io.coordination.sample.BoxOfficeCluster;
 import io.coordination.sample.show.Seat;
 import io.coordination.sample.show.SeatStatus;
 import io.coordination.sample.show.Show;
@@ -49,7 +49,7 @@ class SeatNewsTests {
             PublishOptions.defaults().withGuarantee(Guarantee.HANDLED).withConfirmWithin(Duration.ofMinutes(1));
 
     @Autowired
-    Trio trio;
+    BoxOfficeCluster cluster;
 
     @Autowired
     Shows shows;
@@ -61,14 +61,14 @@ class SeatNewsTests {
     private Set<String> successful;
 
     @BeforeEach
-    void sellAtAllInstances() {
+    void sellOnAllInstances() {
         show = shows.create("Premiere", SEATS);
         List<CompletableFuture<Optional<String>>> purchases = new ArrayList<>();
         for (int buyer = 0; buyer < BUYERS_PER_SEAT; buyer++) {
-            for (int place = 0; place < SEATS; place++) {
-                String box = BOXES.get((buyer + place) % BOXES.size());
-                String request = "/api/seats/" + show.seats().get(place).id() + "/purchase?buyer=buyer" + buyer
-                        + "&fault=" + fault(buyer, place);
+            for (int seatIndex = 0; seatIndex < SEATS; seatIndex++) {
+                String box = BOXES.get((buyer + seatIndex) % BOXES.size());
+                String request = "/api/seats/" + show.seats().get(seatIndex).id() + "/purchase?buyer=buyer" + buyer
+                        + "&fault=" + fault(buyer, seatIndex);
                 purchases.add(CompletableFuture.supplyAsync(() -> buy(box, request), buyers));
             }
         }
@@ -110,8 +110,8 @@ class SeatNewsTests {
     }
 
     /** Half of the seats get one successful purchase. All other purchases fail. */
-    private static String fault(int buyer, int place) {
-        if (buyer == 2 && place % 2 == 0) {
+    private static String fault(int buyer, int seatIndex) {
+        if (buyer == 2 && seatIndex % 2 == 0) {
             return "NONE";
         }
         return buyer % 2 == 0 ? "CARD_DECLINED" : "OUT_OF_PAPER";
@@ -119,7 +119,7 @@ class SeatNewsTests {
 
     /** Returns the id of the purchase if it succeeded. */
     private Optional<String> buy(String box, String request) {
-        var response = trio.http(box)
+        var response = cluster.http(box)
                 .post()
                 .uri(request)
                 .exchange()
@@ -132,7 +132,7 @@ class SeatNewsTests {
 
     /** Publishes a marker and waits until all instances have handled it, and so all earlier messages of this instance. */
     private void awaitNews(String box) {
-        var instance = trio.instance(box);
+        var instance = cluster.instance(box);
         var operations = instance.getBean(AtomicOperationExecutor.class);
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> operations.operations().isEmpty());
@@ -152,7 +152,7 @@ class SeatNewsTests {
 
     private Stream<JsonNode> news(String box) {
         List<Long> seats = show.seats().stream().map(Seat::id).toList();
-        return trio.get(box, "/api/news").valueStream().filter(line -> seats.contains(seat(line)));
+        return cluster.get(box, "/api/news").valueStream().filter(line -> seats.contains(seat(line)));
     }
 
     private static long seat(JsonNode line) {

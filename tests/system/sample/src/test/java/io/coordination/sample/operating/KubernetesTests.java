@@ -87,11 +87,11 @@ class KubernetesTests {
     private static CoordinationProperties properties(String configuration, String node) {
         var yaml = new YamlPropertiesFactoryBean();
         yaml.setResources(new ByteArrayResource(configuration.getBytes(StandardCharsets.UTF_8)));
-        var all = new Properties();
-        all.putAll(yaml.getObject());
-        all.put("coordination.node-id", node);
-        all.put("coordination.peers.secret", "a test secret of sufficient length");
-        CoordinationProperties properties = new Binder(new MapConfigurationPropertySource(all))
+        var values = new Properties();
+        values.putAll(yaml.getObject());
+        values.put("coordination.node-id", node);
+        values.put("coordination.peers.secret", "a test secret of sufficient length");
+        CoordinationProperties properties = new Binder(new MapConfigurationPropertySource(values))
                 .bind(
                         "coordination",
                         Bindable.of(CoordinationProperties.class),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coordination.sample.BoxOfficeTest;
-import io.coordination.sample.Trio;
+import io.coordination.sample.BoxOfficeCluster;
 import io.coordination.sample.show.Shows;
 import io.coordination.shop.Shop;
 import io.coordination.shop.Tickets;
@@ -29,7 +29,7 @@ class MetersTests {
     private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
 
     @Autowired
-    Trio trio;
+    BoxOfficeCluster cluster;
 
     @Autowired
     Shows shows;
@@ -39,7 +39,7 @@ class MetersTests {
     void runFailedAndSuccessfulPurchase() {
         long seat = shows.create("Matinee", 1).seats().get(0).id();
         for (String fault : List.of("OUT_OF_PAPER", "NONE")) {
-            trio.http("box-a")
+            cluster.http("box-a")
                     .post()
                     .uri("/api/seats/{id}/purchase?buyer=ada&fault={fault}", seat, fault)
                     .exchange()
@@ -50,7 +50,7 @@ class MetersTests {
     @Test
     void allQueriedMetersExist() {
         List<Query> queries = Stream.concat(
-                        DeploymentFiles.alerts().map(MetersTests::ofAlert), panels().flatMap(MetersTests::ofPanel))
+                        DeploymentFiles.alerts().map(MetersTests::alertQuery), panels().flatMap(MetersTests::panelQueries))
                 .toList();
 
         assertThat(queries).hasSizeGreaterThan(40);
@@ -83,7 +83,7 @@ class MetersTests {
 
     private String scrapeBoxes() {
         return BOXES.stream()
-                .map(box -> trio.http(box)
+                .map(box -> cluster.http(box)
                         .get()
                         .uri("/actuator/prometheus")
                         .exchange()
@@ -96,7 +96,7 @@ class MetersTests {
                 .collect(Collectors.joining());
     }
 
-    private static Query ofAlert(JsonNode alert) {
+    private static Query alertQuery(JsonNode alert) {
         return Query.of(
                 alert.path("expr").asString(),
                 alert.path("annotations").valueStream().map(JsonNode::asString).toList());
@@ -106,7 +106,7 @@ class MetersTests {
         return DeploymentFiles.dashboard().path("panels").valueStream();
     }
 
-    private static Stream<Query> ofPanel(JsonNode panel) {
+    private static Stream<Query> panelQueries(JsonNode panel) {
         return panel.path("targets")
                 .valueStream()
                 .map(target -> Query.of(

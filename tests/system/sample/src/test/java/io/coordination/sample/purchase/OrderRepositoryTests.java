@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Resource;
 import io.coordination.sample.BoxOfficeTest;
-import io.coordination.sample.Trio;
+import io.coordination.sample.BoxOfficeCluster;
 import io.coordination.sample.show.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ class OrderRepositoryTests {
     private static final Executor THREADS = task -> new Thread(task).start();
 
     @Autowired
-    Trio trio;
+    BoxOfficeCluster cluster;
 
     @Autowired
     Shows shows;
@@ -34,7 +34,7 @@ class OrderRepositoryTests {
     @Test
     void onlyOneOfPaymentAndExpiryWins() {
         long seat = shows.create("Tour", 1).seats().get(0).id();
-        OrderRepository orders = trio.instance("box-a").getBean(OrderRepository.class);
+        OrderRepository orders = cluster.instance("box-a").getBean(OrderRepository.class);
         List<OrderState> finalStates = new ArrayList<>();
         for (int i = 0; i < ORDERS; i++) {
             Order order = new Order("race " + i + " of " + seat, "key", seat, "ada", Fault.NONE);
@@ -57,11 +57,11 @@ class OrderRepositoryTests {
                 () -> {
                     try {
                         barrier.await();
-                        trio.instance(box)
+                        cluster.instance(box)
                                 .getBean(DistributedLockManager.class)
                                 .run(
                                         Resource.of("seat", Long.toString(order.seatId())),
-                                        lease -> trio.instance(box)
+                                        lease -> cluster.instance(box)
                                                 .getBean(OrderRepository.class)
                                                 .move(order.id(), to));
                         return true;

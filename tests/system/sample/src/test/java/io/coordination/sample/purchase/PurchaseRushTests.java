@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.sample.BoxOfficeTest;
-import io.coordination.sample.Trio;
+import io.coordination.sample.BoxOfficeCluster;
 import io.coordination.sample.show.Seat;
 import io.coordination.sample.show.SeatStatus;
 import io.coordination.sample.show.Shows;
@@ -32,7 +32,7 @@ class PurchaseRushTests {
     private static final int BUYERS_PER_SEAT = 8;
 
     @Autowired
-    Trio trio;
+    BoxOfficeCluster cluster;
 
     @Autowired
     Shows shows;
@@ -65,7 +65,7 @@ class PurchaseRushTests {
         long sold = statuses.stream().filter(HttpStatus.OK::equals).count();
         assertThat(seats).allSatisfy(seat -> assertThat(seat.status()).isIn(SeatStatus.FREE, SeatStatus.SOLD));
         assertThat(seats.stream().mapToInt(Seat::sales).sum()).isEqualTo((int) sold);
-        JsonNode books = trio.get("box-a", "/api/shows/" + show.id() + "/books");
+        JsonNode books = cluster.get("box-a", "/api/shows/" + show.id() + "/books");
         assertThat(books.path("tickets").asLong()).isEqualTo(sold);
         assertThat(books.path("cents").asLong()).isEqualTo(sold * Payments.PRICE_IN_CENTS);
         assertThat(books.path("balanced").asBoolean()).isTrue();
@@ -89,12 +89,12 @@ class PurchaseRushTests {
     }
 
     private HttpStatusCode buy(String box, String request) {
-        return trio.http(box).post().uri(request).exchange().returnResult().getStatus();
+        return cluster.http(box).post().uri(request).exchange().returnResult().getStatus();
     }
 
     private void awaitAllOperations() {
         BOXES.stream()
-                .map(box -> trio.instance(box).getBean(AtomicOperationExecutor.class))
+                .map(box -> cluster.instance(box).getBean(AtomicOperationExecutor.class))
                 .forEach(operations -> await().atMost(Duration.ofMinutes(1))
                         .until(() -> operations.operations().isEmpty()));
     }

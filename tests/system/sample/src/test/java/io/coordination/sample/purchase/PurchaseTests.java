@@ -8,7 +8,7 @@ import static io.coordination.sample.purchase.Fault.SLOW_PAYMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.sample.BoxOfficeTest;
-import io.coordination.sample.Trio;
+import io.coordination.sample.BoxOfficeCluster;
 import io.coordination.sample.show.Seat;
 import io.coordination.sample.show.SeatStatus;
 import io.coordination.sample.show.Show;
@@ -32,7 +32,7 @@ class PurchaseTests {
     Shows shows;
 
     @Autowired
-    Trio trio;
+    BoxOfficeCluster cluster;
 
     Show show;
     long seat;
@@ -195,7 +195,7 @@ class PurchaseTests {
     }
 
     private EntityExchangeResult<JsonNode> buyWithKey(String box, String buyer, Fault fault) {
-        return trio.http(box)
+        return cluster.http(box)
                 .post()
                 .uri("/api/seats/{id}/purchase?buyer={buyer}&fault={fault}", seat, buyer, fault)
                 .header("Idempotency-Key", "key-of-seat-" + seat)

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.sample.BoxOfficeTest;
-import io.coordination.sample.Trio;
+import io.coordination.sample.BoxOfficeCluster;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,19 +17,19 @@ class TimelineCleanupTests {
     private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
 
     @Autowired
-    Trio trio;
+    BoxOfficeCluster cluster;
 
     @Test
     void allInstancesReportTheSameLeader() {
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             List<String> leaders = BOXES.stream()
-                    .filter(box -> trio.instance(box)
+                    .filter(box -> cluster.instance(box)
                             .getBean(InstanceCoordinator.class)
                             .isLeader(TimelineCleanup.GROUP))
                     .toList();
             assertThat(leaders).hasSize(1);
             for (String box : BOXES) {
-                assertThat(trio.get(box, "/actuator/coordination")
+                assertThat(cluster.get(box, "/actuator/coordination")
                                 .path("elections")
                                 .path(0)
                                 .path("leader")

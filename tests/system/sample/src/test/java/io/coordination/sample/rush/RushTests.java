@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Resource;
 import io.coordination.sample.BoxOfficeTest;
-import io.coordination.sample.Trio;
+import io.coordination.sample.BoxOfficeCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,7 +26,7 @@ class RushTests {
     DistributedLockManager locks;
 
     @Autowired
-    Trio trio;
+    BoxOfficeCluster cluster;
 
     @Test
     void withoutALockSeatsAreSoldTwice() {
@@ -55,7 +55,7 @@ class RushTests {
     }
 
     @Test
-    void aSingleBuyerGetsEverySeat() {
+    void singleBuyerGetsEverySeat() {
         RushResult result = rush("locked=true&buyers=1&seats=3");
 
         assertThat(result.tickets()).isEqualTo(3);
@@ -78,7 +78,7 @@ class RushTests {
         rush("locked=true&buyers=2&seats=1");
         RushResult result = rush("locked=true&buyers=2&seats=2");
 
-        var board = trio.http(box)
+        var board = cluster.http(box)
                 .get()
                 .uri("/api/rushes")
                 .exchange()
@@ -95,7 +95,7 @@ class RushTests {
     void rejectsConcurrentRush(String box) throws InterruptedException {
         locks.run(
                 Resource.named("rush"),
-                anotherRush -> trio.http(box)
+                anotherRush -> cluster.http(box)
                         .post()
                         .uri("/api/rush?locked=true")
                         .exchange()

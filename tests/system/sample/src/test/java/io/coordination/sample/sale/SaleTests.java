@@ -36,7 +36,7 @@ class SaleTests {
     }
 
     @Test
-    void aSeatIsSoldOnce() {
+    void seatIsSoldOnce() {
         buy(seat, "ada").expectStatus().isOk();
 
         buy(seat, "bob")
@@ -66,7 +66,7 @@ class SaleTests {
     }
 
     @Test
-    void aReservationLastsTwoMinutes() {
+    void reservationLastsTwoMinutes() {
         reserve("ada").expectStatus().isOk();
 
         long seconds = jdbc.sql(

@@ -25,8 +25,8 @@ class SingleStackTests {
 
     @Test
     void unsupportedSpringBootIsRejectedInOneSentence() throws Exception {
-        try (Instance old = small("unsupported", Stack.UNSUPPORTED.runtime().stream())) {
-            assertThat(old.awaitExit())
+        try (Instance instance = startSmallApplication("unsupported", Stack.UNSUPPORTED.runtime().stream())) {
+            assertThat(instance.awaitExit())
                     .containsOnlyOnce("needs Spring Boot 3.5 to 4.2, but this application runs on 3.4.")
                     .doesNotContain("\tat ");
         }
@@ -37,11 +37,11 @@ class SingleStackTests {
         Stream<Path> jackson3 =
                 Stack.NEWEST.runtime().stream().filter(jar -> isNamed(jar, "jackson-(core|databind)-3"));
 
-        try (Instance both = small("both", Stream.concat(Stack.OLDEST.runtime().stream(), jackson3))) {
-            both.awaitStart();
+        try (Instance instance = startSmallApplication("both", Stream.concat(Stack.OLDEST.runtime().stream(), jackson3))) {
+            instance.awaitStart();
 
-            assertThat(both.get("/payload")).isEqualTo("{\"row_number\":7}");
-            assertThat(both.actuator("coordinationpage").path("instances")).hasSize(1);
+            assertThat(instance.get("/payload")).isEqualTo("{\"row_number\":7}");
+            assertThat(instance.actuator("coordinationpage").path("instances")).hasSize(1);
         }
     }
 
@@ -49,12 +49,12 @@ class SingleStackTests {
     void jackson2NeedsNeitherABeanNorItsModules() throws Exception {
         // Spring Boot's own WebSocket support requires the mapper bean
         String missing = "spring-boot-(jackson2|websocket)|jackson-(datatype|module)";
-        try (Instance bare = small("databind", without(Stack.JACKSON2, missing))) {
-            bare.awaitStart();
+        try (Instance instance = startSmallApplication("databind", without(Stack.JACKSON2, missing))) {
+            instance.awaitStart();
 
-            assertThat(bare.get("/payload")).isEqualTo("{\"rowNumber\":7}");
+            assertThat(instance.get("/payload")).isEqualTo("{\"rowNumber\":7}");
             for (String endpoint : List.of("coordination", "coordinationpage")) {
-                eventually(() -> assertThat(bare.actuator(endpoint).findValuesAsString("lastSuccess"))
+                eventually(() -> assertThat(instance.actuator(endpoint).findValuesAsString("lastSuccess"))
                         .singleElement()
                         .satisfies(time -> assertThat(time).endsWith("Z")));
             }
@@ -63,18 +63,18 @@ class SingleStackTests {
 
     @Test
     void pageReportsMissingJackson() throws Exception {
-        try (Instance none = small("none", without(Stack.NEWEST, ".*jackson"))) {
-            none.awaitStart();
+        try (Instance instance = startSmallApplication("none", without(Stack.NEWEST, ".*jackson"))) {
+            instance.awaitStart();
 
-            HttpResponse<String> page = none.get("/actuator/coordinationpage", "text/html,*/*;q=0.8");
+            HttpResponse<String> page = instance.get("/actuator/coordinationpage", "text/html,*/*;q=0.8");
 
             assertThat(page.statusCode()).isEqualTo(501);
             assertThat(page.body()).contains("cannot show the page without Jackson. Add spring-boot-starter-jackson");
-            assertThat(none.log()).contains(page.body());
+            assertThat(instance.log()).contains(page.body());
         }
     }
 
-    private static Instance small(String name, Stream<Path> classPath) throws IOException {
+    private static Instance startSmallApplication(String name, Stream<Path> classPath) throws IOException {
         Stream<Path> h2 = Stack.NEWEST.test().stream().filter(jar -> isNamed(jar, "h2-"));
         return new Instance(name, Stream.concat(classPath, h2).toList(), "small.SmallApplication", List.of());
     }

@@ -69,15 +69,15 @@ class ApplicationTests {
 
     @Test
     void everySettingCanBeRead() {
-        CoordinationProperties all = beans.getBean(CoordinationProperties.class);
-        CoordinationProperties.Jdbc jdbc = all.jdbc();
-        CoordinationProperties.Peers peers = all.peers();
-        PageSettings page = all.page();
+        CoordinationProperties properties = beans.getBean(CoordinationProperties.class);
+        CoordinationProperties.Jdbc jdbc = properties.jdbc();
+        CoordinationProperties.Peers peers = properties.peers();
+        PageSettings page = properties.page();
 
-        assertThat(all)
+        assertThat(properties)
                 .isEqualTo(new CoordinationProperties(
-                        all.nodeId(),
-                        all.store(),
+                        properties.nodeId(),
+                        properties.store(),
                         new CoordinationProperties.Peers(
                                 peers.enabled(),
                                 peers.members(),
@@ -95,10 +95,10 @@ class ApplicationTests {
                                 peers.maxClockDifference(),
                                 peers.advertise(),
                                 peers.direct()),
-                        all.locks(),
-                        all.operations(),
-                        all.messages(),
-                        all.election(),
+                        properties.locks(),
+                        properties.operations(),
+                        properties.messages(),
+                        properties.election(),
                         new CoordinationProperties.Jdbc(
                                 jdbc.dataSource(),
                                 jdbc.lockTable(),
@@ -109,14 +109,14 @@ class ApplicationTests {
                                 jdbc.application(),
                                 jdbc.outboxTable(),
                                 jdbc.mailboxTable()),
-                        all.redis(),
-                        new CoordinationProperties.Websocket(all.websocket().spanInstances()),
-                        all.sideBySide(),
+                        properties.redis(),
+                        new CoordinationProperties.Websocket(properties.websocket().spanInstances()),
+                        properties.sideBySide(),
                         new PageSettings(page.actions(), page.hideData(), page.slow())));
         assertThat(jdbc.application()).isEqualTo("shop");
         assertThat(page.slow()).isEqualTo(PageSettings.DEFAULTS.slow());
-        assertThat(all.messages().topics().get("sales").publish()).isEqualTo(Publishing.DURABLE);
-        assertThat(all.messages().topics().get("sales"))
+        assertThat(properties.messages().topics().get("sales").publish()).isEqualTo(Publishing.DURABLE);
+        assertThat(properties.messages().topics().get("sales"))
                 .isEqualTo(new MessageProperties.Topic(null, null, null, null, null, Publishing.DURABLE));
     }
 
@@ -131,7 +131,7 @@ class ApplicationTests {
                         new CoordinationWebSocketAutoConfiguration(),
                         new DeadLettersEndpointAutoConfiguration(),
                         new JdbcOutboxAutoConfiguration()))
-                .extracting(each -> each.getClass().getName())
+                .extracting(configuration -> configuration.getClass().getName())
                 .isSubsetOf(ImportCandidates.load(AutoConfiguration.class, null).getCandidates());
     }
 

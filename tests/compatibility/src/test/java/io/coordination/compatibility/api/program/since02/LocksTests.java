@@ -95,9 +95,9 @@ class LocksTests {
     @Test
     void sideBySideProviderAcquiresBothLocks() {
         LockProvider former = configuration -> Optional.of(() -> {});
-        var both = (LockProvider) new SideBySide(() -> locks).postProcessAfterInitialization(former, "lockProvider");
+        var sideBySide = (LockProvider) new SideBySide(() -> locks).postProcessAfterInitialization(former, "lockProvider");
 
-        SimpleLock lock = both.lock(job()).orElseThrow();
+        SimpleLock lock = sideBySide.lock(job()).orElseThrow();
 
         assertThat(locks.status(Resource.named("invoices"))).isPresent();
         lock.unlock();

@@ -158,7 +158,7 @@ class StoresTests {
                                 .fire("pay")
                                 .orThrow())
                         .doesNotThrowAnyException();
-                store.afterTransaction(stays -> log.add("committed " + stays));
+                store.afterTransaction(committed -> log.add("committed " + committed));
                 assertThat(store.isInTransaction()).isTrue();
                 assertThat(store.outsideOfTransactions().isInTransaction()).isFalse();
                 assertThat(log).containsExactly("charge 17");

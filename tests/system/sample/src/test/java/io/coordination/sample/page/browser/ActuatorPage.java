@@ -25,7 +25,7 @@ final class ActuatorPage {
 
     ActuatorPage() {
         leave();
-        new Complaints(browser).sinceLastAsked();
+        new BrowserLog(browser).drainErrors();
         screen(1366, 950, "light");
     }
 
@@ -51,7 +51,7 @@ final class ActuatorPage {
         leave();
         browser.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
         browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of());
-        assertThat(new Complaints(browser).sinceLastAsked()).isEmpty();
+        assertThat(new BrowserLog(browser).drainErrors()).isEmpty();
     }
 
     void screen(int width, int height, String scheme) {

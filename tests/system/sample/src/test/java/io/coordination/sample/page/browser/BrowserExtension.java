@@ -27,7 +27,7 @@ final class BrowserExtension implements TestInstancePreConstructCallback, AfterE
 
     @Override
     public void afterEach(ExtensionContext context) {
-        assertThat(new Complaints(chromium().driver()).sinceLastAsked())
+        assertThat(new BrowserLog(chromium().driver()).drainErrors())
                 .as("browser errors")
                 .isEmpty();
     }

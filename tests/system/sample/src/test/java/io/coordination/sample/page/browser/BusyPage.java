@@ -36,7 +36,7 @@ final class BusyPage implements AutoCloseable {
                 document.getElementById('fault').value = 'OUT_OF_PAPER';
                 [arguments[0], '#buy'].forEach((css) => document.querySelector(css).click());
                 """, failingSeat);
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.lock(held.title())).contains("2 waiting");
             assertThat(page.count(".facts")).isEqualTo(2);
             assertThat(page.count("#evening [data-status=SOLD]")).isPositive();

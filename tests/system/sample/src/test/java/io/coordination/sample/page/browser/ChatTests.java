@@ -78,13 +78,13 @@ class ChatTests {
     void closeWindows() {
         browser.executeScript("return Promise.all(windows.map((each) => each.deactivate()))");
         RUNNING.forEach(
-                each -> soon().until(() -> each.getBean(SimpUserRegistry.class).getUserCount() == 0));
+                instance -> eventually().until(() -> instance.getBean(SimpUserRegistry.class).getUserCount() == 0));
         // Discard the errors of connections that this test broke, so that they do not fail the next test
         browser.get("about:blank");
-        new Complaints(browser).sinceLastAsked();
+        new BrowserLog(browser).drainErrors();
     }
 
-    private static ConditionFactory soon() {
+    private static ConditionFactory eventually() {
         return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(20));
     }
 
@@ -104,8 +104,8 @@ class ChatTests {
                   return client;
                 });
                 """, "ws://127.0.0.1:" + proxy.port() + "/stomp", destination, headers);
-        RUNNING.forEach(each -> soon().until(() -> each.getBean(SimpUserRegistry.class)
-                        .findSubscriptions(it -> it.getDestination().equals("/topic/marks"))
+        RUNNING.forEach(instance -> eventually().until(() -> instance.getBean(SimpUserRegistry.class)
+                        .findSubscriptions(subscription -> subscription.getDestination().equals("/topic/marks"))
                         .size()
                 == 3));
         awaitDelivery();
@@ -115,7 +115,7 @@ class ChatTests {
     private void awaitDelivery() {
         for (int i = 0; i < 3; i++) {
             Object[] mark = {i, UUID.randomUUID().toString()};
-            soon().until(() -> (Boolean) browser.executeScript("""
+            eventually().until(() -> (Boolean) browser.executeScript("""
                     const [from, body] = arguments;
                     if (windows.every((each) => each.mark === body)) return true;
                     if (windows[from].connected) windows[from].publish({ destination: '/topic/marks', body });
@@ -195,9 +195,9 @@ class ChatTests {
             assertThat(users.getUsers()).extracting(SimpUser::getName).containsExactlyInAnyOrder("ada", "bob");
             assertThat(users.getUser("ada").getSessions()).hasSize(2);
         }
-        soon().until(() -> forwarded("/topic/news") == RUNNING.size() - 1);
+        eventually().until(() -> forwarded("/topic/news") == RUNNING.size() - 1);
         browser.executeScript("windows.forEach((each) => each.subscription.unsubscribe())");
-        soon().until(() -> forwarded("/topic/news") == 0);
+        eventually().until(() -> forwarded("/topic/news") == 0);
     }
 
     private static double forwarded(String destination) {
@@ -218,8 +218,8 @@ class ChatTests {
         RUNNING.set(0, start(0));
         awaitDelivery();
         SimpUserRegistry users = RUNNING.get(0).getBean(SimpUserRegistry.class);
-        soon().until(() -> users.findSubscriptions(any -> true).size() == 6);
+        eventually().until(() -> users.findSubscriptions(subscription -> true).size() == 6);
         RUNNING.get(0).getBean(SimpMessagingTemplate.class).convertAndSendToUser("ada", "/queue/notes", "back");
-        soon().untilAsserted(() -> assertThat(received("frame.body")).containsExactly("back", "back", ""));
+        eventually().untilAsserted(() -> assertThat(received("frame.body")).containsExactly("back", "back", ""));
     }
 }

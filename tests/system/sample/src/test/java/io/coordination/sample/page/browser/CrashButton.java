@@ -19,7 +19,7 @@ public final class CrashButton implements AutoCloseable {
     public List<String> pressAndAwaitRefund() {
         page.click("#evening .seat");
         page.click("#crash");
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.text("#timeline-news")).startsWith("2 steps undone");
             assertThat(page.count("#evening .seat[aria-pressed=true][data-status=FREE]"))
                     .isEqualTo(1);
@@ -31,7 +31,7 @@ public final class CrashButton implements AutoCloseable {
 
     /** Waits until the button is disabled, and returns the reason that the page gives. */
     public String awaitRefusal() {
-        page.soon().until(() -> page.count("#crash[aria-disabled=true]") == 1);
+        page.eventually().until(() -> page.count("#crash[aria-disabled=true]") == 1);
         return page.text("#crash-hint");
     }
 

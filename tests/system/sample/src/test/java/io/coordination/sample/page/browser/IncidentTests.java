@@ -9,7 +9,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.Resource;
-import io.coordination.sample.Trio;
+import io.coordination.sample.BoxOfficeCluster;
 import io.coordination.shop.Reminders;
 import io.coordination.shop.Shop;
 import io.coordination.shop.Shop.Payments;
@@ -53,8 +53,8 @@ class IncidentTests {
     @BeforeAll
     static void startAll() {
         Map<String, Integer> ports = new TreeMap<>();
-        List.of("web-1", "web-2", "web-3").forEach(node -> ports.put(node, Trio.FREE.next()));
-        wires = new Wires(ports, Trio.FREE);
+        List.of("web-1", "web-2", "web-3").forEach(node -> ports.put(node, BoxOfficeCluster.FREE_PORTS.next()));
+        wires = new Wires(ports, BoxOfficeCluster.FREE_PORTS);
         for (String node : ports.keySet()) {
             var application = new SpringApplicationBuilder(Shop.class)
                     .properties(

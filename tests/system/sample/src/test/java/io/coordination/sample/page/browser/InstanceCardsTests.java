@@ -3,7 +3,7 @@ package io.coordination.sample.page.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.lock.DistributedLockManager;
-import io.coordination.sample.Trio;
+import io.coordination.sample.BoxOfficeCluster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -19,11 +19,11 @@ class InstanceCardsTests {
     RestTestClient http;
 
     @Autowired
-    Trio trio;
+    BoxOfficeCluster cluster;
 
     @Test
     void threeInstancesAreUp(Page page) {
-        page.soon()
+        page.eventually()
                 .untilAsserted(() ->
                         assertThat(states(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c up"));
     }
@@ -31,13 +31,13 @@ class InstanceCardsTests {
     @Test
     void detailsShowIncarnationAndRoundTrips(Page page) {
         page.click("#details");
-        JsonNode boxB = trio.get("box-a", "/actuator/coordination")
+        JsonNode boxB = cluster.get("box-a", "/actuator/coordination")
                 .path("peers")
                 .path("members")
                 .path(0);
         assertThat(boxB.path("node").asString()).isEqualTo("box-b");
 
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             String process = boxB.path("process").asString();
             assertThat(page.text("#instances :nth-child(2) .incarnation"))
                     .isEqualTo("incarnation " + process.substring("box-b/".length()));
@@ -50,7 +50,7 @@ class InstanceCardsTests {
     @Test
     void hidesIncarnationsAndTermsUntilRequested(Page page) {
         try (var held = new HeldSeat(locks("box-b"), new BoxOfficeApi(http).eveningSeatId(82), 0)) {
-            page.soon().untilAsserted(() -> {
+            page.eventually().untilAsserted(() -> {
                 assertThat(page.text("#instances")).containsOnlyOnce("leader of expiry");
                 assertThat(page.lock(held.title())).contains("by box-b");
             });
@@ -61,7 +61,7 @@ class InstanceCardsTests {
 
         page.click("#details");
 
-        page.soon()
+        page.eventually()
                 .untilAsserted(() -> assertThat(page.text("#instances"))
                         .containsPattern("incarnation \\d+")
                         .containsPattern("term \\d+ of expiry: \\w+"));
@@ -71,7 +71,7 @@ class InstanceCardsTests {
     void detailsShowConnectionStates(Page page) {
         page.click("#details");
 
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             for (int i = 1; i <= 3; i++) {
                 assertThat(page.text("#instances :nth-child(" + i + ") .connections"))
                         .isEqualTo("instances connected");
@@ -88,7 +88,7 @@ class InstanceCardsTests {
                 }
                 all[2].report = null;""");
 
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(states(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c gone");
             assertThat(page.text("#instances :nth-child(3) .role")).isEqualTo("no response");
             assertThat(page.text("#instances :nth-child(3) .problems"))
@@ -99,13 +99,13 @@ class InstanceCardsTests {
 
     @Test
     void disablesLockButtonsWhileRecovering(Page page) {
-        page.soon()
+        page.eventually()
                 .untilAsserted(() -> assertThat(page.count(LOCK_BUTTONS + "[aria-disabled=false]"))
                         .isEqualTo(3));
 
         modifyResponses(page, "all[0].ready = false; all[0].report.peers.state = 'recovering';");
 
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.text("#instances :first-child .role")).startsWith("cannot vote yet");
             assertThat(page.text("#rush-hint")).contains("Locks will be available in a moment");
             assertThat(page.count(LOCK_BUTTONS + "[aria-disabled=true]")).isEqualTo(3);
@@ -117,7 +117,7 @@ class InstanceCardsTests {
         modifyResponses(
                 page, "all.forEach(({ report }) => delete report.peers); all[2].report = null; all[2].ready = false;");
 
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(states(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c gone");
             assertThat(page.text("#instances :nth-child(2) .role")).startsWith("ready");
         });
@@ -127,7 +127,7 @@ class InstanceCardsTests {
     void linksToPagesOfOtherInstances(Page page) {
         page.click("#instances a");
 
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.text("#node")).isEqualTo("box-b · scope: cluster box-office");
             assertThat(states(page)).containsExactly("box-a up", "box-b up, serves this page", "box-c up");
         });
@@ -138,7 +138,7 @@ class InstanceCardsTests {
         long seat = new BoxOfficeApi(http).eveningSeatId(81);
         try (var held = new HeldSeat(locks("box-b"), seat, 1)) {
             held.addWaiting(locks("box-c"), 2);
-            page.soon()
+            page.eventually()
                     .untilAsserted(() -> assertThat(page.lock(held.title()))
                             .contains("3 waiting", "by box-b,", "1 at box-b, 2 at box-c"));
             assertThat(page.count("#evening #seat-" + seat + ".locked")).isEqualTo(1);
@@ -146,7 +146,7 @@ class InstanceCardsTests {
     }
 
     private DistributedLockManager locks(String box) {
-        return trio.instance(box).getBean(DistributedLockManager.class);
+        return cluster.instance(box).getBean(DistributedLockManager.class);
     }
 
     /** Applies the script to each later response of api/instances before the page sees it. */

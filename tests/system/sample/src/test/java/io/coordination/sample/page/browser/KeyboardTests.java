@@ -51,7 +51,7 @@ class KeyboardTests {
 
         page.press(Keys.ENTER);
 
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.count("#rushes:target")).isEqualTo(1);
             assertThat(page.<Number>script("return document.getElementById('rushes').getBoundingClientRect().top")
                             .doubleValue())
@@ -93,7 +93,7 @@ class KeyboardTests {
         assertThat(page.text("#choice")).isEqualTo("Seat B1 is free.");
 
         page.press(Keys.TAB, Keys.SPACE);
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.text("#choice")).isEqualTo("Seat B1 is reserved for you for 2 minutes.");
             assertThat(page.count("#reserve[aria-disabled=true]")).isEqualTo(1);
             assertThat(page.count("#release[aria-disabled=false]")).isEqualTo(1);
@@ -103,7 +103,7 @@ class KeyboardTests {
         assertThat(page.text("#choice")).isEqualTo("Seat B1 is reserved for you for 2 minutes.");
 
         page.press(Keys.TAB, Keys.TAB, Keys.SPACE);
-        page.soon().untilAsserted(() -> assertThat(page.text("#choice")).isEqualTo("Seat B1 is free again."));
+        page.eventually().untilAsserted(() -> assertThat(page.text("#choice")).isEqualTo("Seat B1 is free again."));
     }
 
     private List<String> expectedStops() {
@@ -151,7 +151,7 @@ class KeyboardTests {
     private record Stop(String selector, double contrast) {}
 
     private void awaitRush(Page page, String kind, String ticket) {
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.count(ticket + " [aria-disabled=false]")).isEqualTo(1);
             assertThat(page.text("#rush-news")).endsWith(" tickets sold.");
             assertThat(api.latestRush().path("kind").asString()).isEqualTo(kind);
@@ -171,7 +171,7 @@ class KeyboardTests {
         return "a[href='" + instances.address(box, "/").toString().replace("localhost", "127.0.0.1") + "']";
     }
 
-    private String seat(int place) {
-        return "#seat-" + api.eveningSeatId(place);
+    private String seat(int seatIndex) {
+        return "#seat-" + api.eveningSeatId(seatIndex);
     }
 }

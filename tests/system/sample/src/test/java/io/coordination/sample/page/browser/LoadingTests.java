@@ -2,7 +2,7 @@ package io.coordination.sample.page.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.sample.page.browser.Complaints.Request;
+import io.coordination.sample.page.browser.BrowserLog.Request;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ class LoadingTests {
         assertThat(page.count("#meters dd")).isEqualTo(6);
         assertThat(page.find("#banner").isDisplayed()).isFalse();
 
-        List<Request> requests = page.complaints().requests().toList();
+        List<Request> requests = page.browserLog().requests().toList();
         assertThat(requests).noneMatch(Request::failed);
         assertThat(requests)
                 .extracting(request -> URI.create(request.url()).getHost())
@@ -40,7 +40,7 @@ class LoadingTests {
     void linksToTheStarterPage(Page page) {
         page.click("#dashboard");
 
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.<String>script("return location.pathname")).isEqualTo("/actuator/coordinationpage");
             assertThat(page.text("body")).contains("box-a", "box-b", "box-c");
         });
@@ -55,28 +55,28 @@ class LoadingTests {
         page.script("return fetch('nowhere.json').then(() => null)");
         page.script("return fetch('http://127.0.0.1:1/').catch(() => null)");
 
-        assertThat(page.complaints().sinceLastAsked())
-                .anyMatch(complaint -> complaint.contains("console error"))
-                .anyMatch(complaint -> complaint.contains("uncaught exception"))
-                .anyMatch(complaint -> complaint.contains("unhandled rejection"))
-                .anyMatch(complaint -> complaint.contains("nowhere.json") && complaint.contains("404"))
-                .anyMatch(complaint -> complaint.contains("http://127.0.0.1:1/"));
+        assertThat(page.browserLog().drainErrors())
+                .anyMatch(error -> error.contains("console error"))
+                .anyMatch(error -> error.contains("uncaught exception"))
+                .anyMatch(error -> error.contains("unhandled rejection"))
+                .anyMatch(error -> error.contains("nowhere.json") && error.contains("404"))
+                .anyMatch(error -> error.contains("http://127.0.0.1:1/"));
     }
 
     @Test
     void showsBannerWhileOffline(Page page) {
         setOffline(page, true);
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.find("#banner").isDisplayed()).isTrue();
             assertThat(page.text("#banner"))
                     .matches("The box office does not respond. The data is \\d+ s old. Retrying.");
         });
 
         setOffline(page, false);
-        page.soon()
+        page.eventually()
                 .untilAsserted(
                         () -> assertThat(page.find("#banner").isDisplayed()).isFalse());
-        assertThat(page.complaints().sinceLastAsked()).isNotEmpty();
+        assertThat(page.browserLog().drainErrors()).isNotEmpty();
     }
 
     private static void setOffline(Page page, boolean offline) {

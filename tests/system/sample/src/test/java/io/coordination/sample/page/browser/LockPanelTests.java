@@ -22,7 +22,7 @@ class LockPanelTests {
     void holdButtonShowsHolderAndWaiters(Page page) {
         page.click("#hold");
 
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.text("#locks-news"))
                     .isEqualTo("A seat’s lock is held for 10 s. Then 3 waiters hold it for 1 s each.");
             assertThat(page.count("#evening .locked")).isEqualTo(1);
@@ -45,14 +45,14 @@ class LockPanelTests {
         String title = "seat " + seat;
         String mark = "#evening #seat-" + seat + ".locked";
         try (var held = new HeldSeat(locks, seat, 1)) {
-            page.soon().untilAsserted(() -> {
+            page.eventually().untilAsserted(() -> {
                 assertThat(page.lock(held.title())).contains("1 waiting");
                 assertThat(page.count(mark)).isEqualTo(1);
             });
             assertThat(page.text("#history")).doesNotContainPattern(title + "\\b");
         }
 
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.lock(title)).isEmpty();
             assertThat(page.count(mark)).isZero();
             assertThat(page.text("#history")).containsPattern(title + "\\b.*released");

@@ -2,7 +2,7 @@ package io.coordination.sample.page.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.sample.Trio;
+import io.coordination.sample.BoxOfficeCluster;
 import io.coordination.spring.websocket.SpanningBroker;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,14 +17,14 @@ class NewsPanelTests {
     RestTestClient http;
 
     @Autowired
-    Trio trio;
+    BoxOfficeCluster cluster;
 
     @Test
     void showsNewsOfOtherInstancesInOrder(Page page) {
         buy("box-b", 60, "CARD_DECLINED");
         buy("box-c", 61, "NONE");
 
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.text("#news-title")).isEqualTo("Latest news on box-a");
             assertThat(lines(page))
                     .containsSubsequence("F1 reserved on box-b", "F1 free again on box-b, latest")
@@ -36,35 +36,35 @@ class NewsPanelTests {
     @Test
     void existingLinesAreNotRedrawn(Page page) {
         buy("box-b", 62, "NONE");
-        page.soon().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F3 sold on box-b, latest"));
+        page.eventually().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F3 sold on box-b, latest"));
         page.script("document.querySelector('#news li:last-child').dataset.seen = 'yes'");
 
         buy("box-c", 63, "NONE");
 
         // A screen reader would announce a redrawn line again
-        page.soon().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F4 sold on box-c, latest"));
+        page.eventually().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F4 sold on box-c, latest"));
         assertThat(page.text("#news [data-seen]")).startsWith("F3");
     }
 
     @Test
     void remoteSaleUpdatesSeatWithoutPolling(Page page) {
-        SpanningBroker broker = trio.instance("box-b").getBean(SpanningBroker.class);
+        SpanningBroker broker = cluster.instance("box-b").getBean(SpanningBroker.class);
         long before = broker.counts().sent();
         page.script("window.fetch = () => new Promise(() => {})");
-        page.soon().until(() -> {
-            trio.instance("box-b").getBean(SimpMessagingTemplate.class).convertAndSend("/topic/seats", "{}");
+        page.eventually().until(() -> {
+            cluster.instance("box-b").getBean(SimpMessagingTemplate.class).convertAndSend("/topic/seats", "{}");
             return broker.counts().sent() > before;
         });
 
         buy("box-b", 64, "NONE");
 
         String sold = "#seat-" + new BoxOfficeApi(http).eveningSeatId(64) + "[data-status=SOLD]";
-        page.soon().untilAsserted(() -> assertThat(page.count(sold)).isEqualTo(1));
+        page.eventually().untilAsserted(() -> assertThat(page.count(sold)).isEqualTo(1));
     }
 
-    private void buy(String box, int place, String fault) {
-        long seat = new BoxOfficeApi(http).eveningSeatId(place);
-        new BoxOfficeApi(trio.http(box)).post("/api/seats/" + seat + "/purchase?buyer=ada&fault=" + fault);
+    private void buy(String box, int seatIndex, String fault) {
+        long seat = new BoxOfficeApi(http).eveningSeatId(seatIndex);
+        new BoxOfficeApi(cluster.http(box)).post("/api/seats/" + seat + "/purchase?buyer=ada&fault=" + fault);
     }
 
     private static List<String> lines(Page page) {

@@ -32,11 +32,11 @@ final class Page {
         var page = new Page(driver);
         // Leave the old page first, so that its pending requests do not count for this test
         driver.get("about:blank");
-        page.complaints().sinceLastAsked();
+        page.browserLog().drainErrors();
         page.size(1280, 900);
         page.colorScheme("light");
         driver.get(address);
-        page.soon()
+        page.eventually()
                 .untilAsserted(
                         () -> assertThat((String) page.script("return document.getElementById('node').dataset.live"))
                                 .isEqualTo("yes"));
@@ -44,19 +44,19 @@ final class Page {
     }
 
     /** Polls for a condition, with a timeout that is long enough for a busy machine. */
-    ConditionFactory soon() {
+    ConditionFactory eventually() {
         return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(50));
     }
 
-    Complaints complaints() {
-        return new Complaints(driver);
+    BrowserLog browserLog() {
+        return new BrowserLog(driver);
     }
 
     /** Expects failed requests to the given path, and clears them. Any other browser error fails the test. */
     void expectRefusals(String path) {
-        assertThat(complaints().sinceLastAsked())
+        assertThat(browserLog().drainErrors())
                 .isNotEmpty()
-                .allSatisfy(complaint -> assertThat(complaint).contains(path));
+                .allSatisfy(error -> assertThat(error).contains(path));
     }
 
     WebElement find(String css) {
@@ -105,7 +105,7 @@ final class Page {
      * move it.
      */
     void whenUsable(String css, Runnable action) {
-        soon().alias(css + " can be used")
+        eventually().alias(css + " can be used")
                 .until(() -> this.<Boolean>run("freeze.js", "return freezeIfUsable(arguments[0])", css));
         try {
             action.run();
@@ -144,7 +144,7 @@ final class Page {
     }
 
     /** A PNG of the whole page, including the part below the viewport. */
-    byte[] picture() {
+    byte[] screenshot() {
         List<Long> size = script(
                 "const { scrollWidth, scrollHeight } = document.documentElement; return [scrollWidth, scrollHeight]");
         Map<String, Object> clip = Map.of("x", 0, "y", 0, "width", size.get(0), "height", size.get(1), "scale", 1);

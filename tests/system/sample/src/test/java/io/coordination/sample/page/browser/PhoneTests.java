@@ -47,7 +47,7 @@ class PhoneTests {
         page.enter("#buyers", "8");
         page.enter("#seats", "6");
         page.click("#with-lock .action");
-        page.soon()
+        page.eventually()
                 .untilAsserted(
                         () -> assertThat(page.text("#rush-news")).isEqualTo("0 seats sold twice, 6 tickets sold."));
     }

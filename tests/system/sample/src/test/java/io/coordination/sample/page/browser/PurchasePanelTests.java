@@ -28,7 +28,7 @@ class PurchasePanelTests {
         choose(page, 40);
         buy(page, "NONE");
 
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.text("#choice")).isEqualTo("Seat D5 is yours.");
             assertThat(page.text("#purchase-title")).isEqualTo("Your purchase of seat D5");
             assertThat(timeline(page))
@@ -48,7 +48,7 @@ class PurchasePanelTests {
         choose(page, 41);
         buy(page, "OUT_OF_PAPER");
 
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.text("#choice")).startsWith("The printer is out of paper.");
             assertThat(timeline(page))
                     .containsExactly(
@@ -69,14 +69,14 @@ class PurchasePanelTests {
     void showsTimeoutWhileThePurchaseStillRuns(Page page) {
         choose(page, 42);
         buy(page, "SLOW_PAYMENT");
-        page.soon()
+        page.eventually()
                 .untilAsserted(() -> assertThat(page.text("#operations"))
                         .contains("purchase of seat " + id(42), "priority medium", "running for"));
         var next = CompletableFuture.runAsync(() -> api.post("/api/seats/" + id(42) + "/purchase?buyer=bob"));
-        page.soon()
+        page.eventually()
                 .untilAsserted(() -> assertThat(page.text("#operation-counts")).startsWith("1 queued"));
 
-        page.soon()
+        page.eventually()
                 .untilAsserted(() -> assertThat(timeline(page))
                         .containsExactly(
                                 "done seat reserved",
@@ -84,7 +84,7 @@ class PurchasePanelTests {
                                 "pending the rollback starts when the running step ends"));
         assertThat(page.text("#choice")).startsWith("The purchase timed out.");
 
-        page.soon()
+        page.eventually()
                 .untilAsserted(() -> assertThat(timeline(page))
                         .containsExactly(
                                 "done seat reserved",
@@ -93,7 +93,7 @@ class PurchasePanelTests {
                                 "undone 45 € refunded",
                                 "undone seat free again"));
         next.join();
-        page.soon()
+        page.eventually()
                 .untilAsserted(() ->
                         assertThat(page.count(seat(42) + "[data-status=SOLD]")).isEqualTo(1));
         page.expectRefusals("/purchase?");
@@ -108,8 +108,8 @@ class PurchasePanelTests {
         assertThat(page.text("#crash-hint")).startsWith("All instances share one JVM");
     }
 
-    private void choose(Page page, int place) {
-        page.click(seat(place));
+    private void choose(Page page, int seatIndex) {
+        page.click(seat(seatIndex));
     }
 
     private static void buy(Page page, String fault) {
@@ -145,11 +145,11 @@ class PurchasePanelTests {
                         books.path("refunds").asInt());
     }
 
-    private long id(int place) {
-        return api.eveningSeatId(place);
+    private long id(int seatIndex) {
+        return api.eveningSeatId(seatIndex);
     }
 
-    private String seat(int place) {
-        return "#seat-" + id(place);
+    private String seat(int seatIndex) {
+        return "#seat-" + id(seatIndex);
     }
 }

@@ -45,7 +45,7 @@ class RushPanelTests {
         assertThat(page.text("#with-lock .number")).isEqualTo("0");
         assertThat(page.text("#with-lock .verdict p")).contains("24 tickets for 24 seats: none oversold.");
         assertThat(page.count("#with-lock .house .seat[data-status=SOLD]")).isEqualTo(24);
-        page.soon()
+        page.eventually()
                 .untilAsserted(() ->
                         assertThat(page.facts("#meters")).containsEntry("acquisitions", count(api.acquisitions())));
     }
@@ -56,7 +56,7 @@ class RushPanelTests {
         api.post("/api/rush?locked=false&buyers=2&seats=72");
         api.post("/api/rush?locked=true&buyers=2&seats=72");
 
-        page.soon().until(() -> page.count(".ticket .seat:not([data-status=FREE])") == 2 * 72);
+        page.eventually().until(() -> page.count(".ticket .seat:not([data-status=FREE])") == 2 * 72);
 
         Number lowestSeat = page.script("""
                 const seats = [...document.querySelectorAll('.ticket .seat')];
@@ -81,13 +81,13 @@ class RushPanelTests {
     void errorStaysUntilTheNextRush(Page page) throws InterruptedException {
         locks.run(Resource.named("rush"), anotherRush -> {
             page.click("#with-lock .action");
-            page.soon()
+            page.eventually()
                     .untilAsserted(
                             () -> assertThat(page.text("#with-lock .problem")).isNotEmpty());
         });
         // Another client's rush makes the page redraw the ticket
         api.post("/api/rush?locked=true&buyers=2&seats=3");
-        page.soon()
+        page.eventually()
                 .untilAsserted(() -> assertThat(page.facts("#with-lock .facts")).containsEntry("seats sold", "3 of 3"));
 
         assertThat(page.text("#with-lock .problem")).contains("\"rush\" was not acquired");
@@ -102,7 +102,7 @@ class RushPanelTests {
         page.enter("#buyers", "40");
         page.enter("#seats", "24");
         page.click(ticket + " .action");
-        page.soon()
+        page.eventually()
                 .untilAsserted(() -> assertThat(page.text("#rush-news"))
                         .as("rush status; the ticket shows: %s", page.text(ticket))
                         .endsWith(" sold."));
@@ -117,7 +117,7 @@ class RushPanelTests {
                 .map(RushPanelTests::expectedSeat)
                 .toList();
         assertThat(seats).hasSize(24);
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.text(ticket + " .number"))
                     .isEqualTo(result.path("seatsSoldTwice").asString());
             assertThat(page.text(ticket + " .verdict p"))

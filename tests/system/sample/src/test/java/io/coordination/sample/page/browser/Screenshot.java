@@ -2,7 +2,7 @@ package io.coordination.sample.page.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.sample.Trio;
+import io.coordination.sample.BoxOfficeCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ class Screenshot {
     RestTestClient http;
 
     @Autowired
-    Trio trio;
+    BoxOfficeCluster cluster;
 
     @Test
     void captureBusyPage(Page page) throws IOException {
@@ -28,16 +28,16 @@ class Screenshot {
         var api = new BoxOfficeApi(http);
         api.post("/api/rush?locked=false");
         api.post("/api/rush?locked=true");
-        for (int place : new int[] {15, 16, 17}) {
-            api.post("/api/seats/" + api.eveningSeatId(place) + "/purchase?buyer=ada");
+        for (int seatIndex : new int[] {15, 16, 17}) {
+            api.post("/api/seats/" + api.eveningSeatId(seatIndex) + "/purchase?buyer=ada");
         }
-        new BoxOfficeApi(trio.http("box-b")).post("/api/seats/" + api.eveningSeatId(28) + "/purchase?buyer=ada");
-        new BoxOfficeApi(trio.http("box-c")).post("/api/seats/" + api.eveningSeatId(29) + "/purchase?buyer=ada");
+        new BoxOfficeApi(cluster.http("box-b")).post("/api/seats/" + api.eveningSeatId(28) + "/purchase?buyer=ada");
+        new BoxOfficeApi(cluster.http("box-c")).post("/api/seats/" + api.eveningSeatId(29) + "/purchase?buyer=ada");
         api.post("/api/seats/" + api.eveningSeatId(20) + "/reservation?buyer=ada");
         page.click("#seat-" + api.eveningSeatId(21));
         page.click("#fault option[value=SLOW_PAYMENT]");
         page.click("#buy");
-        page.soon()
+        page.eventually()
                 .untilAsserted(() ->
                         assertThat(page.count("#timeline [data-kind=UNDONE]")).isEqualTo(2));
         page.expectRefusals("/purchase?");
@@ -45,7 +45,7 @@ class Screenshot {
         // Use the keyboard, because a hover effect would show in the screenshot
         page.script("document.getElementById('hold').focus()");
         page.press(Keys.SPACE);
-        page.soon().untilAsserted(() -> {
+        page.eventually().untilAsserted(() -> {
             assertThat(page.count(".facts")).isEqualTo(2);
             assertThat(page.count("#evening [data-status=SOLD]")).isEqualTo(5);
             assertThat(page.count("#evening [data-status=RESERVED]")).isEqualTo(1);
@@ -53,7 +53,7 @@ class Screenshot {
         });
 
         page.script("document.activeElement.blur()");
-        Files.write(target(), page.picture());
+        Files.write(target(), page.screenshot());
     }
 
     /** The path is relative to the root of the project. */

@@ -48,7 +48,7 @@ record ShopController(
     /** Keeps the lock until an operator releases it. */
     @PostMapping("/hold")
     String hold(@RequestParam String name, @RequestParam Optional<String> key) throws InterruptedException {
-        return locks.acquire(key.map(it -> Resource.of(name, it)).orElse(Resource.named(name)))
+        return locks.acquire(key.map(value -> Resource.of(name, value)).orElse(Resource.named(name)))
                 .state()
                 .name();
     }
@@ -91,12 +91,12 @@ record ShopController(
 
     @MessageMapping("/say")
     @SendTo("/topic/news")
-    Map<String, String> say(Map<String, String> news) {
+    Map<String, String> relayNews(Map<String, String> news) {
         return news;
     }
 
     @ExceptionHandler
-    String failed(RuntimeException failure) {
+    String handleFailure(RuntimeException failure) {
         return failure instanceof LockNotAcquiredException ? BUSY : failure.toString();
     }
 }

@@ -1,0 +1,75 @@
+package io.coordination.benchmarks.messages;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.Subscriber;
+import io.coordination.causal.SynchronizerBuilder;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * The cost of causal order as the number of members grows, measured in memory, without links. All members publish
+ * concurrently, and each member receives all messages.
+ *
+ * @param micros the CPU time per message and receiver, in microseconds
+ * @param bytes the overhead beyond the payload per message and receiver, including progress reports
+ */
+record ScalingCost(double micros, double bytes) {
+
+    private static final int PAYLOAD = 100;
+    private static final double NANOS_PER_MICRO = 1_000;
+
+    static ScalingCost of(int members, Duration duration) throws Exception {
+        LongAdder bytes = new LongAdder();
+        ReceiptTracker receipts = new ReceiptTracker(members);
+        try (InMemoryGroup group = new InMemoryGroup(members, receipts, bytes)) {
+            double unused = new FloodLoad(group, receipts, PAYLOAD).run(duration);
+            long before = receipts.total();
+            long cpuTimeBefore = processorTime();
+            bytes.reset();
+            unused = new FloodLoad(group, receipts, PAYLOAD).run(duration);
+            double received = receipts.total() - before;
+            return new ScalingCost(
+                    (processorTime() - cpuTimeBefore) / NANOS_PER_MICRO / received, bytes.sum() / received - PAYLOAD);
+        }
+    }
+
+    private static long processorTime() {
+        return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
+    }
+
+    /** Members that deliver to each other synchronously. */
+    private static final class InMemoryGroup implements Group {
+
+        private final List<CrossInstanceSynchronizer> members = new ArrayList<>();
+
+        InMemoryGroup(int memberCount, MessageListener listener, LongAdder bytes) throws InterruptedException {
+            for (CountingChannel channel : CountingChannel.of(memberCount, bytes::add)) {
+                int number = members.size();
+                CrossInstanceSynchronizer member = new SynchronizerBuilder(channel.self(), CausalGroup.BYTES)
+                        .channel(channel)
+                        .build();
+                member.subscribe(Subscriber.of(
+                        CausalGroup.TOPIC,
+                        byte[].class,
+                        message -> listener.received(number, ByteBuffer.wrap(message.payload()))));
+                members.add(member);
+            }
+            CausalGroup.start(members);
+        }
+
+        @Override
+        public void publish(int member, byte[] message) {
+            var unused = members.get(member).publish(CausalGroup.TOPIC, message, CausalGroup.LONG_WAIT);
+        }
+
+        @Override
+        public void close() {
+            members.forEach(CrossInstanceSynchronizer::close);
+        }
+    }
+}

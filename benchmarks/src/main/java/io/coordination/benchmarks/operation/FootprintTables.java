@@ -1,0 +1,68 @@
+package io.coordination.benchmarks.operation;
+
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Spread;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+
+/** Reports the memory and time that queued operations and their dependencies cost. */
+final class FootprintTables {
+
+    private static final int CAPACITY = 200_000;
+
+    /** A pass has only 10,000 operations, so the JIT needs many passes to compile everything. */
+    private static final int WARM_UP = 40;
+
+    private static final int PASSES = 15;
+
+    private FootprintTables() {}
+
+    static void addTo(Page page) throws InterruptedException {
+        page.table(
+                "Heap bytes per queued body, with 100,000 queued",
+                List.of("", "single priority", "mixed priorities"),
+                List.of(
+                        List.of(
+                                "a `FutureTask` in a `PriorityBlockingQueue` (reference)",
+                                Spread.number(QueueFootprint.measureSinglePriority(new PriorityPool(CAPACITY))),
+                                Spread.number(QueueFootprint.measureMixedPriorities(new PriorityPool(CAPACITY)))),
+                        List.of(
+                                "**operation**",
+                                Spread.number(QueueFootprint.measureSinglePriority(Operations.withMeters(CAPACITY))),
+                                Spread.number(QueueFootprint.measureMixedPriorities(Operations.withMeters(CAPACITY))))));
+        addDependencyTable(page, false, "Dependencies, submitted one by one");
+        addDependencyTable(page, true, "Dependencies, submitted together");
+        page.paragraph("10,001 operations with ids, and 10,000 dependencies between them."
+                + " The figures per dependency are the extra cost compared with independent operations."
+                + " Bytes include the operations themselves, which list their dependencies.");
+    }
+
+    private static void addDependencyTable(Page page, boolean asBatch, String heading) throws InterruptedException {
+        Map<DependencyShape, List<DependencyShape.Cost>> costsByShape = new EnumMap<>(DependencyShape.class);
+        for (int pass = 0; pass < WARM_UP + PASSES; pass++) {
+            DependencyShape.Cost baseline = DependencyShape.NONE.measure(asBatch);
+            for (DependencyShape shape : DependencyShape.values()) {
+                DependencyShape.Cost cost = shape == DependencyShape.NONE
+                        ? baseline.perOperation()
+                        : shape.measure(asBatch).perEdge(baseline);
+                if (pass >= WARM_UP) {
+                    costsByShape.computeIfAbsent(shape, key -> new ArrayList<>()).add(cost);
+                }
+            }
+        }
+        List<List<String>> rows = new ArrayList<>();
+        costsByShape.forEach((shape, costs) -> rows.add(List.of(
+                shape.label() + (shape == DependencyShape.NONE ? ", per operation" : ", per dependency"),
+                format(costs, DependencyShape.Cost::submitNanos),
+                format(costs, DependencyShape.Cost::runNanos),
+                format(costs, DependencyShape.Cost::bytes))));
+        page.table(heading, List.of("", "ns to submit", "ns to run", "bytes of heap"), rows);
+    }
+
+    private static String format(List<DependencyShape.Cost> costs, ToDoubleFunction<DependencyShape.Cost> value) {
+        return Spread.of(costs.stream().mapToDouble(value).boxed().toList()).format();
+    }
+}

@@ -1,0 +1,58 @@
+package io.coordination.benchmarks.operation;
+
+import io.coordination.benchmarks.report.Heap;
+import io.coordination.operation.Priority;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.function.BiFunction;
+
+/** Measures the heap used by one queued body when the submitter keeps no reference to it. */
+final class QueueFootprint {
+
+    private static final int QUEUED = 100_000;
+
+    /** Enough to trigger a queue's one-time allocations, but too few to grow its arrays. */
+    private static final int WARM_UP = 100;
+
+    private static final Priority[] PRIORITIES = Priority.values();
+
+    private QueueFootprint() {}
+
+    static double measureSinglePriority(PrioritizedQueue queue) throws InterruptedException {
+        return measure(queue, (number, done) -> queue.submit(() -> count(done)));
+    }
+
+    static double measureMixedPriorities(PrioritizedQueue queue) throws InterruptedException {
+        return measure(queue, (number, done) -> queue.submit(PRIORITIES[number % PRIORITIES.length], () -> count(done)));
+    }
+
+    /** Measures the bytes per queued body, and closes the queue. */
+    private static double measure(PrioritizedQueue queue, BiFunction<Integer, CountDownLatch, Future<?>> submit)
+            throws InterruptedException {
+        try (queue) {
+            fill(queue, submit, WARM_UP);
+            return (double) fill(queue, submit, QUEUED) / QUEUED;
+        }
+    }
+
+    private static long fill(PrioritizedQueue queue, BiFunction<Integer, CountDownLatch, Future<?>> submit, int count)
+            throws InterruptedException {
+        CountDownLatch done = new CountDownLatch(count);
+        Gate gate = Gate.closed(queue);
+        long before = Heap.used();
+        for (int i = 0; i < count; i++) {
+            if (submit.apply(i, done).isDone()) {
+                throw new IllegalStateException("Operations must not run while the turn is held.");
+            }
+        }
+        long heapGrowth = Heap.growthSince(before, queue);
+        gate.open();
+        done.await();
+        return heapGrowth;
+    }
+
+    private static boolean count(CountDownLatch done) {
+        done.countDown();
+        return true;
+    }
+}

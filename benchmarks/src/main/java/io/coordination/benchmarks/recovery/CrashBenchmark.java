@@ -1,0 +1,101 @@
+package io.coordination.benchmarks.recovery;
+
+import io.coordination.benchmarks.report.Goals;
+import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.Spread;
+import io.coordination.benchmarks.stores.Servers;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Kills processes that have open operations, and times the rollbacks on a survivor. */
+final class CrashBenchmark {
+
+    private static final int GOAL_SECONDS = 15;
+    private static final int DEFAULT_CONCURRENCY = 1;
+    private static final int TYPICAL_CONCURRENCY = 32;
+
+    /** The time between two renewals of the default lease. */
+    private static final long RENEWAL_MILLIS = 1_000;
+
+    private final Servers servers;
+    private final Page page;
+
+    CrashBenchmark(Servers servers, Page page) {
+        this.servers = servers;
+        this.page = page;
+    }
+
+    void measureTakeover(int rounds, Goals goals) throws IOException, InterruptedException {
+        List<Double> withoutLock = new ArrayList<>();
+        List<Double> withLock = new ArrayList<>();
+        // Both applications are mostly idle, so they can be measured concurrently
+        try (Survivor plain = new Survivor(servers, "takeover", DEFAULT_CONCURRENCY);
+                Survivor locked = new Survivor(servers, "takeover_lock", DEFAULT_CONCURRENCY)) {
+            for (int round = 0; round < rounds; round++) {
+                // Each round kills at a different point between two renewals
+                long pause = RENEWAL_MILLIS * round / rounds;
+                crash(plain, Victim.Method.WITHOUT_LOCK, pause);
+                crash(locked, Victim.Method.WITH_LOCK, pause);
+                withoutLock.add(plain.awaitRecovery().secondsToFirstBegin());
+                withLock.add(locked.awaitRecovery().secondsToFirstBegin());
+            }
+        }
+        String title = "From `kill -9` to the rollback";
+        List<List<String>> rows = new ArrayList<>();
+        for (Victim.Method method : Victim.Method.values()) {
+            Spread seconds = Spread.of(method == Victim.Method.WITH_LOCK ? withLock : withoutLock);
+            rows.add(List.of(method.label, seconds.format()));
+            goals.atMost(
+                    title + ", " + method.label + ": slowest round, s",
+                    GOAL_SECONDS,
+                    Spread.of(List.of(seconds.max())));
+        }
+        page.table(title, List.of("", "seconds"), rows);
+        page.paragraph("A process with one open operation is killed."
+                + " The measurement ends at the first line of the rollback method, on a running instance"
+                + " with the default settings. Locks are in PostgreSQL.");
+    }
+
+    private static void crash(Survivor survivor, Victim.Method method, long pauseMillis)
+            throws IOException, InterruptedException {
+        survivor.startVictim(method, 1);
+        Thread.sleep(pauseMillis);
+        survivor.killVictim();
+    }
+
+    void measureBacklogs() throws IOException, InterruptedException {
+        page.table(
+                "Recovery of many open operations",
+                List.of(
+                        "operations",
+                        "`concurrency`",
+                        "from the kill, s",
+                        "from the first rollback, s",
+                        "rollbacks per second",
+                        "repeated rollbacks"),
+                List.of(
+                        backlog(1_000, DEFAULT_CONCURRENCY),
+                        backlog(1_000, TYPICAL_CONCURRENCY),
+                        backlog(10_000, TYPICAL_CONCURRENCY)));
+        page.paragraph(
+                "A process opens asynchronous operations that commit a sale and never complete. Then it is killed. Each rollback inserts a refund in a transaction, and both times end at the last of those commits. The survivor has the default settings, except for `coordination.operations.concurrency`. Each row is measured once. The run fails unless each sale has a refund.");
+    }
+
+    private List<String> backlog(int operations, int concurrency) throws IOException, InterruptedException {
+        try (Survivor survivor = new Survivor(servers, "backlog_" + operations + "_" + concurrency, concurrency)) {
+            survivor.startVictim(Victim.Method.WITHOUT_LOCK, operations);
+            survivor.killVictim();
+            Survivor.Recovery recovery = survivor.awaitRecovery();
+            System.out.println(operations + " open operations, concurrency " + concurrency + ": " + recovery);
+            double seconds = recovery.secondsToLastCommit() - recovery.secondsToFirstBegin();
+            return List.of(
+                    Spread.number(operations),
+                    Integer.toString(concurrency),
+                    Spread.number(recovery.secondsToLastCommit()),
+                    Spread.number(seconds),
+                    Spread.number(operations / seconds),
+                    Integer.toString(recovery.repeatedRollbacks()));
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.coordination.causal;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.SyncMessage.Digest;
+import io.coordination.causal.SyncMessage.Phase;
+import io.coordination.causal.SyncMessage.Progress;
+import io.coordination.time.Alarm;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Reports this process's progress to the other processes: immediately if a sender is waiting for it, soon after a
+ * change, and otherwise at increasing intervals in case a digest was lost.
+ */
+final class DigestSender {
+
+    private static final long MIN_CHANGE_DELAY = 100_000_000;
+    private static final long MIN_INTERVAL = 1_000_000_000;
+    private static final long MAX_INTERVAL = 10 * MIN_INTERVAL;
+
+    private final KnownProcesses processes;
+    private final BroadcastEffects effects;
+
+    /**
+     * The number of handled messages from one sender that triggers an immediate digest, because the sender may be
+     * waiting for capacity.
+     */
+    private final int maxUnreported;
+
+    private long number;
+    private long nextBroadcastAt = Alarm.NEVER;
+
+    DigestSender(KnownProcesses processes, MessageSettings settings, BroadcastEffects effects) {
+        this.processes = processes;
+        this.effects = effects;
+        this.maxUnreported = settings.window() / 4;
+    }
+
+    void sendSoon(long now) {
+        if (nextBroadcastAt == Alarm.NEVER) {
+            sendBy(now + changeDelay());
+        }
+    }
+
+    /**
+     * The delay grows with the number of processes, because each process sends a digest to all others and each digest
+     * lists them all.
+     */
+    private long changeDelay() {
+        return Math.max(
+                MIN_CHANGE_DELAY,
+                Math.min(RemoteProcess.STALL_TIMEOUT / 2, processes.remotes.size() * MIN_CHANGE_DELAY / 10));
+    }
+
+    void sendBy(long nanos) {
+        nextBroadcastAt = nanos;
+        effects.scheduleTick(nanos);
+    }
+
+    void sendBy(RemoteProcess remote, long nanos) {
+        remote.nextDigestAt = Math.min(remote.nextDigestAt, nanos);
+        effects.scheduleTick(remote.nextDigestAt);
+    }
+
+    void handled(SenderLog log, long now) {
+        if (++log.unreportedCount >= maxUnreported) {
+            sendBy(now);
+        } else {
+            sendSoon(now);
+        }
+    }
+
+    /**
+     * Sends a confirmation that a sender is waiting for. If the sender is not linked, the linked processes forward it.
+     */
+    void confirm(ProcessId sender, long now) {
+        RemoteProcess remote = processes.remotes.get(sender);
+        if (remote != null && remote.linked) {
+            sendBy(remote, now);
+        } else if (!sender.equals(processes.self)) {
+            sendBy(now);
+        }
+    }
+
+    /** Forwards the progress of {@code from} to the senders that are linked to this process but not to {@code from}. */
+    void forward(RemoteProcess from, List<Progress> advanced, long now) {
+        for (Progress progress : advanced) {
+            if (progress.isLinked()) {
+                continue;
+            }
+            RemoteProcess sender = processes.remotes.get(progress.process());
+            SenderLog log = processes.log(progress.process());
+            if (sender != null && log != null && sender != from && sender.linked) {
+                sendBy(sender, progress.handled() > 0 && progress.handled() <= log.lastAwaitingConfirmation ? now : now + changeDelay());
+            }
+        }
+    }
+
+    void tick(Phase phase, long now) {
+        boolean isBroadcastDue = nextBroadcastAt <= now;
+        if (isBroadcastDue) {
+            nextBroadcastAt = Alarm.NEVER;
+            processes.logs.values().forEach(log -> log.unreportedCount = 0);
+        }
+        effects.scheduleTick(nextBroadcastAt);
+        List<RemoteProcess> due = processes.remotes.values().stream()
+                .filter(remote -> remote.linked && (isBroadcastDue || remote.nextDigestAt <= now))
+                .toList();
+        if (!due.isEmpty()) {
+            boolean isBusy = processes.logs.values().stream().anyMatch(log -> log.handled() < log.delivered());
+            for (RemoteProcess remote : due) {
+                long backoff = Math.min(MAX_INTERVAL, Math.max(MIN_INTERVAL, 2 * remote.digestPause));
+                remote.digestPause = isBusy
+                        ? Math.max(RemoteProcess.STALL_TIMEOUT / 4, changeDelay())
+                        : isBroadcastDue ? MIN_INTERVAL : backoff;
+                remote.nextDigestAt = now + remote.digestPause;
+            }
+            send(due, phase);
+        }
+        processes.remotes.values().forEach(remote -> effects.scheduleTick(remote.linked ? remote.nextDigestAt : Alarm.NEVER));
+    }
+
+    void send(Collection<RemoteProcess> recipients, Phase phase) {
+        boolean digestsCoverAllSenders = processes.allDigestsCoverAllSenders();
+        boolean retainsForStopped = processes.isRetainingForStoppedProcess();
+        for (RemoteProcess remote : recipients) {
+            List<Progress> progress = new ArrayList<>();
+            List<RemoteProcess> unreached = processes.notLinkedTo(remote);
+            for (SenderLog log : processes.logs.values()) {
+                progress.add(processes.progress(log, remote, unreached, digestsCoverAllSenders));
+            }
+            for (ProcessId process : remote.departed) {
+                Long last = processes.lastMessageOfDeparted(process);
+                if (last != null && progress.size() < SyncMessage.MAX_PROCESSES) {
+                    progress.add(Progress.terminated(process, last));
+                }
+            }
+            effects.send(remote.process, new Digest(remote.process.incarnation(), ++number, phase, progress));
+            if (retainsForStopped) {
+                confirmForRunning(remote.process, unreached);
+            }
+        }
+    }
+
+    private void confirmForRunning(ProcessId sender, List<RemoteProcess> unreached) {
+        SenderLog log = processes.log(sender);
+        long handled = log == null ? 0 : log.handled();
+        for (RemoteProcess remote : unreached) {
+            if (!remote.isStopped) {
+                handled = Math.min(handled, remote.progress(sender).handled());
+            }
+        }
+        if (handled > 0) {
+            effects.send(sender, new StopNotice.HandledByRunning(sender.incarnation(), handled));
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.coordination.discovery;
+
+import io.coordination.channel.Contact;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The details of a registration; see {@code docs/wire.md}. Release 0.2 treats every word after the mailbox as an
+ * address, but ignores URI fragments. The fingerprint is therefore stored as the fragment of the first address.
+ *
+ * @param legacyKey the key for the cipher of release 0.2; {@link #NO_KEY} if the process does not use that cipher
+ * @param fingerprint the fingerprint of the TLS key; null for an instance of release 0.2
+ * @param addresses the addresses for direct links
+ */
+record RegistrationDetails(String legacyKey, @Nullable String fingerprint, String mailbox, List<URI> addresses) {
+    static final String NO_KEY = "-";
+
+    private static final String VERSION = "1";
+    private static final int MAX_LENGTH = 512;
+    private static final int MAXIMUM_ADDRESSES = 16;
+    private static final int FIRST_ADDRESS_INDEX = 3;
+    private static final Pattern MAILBOX = Pattern.compile("[0-9a-f]{32}");
+    private static final Pattern WITH_FINGERPRINT = Pattern.compile("(.*)#tls=([\\w-]{43})");
+
+    /**
+     * Parses the details.
+     *
+     * @throws IllegalArgumentException if the text is malformed
+     */
+    static RegistrationDetails parse(String text) {
+        require(text.length() <= MAX_LENGTH, "It must have at most " + MAX_LENGTH + " characters.");
+        List<String> words = List.of(text.split(" "));
+        require(
+                words.size() >= FIRST_ADDRESS_INDEX && words.get(0).equals(VERSION),
+                "It must have version " + VERSION + ".");
+        require(MAILBOX.matcher(words.get(2)).matches(), "Its mailbox must be 32 hexadecimal digits.");
+        List<String> addresses = new ArrayList<>(words.subList(FIRST_ADDRESS_INDEX, words.size()));
+        String fingerprint = null;
+        var first = WITH_FINGERPRINT.matcher(addresses.isEmpty() ? "" : addresses.get(0));
+        if (first.matches()) {
+            addresses.set(0, first.group(1));
+            fingerprint = first.group(2);
+        }
+        List<URI> direct = addresses.stream()
+                .map(URI::create)
+                .filter(address -> !Contact.STORE.equals(address.getScheme()))
+                .limit(MAXIMUM_ADDRESSES)
+                .toList();
+        return new RegistrationDetails(words.get(1), fingerprint, words.get(2), direct);
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+
+    URI addressInStore() {
+        return URI.create(Contact.STORE + ":" + mailbox);
+    }
+
+    String text() {
+        List<String> words = new ArrayList<>(List.of(VERSION, legacyKey, mailbox));
+        (addresses.isEmpty() ? List.of(addressInStore()) : addresses)
+                .forEach(address -> words.add(address.toASCIIString()));
+        words.set(FIRST_ADDRESS_INDEX, words.get(FIRST_ADDRESS_INDEX) + "#tls=" + fingerprint);
+        return String.join(" ", words);
+    }
+}

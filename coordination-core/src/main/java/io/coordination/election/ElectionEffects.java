@@ -1,0 +1,38 @@
+package io.coordination.election;
+
+import io.coordination.ProcessId;
+import io.coordination.election.ElectionMessage.CallResponse;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Receives the effects of an {@link Election}. */
+interface ElectionEffects {
+
+    void send(ProcessId to, ElectionMessage message);
+
+    /**
+     * Requests the election lock. Followed by {@link Election#onLockAcquired} or {@link Election#onLockLost}, unless
+     * {@link #giveUpLock} is called first.
+     */
+    void acquireLock();
+
+    /** Releases the lock, or cancels the wait for it. */
+    void giveUpLock();
+
+    /**
+     * Requests the leader lease. Followed by {@link Election#onLeaseAcquired} or {@link Election#onLeaseLost}, unless
+     * {@link #giveUpLease} is called first.
+     */
+    void acquireLease(Duration waitAtMost);
+
+    /** Releases the lease, or cancels the wait for it. Work running under the lease is interrupted. */
+    void giveUpLease();
+
+    /** Ends the work of this leader, then releases the lease; followed by {@link Election#onLeaseReleased}. */
+    void stop();
+
+    CallResponse createAnswer(long number, @Nullable Integer priority);
+
+    void notifyObservers(Consumer<ElectionObserver> event);
+}

@@ -1,0 +1,413 @@
+package io.coordination.job;
+
+import io.coordination.job.Ending.NotRun;
+import io.coordination.job.JobRun.Outcome;
+import io.coordination.job.JobStore.Change;
+import io.coordination.job.JobStore.Row;
+import io.coordination.job.Timetable.Due;
+import io.coordination.runtime.SanitizingLogger;
+import io.coordination.time.Alarm;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * A pure state machine for one job on one instance. Each step receives the current time, and returns writes and job
+ * calls as effects. Steps must not run concurrently.
+ *
+ * <p>An instance runs a tick only after its compare-and-set has stored a claim, and no claim is made while another one
+ * is stored. The owner rewrites the row three times per lease. If the row remains unchanged for a full lease, any
+ * instance may record the run as crashed.
+ */
+final class JobStateMachine {
+
+    /** An outage shorter than this does not cause a cron tick to be missed. */
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    private static final long MAX_OUTAGE_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final Logger log = SanitizingLogger.named("io.coordination.job");
+
+    /** An action requested by a step. */
+    sealed interface Effect {}
+
+    /** Write a change, and report the result with {@link #written} or {@link #unreachable}. */
+    record Write(Change change) implements Effect {}
+
+    /** Call the job. The call continues with {@link #claim}, {@link #dismiss} or {@link #decline}. */
+    record Dispatch(Runnable dispatcher) implements Effect {}
+
+    private enum Phase {
+        IDLE,
+        DISPATCHED,
+        CLAIMING,
+        RUNNING
+    }
+
+    final String name;
+    final String owner;
+    final Timetable timetable;
+
+    private final JobSettings settings;
+    private final String instance;
+    private final JobView view;
+    private final long heartbeat;
+    private final Backoff backoff;
+
+    private Phase phase = Phase.IDLE;
+
+    /** The local run. Retained after the RUNNING phase until its end has been stored. */
+    private @Nullable LocalRun localRun;
+
+    private long claims;
+    private long nextStepAt;
+
+    /** Whether the row is this instance's latest write, or was read for the current step. */
+    private boolean isFresh;
+
+    private boolean isStoreUnavailable;
+    private @Nullable Long requestedAt;
+
+    JobStateMachine(String name, JobSettings settings, String owner, String instance) {
+        this.name = name;
+        this.settings = settings;
+        this.owner = owner;
+        this.instance = instance;
+        this.timetable = new Timetable(settings.catchUp());
+        this.view = new JobView(name, settings.lease());
+        this.heartbeat = settings.lease().toNanos() / 3;
+        this.backoff = new Backoff(heartbeat);
+    }
+
+    // ---- Worker steps
+
+    /** Returns the time of the next {@link #step} on the monotonic clock. */
+    long nextStepAt() {
+        return phase == Phase.CLAIMING ? Alarm.NEVER : nextStepAt;
+    }
+
+    /** Requests a new read followed by a step. Has no effect during a run, which continues from its own last write. */
+    void refresh(Now now) {
+        if (phase != Phase.RUNNING) {
+            isFresh = false;
+            nextStepAt = now.nanos();
+        }
+    }
+
+    boolean needsRead() {
+        return !isFresh;
+    }
+
+    /**
+     * Returns a counter that changes with each claim. The result of a read or write sent before a claim is stale and
+     * must not be reported.
+     */
+    long claims() {
+        return claims;
+    }
+
+    void read(@Nullable Row row, Now now) {
+        view.read(row, now);
+        timetable.capMissedUntil(now.time());
+        isFresh = true;
+        isStoreUnavailable = false;
+    }
+
+    void written(Change change, boolean isWritten, Now now) {
+        if (isWritten) {
+            view.read(change.next(), now);
+        }
+        isFresh = isWritten;
+        if (!isWritten || phase != Phase.RUNNING) {
+            nextStepAt = now.nanos();
+        }
+    }
+
+    @Nullable
+    Effect step(Now now) {
+        JobState state = view.state();
+        LocalRun run = localRun;
+        if (run != null && !run.hasEnded()) {
+            return sendHeartbeat(run, state, now);
+        }
+        nextStepAt = Alarm.NEVER;
+        if (run != null && run.isUnrecordedIn(state)) {
+            return write(run.recordEndIn(state, now), run.history(state), now);
+        }
+        localRun = null;
+        isFresh = false;
+        if (phase == Phase.DISPATCHED || timetable.isEmpty()) {
+            return null;
+        }
+        if (state.running() != null) {
+            return watch(state.running(), state, now);
+        }
+        JobState prepared = timetable.prepareState(state, now);
+        return prepared.equals(state) ? dispatchIfDue(state, now) : write(prepared, "", now);
+    }
+
+    /** A run that was presumed crashed reclaims the job, unless another run has started. */
+    private @Nullable Effect sendHeartbeat(LocalRun run, JobState state, Now now) {
+        nextStepAt = now.nanos() + heartbeat;
+        if (run.sendsHeartbeats(now)
+                && run.claim.isSameAs(state.running() == null ? state.crashed() : state.running())) {
+            return write(state.withRunning(run.claim), "", now);
+        }
+        isFresh = false;
+        return null;
+    }
+
+    private @Nullable Effect watch(Claim running, JobState state, Now now) {
+        JobState lingering = state.withLingeringLock(now.time().plus(settings.lease()));
+        if (running.owner().equals(owner)) {
+            // The claim was stored, but this instance did not receive the confirmation in time
+            return write(lingering.withRunning(null), "", now);
+        }
+        if (view.isUnchangedForFullLease()) {
+            log.warn(
+                    "The instance {} stopped responding while running the job {}." + " The run counts as crashed.",
+                    running.instance(),
+                    name);
+            JobRun crash = running.run(now.time(), Outcome.CRASHED, null);
+            // An instance that is only paused may still acquire the lock and run the job
+            lingering = lingering.withLingeringLock(now.time().plus(running.maximumHold()));
+            return write(lingering.after(running, crash, settings), JobText.format(crash), now);
+        }
+        nextStepAt = Math.min(now.nanos() + heartbeat, now.nanosAt(timetable.next(state, now)));
+        return null;
+    }
+
+    private @Nullable Effect dispatchIfDue(JobState state, Now now) {
+        Due due = due(state, now);
+        if (due == null) {
+            backoff.reset();
+            nextStepAt = now.nanosAt(timetable.next(state, now));
+        } else if (now.nanos() < backoff.endsAt()) {
+            nextStepAt = Math.min(backoff.endsAt(), now.nanos() + heartbeat);
+        } else {
+            phase = Phase.DISPATCHED;
+            nextStepAt = Alarm.NEVER;
+            return new Dispatch(timetable.dispatcher(due));
+        }
+        return null;
+    }
+
+    private @Nullable Due due(JobState state, Now now) {
+        if (state.running() != null || timetable.isEmpty()) {
+            return null;
+        }
+        JobTick retry = isStoreUnavailable ? null : state.retry(settings);
+        if (retry != null) {
+            return new Due(Objects.requireNonNull(state.crashed()).schedule(), retry);
+        }
+        return requestedAt == null
+                ? timetable.due(state, now)
+                : new Due(Claim.NO_SCHEDULE, new JobTick(now.timeAt(requestedAt), JobTick.Cause.MANUAL, 1));
+    }
+
+    private Write write(JobState next, String history, Now now) {
+        return new Write(view.change(next, history, now));
+    }
+
+    /** Called when the store did not respond to a read or write. */
+    @Nullable
+    Effect unreachable(Now now) {
+        recordOutage(now);
+        if (phase != Phase.IDLE || !settings.firesWithoutStore() || timetable.isEmpty()) {
+            return null;
+        }
+        JobState known = localRun != null && localRun.isUnrecordedIn(view.state())
+                ? localRun.recordEndIn(view.state(), now)
+                : view.state();
+        Claim other = known.running();
+        view.assume(
+                other == null
+                        ? known
+                        : known.after(other, other.run(other.startedAt(), Outcome.SKIPPED, null), settings));
+        long retryAt = nextStepAt;
+        Effect dispatch = dispatchIfDue(view.state(), now);
+        nextStepAt = Math.min(nextStepAt, retryAt);
+        return dispatch;
+    }
+
+    private void recordOutage(Now now) {
+        view.unreachable();
+        isFresh = false;
+        isStoreUnavailable = true;
+        nextStepAt = now.nanos() + Math.min(MAX_OUTAGE_PAUSE_NANOS, heartbeat / 3);
+        if (phase == Phase.RUNNING || settings.firesWithoutStore()) {
+            return;
+        }
+        Instant skipped = timetable.firstLostTick(view.state(), now);
+        timetable.markMissedUntil(now.time().minus(GRACE));
+        if (!skipped.isAfter(now.time().minus(GRACE))) {
+            log.warn(
+                    "The job {} was skipped at {}: the store is not responding."
+                            + " Set catchUp to run such ticks later.",
+                    name,
+                    skipped);
+        }
+    }
+
+    // ---- Steps of a job call
+
+    boolean isDue(Now now) {
+        return due(view.state(), now) != null;
+    }
+
+    /**
+     * Returns the change that claims the oldest due tick, or null if no tick is due. The result of the write must be
+     * passed to {@link #onClaimResponse} or {@link #onClaimFailure}.
+     */
+    @Nullable
+    Change claim(Hold hold, Now now) {
+        Due due = due(view.state(), now);
+        if (due == null) {
+            dismiss(now);
+            return null;
+        }
+        phase = Phase.CLAIMING;
+        Claim claim = new Claim(owner, ++claims, due.schedule(), due.tick(), instance, now.time(), hold.maximum());
+        localRun = new LocalRun(claim, settings, hold, now);
+        return view.change(view.state().withRunning(claim), "", now);
+    }
+
+    /**
+     * Whether the last store call failed. If so, a claim fails without calling the store, which would block an
+     * application thread.
+     */
+    boolean isStoreUnavailable() {
+        return isStoreUnavailable;
+    }
+
+    /** Returns the tick to run, or null if another instance claimed it first. */
+    @Nullable
+    JobTick onClaimResponse(Change change, boolean isWritten, Now now) {
+        if (!isWritten) {
+            localRun = null;
+            dismiss(now);
+            return null;
+        }
+        view.read(change.next(), now);
+        isFresh = true;
+        nextStepAt = now.nanos() + heartbeat;
+        return begin();
+    }
+
+    /** Returns the tick to run without a claim, or null if the job has to wait for the store. */
+    @Nullable
+    JobTick onClaimFailure(Now now) {
+        recordOutage(now);
+        if (!settings.firesWithoutStore()) {
+            localRun = null;
+            phase = Phase.IDLE;
+            return null;
+        }
+        timetable.markMissedUntil(now.time());
+        view.assume(view.state().withRunning(Objects.requireNonNull(localRun).claim));
+        return begin();
+    }
+
+    private JobTick begin() {
+        JobTick tick = Objects.requireNonNull(localRun).claim.tick();
+        phase = Phase.RUNNING;
+        if (tick.cause() == JobTick.Cause.MANUAL && tick.attempt() == 1) {
+            requestedAt = null;
+        }
+        return tick;
+    }
+
+    /** Ends the call because no tick is due any longer. */
+    void dismiss(Now now) {
+        phase = Phase.IDLE;
+        refresh(now);
+    }
+
+    /** Ends the call without a claim, although a tick is due. */
+    void decline(Ending reason, Now now) {
+        if (requestedAt != null) {
+            log.warn("The job {} was not started on request: this instance is currently not running that job.", name);
+            requestedAt = null;
+        }
+        timetable.markMissedUntil(now.time());
+        dismiss(now);
+        if (reason == NotRun.DECLINED) {
+            backoff.pause(timetable.next(view.state(), now), now);
+        } else {
+            backoff.pauseUntil(timetable.next(view.state(), now), now);
+        }
+    }
+
+    void ran(Outcome outcome, @Nullable Throwable failure, Now now) {
+        finish(now).end(outcome, failure, now);
+        backoff.reset();
+    }
+
+    /**
+     * Called when the tick was claimed but the job did not acquire its lock. If the store is not shared, another
+     * instance may be running the same tick.
+     */
+    void refused(Ending reason, @Nullable String storeWarning, Now now) {
+        LocalRun run = finish(now);
+        if (reason == NotRun.LOCK_BUSY && (storeWarning != null || run.isSkippedByBusyLock(view.state(), now))) {
+            run.end(Outcome.SKIPPED, null, now);
+            return;
+        }
+        if (reason != NotRun.LOCK_BUSY) {
+            timetable.markMissedUntil(now.time().minus(GRACE));
+        }
+        run.withdraw(reason);
+        backoff.pause(timetable.next(view.state(), now), now);
+    }
+
+    private LocalRun finish(Now now) {
+        phase = Phase.IDLE;
+        nextStepAt = now.nanos();
+        return Objects.requireNonNull(localRun);
+    }
+
+    // ---- Operator actions
+
+    /** Requests a run outside the schedules. */
+    void request(Now now) {
+        requestedAt = now.nanos();
+        backoff.reset();
+        refresh(now);
+    }
+
+    /** Whether a local run is in progress or its end has not been stored yet. */
+    boolean hasLocalRun() {
+        return localRun != null;
+    }
+
+    boolean isRemoved() {
+        return timetable.isEmpty() && localRun == null && phase == Phase.IDLE;
+    }
+
+    /** Whether a call is waiting for a thread. */
+    boolean isDispatched() {
+        return phase == Phase.DISPATCHED;
+    }
+
+    boolean hasUnwrittenEnd() {
+        return localRun != null && localRun.hasEnded();
+    }
+
+    JobState state() {
+        return view.state();
+    }
+
+    JobStatus status(JobState state, Now now) {
+        Due due = due(state, now);
+        Instant next = due == null ? timetable.next(state, now) : due.tick().time();
+        return new JobStatus(
+                name,
+                timetable.texts(),
+                state.running() == null ? null : state.running().run(now.time(), Outcome.RUNNING, null),
+                next.equals(Instant.MAX) ? null : next,
+                state.lastSuccess().equals(Instant.EPOCH) ? null : state.lastSuccess(),
+                state.failures(),
+                timetable.isOverdue(state, now));
+    }
+}

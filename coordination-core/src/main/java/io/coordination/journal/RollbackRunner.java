@@ -1,0 +1,172 @@
+package io.coordination.journal;
+
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseFrame;
+import io.coordination.lock.LeaseLostException;
+import io.coordination.lock.Resource;
+import io.coordination.operation.BodyOutcome;
+import io.coordination.operation.RollbackContext;
+import io.coordination.operation.RollbackReport;
+import io.coordination.runtime.Observers;
+import io.coordination.runtime.SanitizingLogger;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** Runs the rollbacks of stored steps, using the arguments and results stored in the journal. */
+record RollbackRunner(JournalContext context, Owner owner, Definitions definitions) {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
+
+    /** A step that this instance can undo. */
+    record Undoable(
+            StoredStep step,
+            DurableRollback<List<@Nullable Object>> rollback,
+            List<@Nullable Object> arguments,
+            @Nullable Object result) {}
+
+    /** Thrown when this instance cannot undo a step. The message gives the reason and the remedy. */
+    static final class UnreadableException extends Exception {
+
+        private static final long serialVersionUID = 1L;
+
+        UnreadableException(String message, @Nullable Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    /** Reads the steps to undo, in rollback order. */
+    List<Undoable> read(StoredAttempt attempt) throws UnreadableException {
+        List<Undoable> steps = new ArrayList<>();
+        for (StoredStep step : attempt.stepsToUndo()) {
+            steps.add(read(step));
+        }
+        return steps;
+    }
+
+    private Undoable read(StoredStep step) throws UnreadableException {
+        String name = step.intent().name();
+        Definition definition = definitions.find(name);
+        DurableRollback<List<@Nullable Object>> rollback = definition == null ? null : definition.rollback();
+        if (definition == null || rollback == null) {
+            throw new UnreadableException(
+                    "This version has no rollback for the operation \"" + name
+                            + "\". Start a version that has one, or add the name to formerNames.",
+                    null);
+        }
+        End end = step.end();
+        try {
+            return new Undoable(
+                    step,
+                    rollback,
+                    definition.readArguments(step.intent().arguments()),
+                    definition.readResult(end == null ? "" : end.result()));
+        } catch (RuntimeException ex) {
+            // The message of the cause may quote arguments
+            throw new UnreadableException(
+                    "The stored arguments or result of the operation \"" + name
+                            + "\" do not fit the types of this version. Start a version that can read them.",
+                    ex);
+        }
+    }
+
+    /**
+     * Runs one rollback on the calling thread and interrupts it on timeout. Returns the reason for its failure, or an
+     * empty string on success.
+     *
+     * @param onTimeout notified of the timeout, on another thread
+     */
+    String run(Undoable undoable, Map<Resource, Lease> held, int tries, Consumer<String> onTimeout) {
+        Intent intent = undoable.step().intent();
+        RollbackContext rollbackContext = contextOf(undoable, held, tries);
+        long startedAt = context.time().nanos();
+
+        AtomicBoolean hasTimedOut = new AtomicBoolean();
+        List<Lease> leases = List.copyOf(held.values());
+        RollbackWatchdog watchdog = new RollbackWatchdog(context, owner, intent, (running, problem) -> {
+            hasTimedOut.set(true);
+            running.interrupt();
+            onTimeout.accept(problem);
+        });
+        Throwable failure = null;
+        try {
+            runWithLeases(leases, () -> {
+                undoable.rollback().undo(undoable.arguments(), rollbackContext);
+                return rollbackContext;
+            });
+        } catch (Exception | Error thrown) {
+            failure = thrown;
+            log.error("The rollback of {} failed on try {}", intent.operationId(), tries, thrown);
+        } finally {
+            watchdog.close();
+        }
+        RollbackReport report = new RollbackReport(
+                intent.operationId(),
+                intent.name(),
+                1,
+                Duration.ofNanos(context.time().nanos() - startedAt),
+                hasTimedOut.get(),
+                failure,
+                null,
+                true,
+                undoable.step().nodeId());
+        new Observers<>(context.observers().get()).tell(observer -> observer.rolledBack(report));
+        return failure == null ? "" : problem(intent.name(), failure);
+    }
+
+    private static RollbackContext contextOf(Undoable undoable, Map<Resource, Lease> held, int tries) {
+        StoredStep step = undoable.step();
+        Intent intent = step.intent();
+        End end = step.end();
+        boolean hasReturned = end != null && (end.isSuccess() || !end.result().isEmpty());
+        return new RollbackContext(
+                intent.operationId(),
+                intent.name(),
+                hasReturned ? RollbackContext.Reason.OUTER_FAILED : RollbackContext.Reason.CANCELLED,
+                hasReturned ? BodyOutcome.SUCCEEDED : BodyOutcome.FAILED,
+                new DurableOperationException(
+                        DurableOperationException.Reason.ABORTED,
+                        "The instance " + step.nodeId() + " has left the operation " + intent.operationId() + " open.",
+                        null),
+                undoable.result(),
+                tries,
+                intent.locks().isEmpty()
+                        ? held.values().stream().findFirst().orElse(null)
+                        : held.get(intent.locks().get(0)),
+                intent.attemptId());
+    }
+
+    static String problem(String name, Throwable failure) {
+        return "The rollback of \"" + name + "\" has failed: " + failure;
+    }
+
+    /** Runs the work inside the frames of the given leases. The first lease becomes the current lease. */
+    static void runWithLeases(List<Lease> leases, Callable<?> work) throws Exception {
+        Deque<LeaseFrame> frames = new ArrayDeque<>();
+        try {
+            for (int i = leases.size() - 1; i >= 0; i--) {
+                frames.push(leases.get(i).enter());
+            }
+            Object unused = work.call();
+        } finally {
+            frames.forEach(RollbackRunner::closeFrame);
+        }
+        leases.forEach(Lease::ensureHeld);
+    }
+
+    private static void closeFrame(LeaseFrame frame) {
+        try {
+            frame.close();
+        } catch (LeaseLostException lost) {
+            log.debug("A lease was lost during a rollback, which therefore counts as failed", lost);
+        }
+    }
+}

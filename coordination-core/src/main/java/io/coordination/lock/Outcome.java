@@ -1,4 +1,0 @@
-package io.coordination.lock;
-
-/** The result of waiting for a lease, unless the caller gave up first. */
-sealed interface Outcome permits Grant, Refusal {}

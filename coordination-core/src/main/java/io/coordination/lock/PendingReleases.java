@@ -1,0 +1,117 @@
+package io.coordination.lock;
+
+import io.coordination.time.Moment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Retries each release until the store confirms it or the lease, which is no longer renewed, must have expired. */
+final class PendingReleases {
+
+    static final CompletableFuture<Boolean> NONE_PENDING = CompletableFuture.completedFuture(true);
+
+    /** Beyond this limit, the lease that ends first is left to expire. */
+    private static final int MAX_PENDING = 16;
+
+    private final Resource resource;
+    private final Queue<Effect> effects;
+    private final List<PendingRelease> pending = new ArrayList<>(1);
+
+    /** @param confirmation completes with the store's first response, or when the release is abandoned */
+    private record PendingRelease(
+            Effect.Release effect,
+            long until,
+            long nextAttempt,
+            long retryInterval,
+            CompletableFuture<Boolean> confirmation) {}
+
+    PendingReleases(Resource resource, Queue<Effect> effects) {
+        this.resource = resource;
+        this.effects = effects;
+    }
+
+    void begin(Ticket ticket, Duration lease, Moment now) {
+        begin(ticket, lease, 0, now);
+    }
+
+    /** @param minimumHoldEnd the time until which the store may keep the lease for a minimum hold */
+    void begin(Ticket ticket, Duration lease, long minimumHoldEnd, Moment now) {
+        long until = Math.max(now.nanos(), minimumHoldEnd) + lease.toNanos();
+        PendingRelease existing = find(ticket);
+        if (existing != null) {
+            pending.remove(existing);
+            until = Math.max(until, existing.until);
+        } else if (pending.size() == MAX_PENDING) {
+            PendingRelease first = Collections.min(pending, Comparator.comparingLong(PendingRelease::until));
+            pending.remove(first);
+            effects.add(new Effect.Confirm(first.confirmation, false));
+        }
+        Effect.Release effect = new Effect.Release(resource, ticket);
+        long retryInterval = lease.toNanos() / 10;
+        CompletableFuture<Boolean> confirmation = existing == null ? new CompletableFuture<>() : existing.confirmation;
+        pending.add(new PendingRelease(effect, until, now.nanos() + retryInterval, retryInterval, confirmation));
+        effects.add(effect);
+    }
+
+    /**
+     * Returns whether the store confirmed a pending release. If the outcome is unknown, the release is retried when
+     * due.
+     */
+    boolean onResponse(Ticket ticket, ReleaseAnswer answer) {
+        PendingRelease release = find(ticket);
+        if (release == null) {
+            return false;
+        }
+        boolean isReleased = answer instanceof ReleaseAnswer.Released;
+        effects.add(new Effect.Confirm(release.confirmation, isReleased));
+        return isReleased && pending.remove(release);
+    }
+
+    CompletableFuture<Boolean> confirmation(Ticket ticket) {
+        PendingRelease release = find(ticket);
+        return release == null ? NONE_PENDING : release.confirmation;
+    }
+
+    private @Nullable PendingRelease find(Ticket ticket) {
+        for (int i = 0; i < pending.size(); i++) {
+            if (pending.get(i).effect.ticket().equals(ticket)) {
+                return pending.get(i);
+            }
+        }
+        return null;
+    }
+
+    void tick(Moment now) {
+        pending.removeIf(release ->
+                release.until <= now.nanos() && effects.add(new Effect.Confirm(release.confirmation, false)));
+        pending.replaceAll(release -> {
+            if (release.nextAttempt > now.nanos()) {
+                return release;
+            }
+            effects.add(release.effect);
+            return new PendingRelease(
+                    release.effect,
+                    release.until,
+                    now.nanos() + release.retryInterval,
+                    release.retryInterval,
+                    release.confirmation);
+        });
+    }
+
+    long due() {
+        long due = Long.MAX_VALUE;
+        for (PendingRelease release : pending) {
+            due = Math.min(due, Math.min(release.until, release.nextAttempt));
+        }
+        return due;
+    }
+
+    boolean isEmpty() {
+        return pending.isEmpty();
+    }
+}

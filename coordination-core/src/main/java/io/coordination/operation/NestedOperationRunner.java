@@ -1,0 +1,82 @@
+package io.coordination.operation;
+
+import io.coordination.operation.OperationRejectedException.Reason;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs operations within the turn of another one. */
+record NestedOperationRunner(StepLock steps, OperationSubmitter submission, TurnLender lending, CallRunner runner) {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
+
+    /** The maximum number of nested operations that one operation may have to roll back. */
+    static final int MAX_COMPENSATIONS = 10_000;
+
+    @SuppressWarnings("unchecked") // A joined operation has the same id, and therefore the same result type
+    <T extends @Nullable Object> OperationHandle<T> start(Operation<T> operation, OperationCall<?> outer)
+            throws InterruptedException {
+        OperationCall<T> call = submission.create(operation, true);
+        while (true) {
+            Admission admission = steps.step((now, after) -> {
+                requireOuterRunning(call, outer);
+                OperationCall<?> joined = submission.joinTarget(call);
+                return joined == null ? steps.lifecycle.nest(call, outer, now, after) : new Admission.Joined(joined);
+            });
+            if (admission instanceof Admission.Joined joined) {
+                return (OperationHandle<T>) joined.other();
+            }
+            if (admission instanceof Admission.Refused refused) {
+                throw submission.reject(call, refused);
+            }
+            if (admission instanceof Admission.Entered) {
+                try {
+                    runner.runOnCallingThread(call);
+                } finally {
+                    lending.unblock(outer, new Wait.OnTurn(call));
+                }
+                return call;
+            }
+            Wait blocker = ((Admission.Blocked) admission).blocker();
+            log.debug("{} cannot start within {} yet: {}", call, outer, blocker);
+            lending.awaitOnce(outer, blocker, () -> isUnblocked(blocker, call, outer), Long.MAX_VALUE);
+        }
+    }
+
+    /**
+     * Whether the reason for a wait has disappeared since the last step, in which case no signal would end the wait.
+     */
+    private boolean isUnblocked(Wait blocker, OperationCall<?> call, OperationCall<?> outer) {
+        TurnScheduler turns = steps.lifecycle.turns;
+        if (blocker instanceof Wait.OnKey onKey) {
+            Turn holder = turns.registry.queue.holder(onKey.key());
+            return holder == null || holder == outer.root;
+        }
+        Turn turn = ((Wait.OnTurn) blocker).turn();
+        return turns.findUnmetDependency(call, outer) != turn
+                && (call.key == null || outer.findConcurrentWithKey(call.key) != turn);
+    }
+
+    private static void requireOuterRunning(OperationCall<?> call, OperationCall<?> outer) {
+        OperationRun run = outer.run;
+        if (run == null || !run.isBodyRunning() && !run.isUndoing()) {
+            throw new IllegalStateException("The operation " + call.name() + " cannot run within " + outer.id
+                    + ", whose body has returned. Start it before the body returns, or submit it to the executor.");
+        }
+        Throwable cancellation = run.isBodyRunning() ? outer.cancellation() : null;
+        if (cancellation != null) {
+            throw new OperationCancelledException(
+                    call, "the operation " + outer.id + " is being stopped (" + cancellation.getMessage() + ")");
+        }
+        if (run.rollbackStack.compensations.size() >= MAX_COMPENSATIONS) {
+            throw new OperationRejectedException(
+                    call.id,
+                    Reason.QUEUE_FULL,
+                    List.of(),
+                    "The operation " + call.name() + " was refused: " + MAX_COMPENSATIONS
+                            + " operations that may need a rollback have already run within " + outer.id
+                            + ". Split that operation into smaller ones.");
+        }
+    }
+}

@@ -1,0 +1,251 @@
+package io.coordination.operation;
+
+import io.coordination.operation.OperationSurroundings.Surrounding;
+import io.coordination.runtime.RunningBody;
+import io.coordination.time.Alarm;
+import io.coordination.time.Moment;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The effects of one step, which are collected under the executor's lock and applied after it is released. User code
+ * runs on other threads, so nothing here waits for it.
+ */
+final class StepEffects implements Effects {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
+
+    /**
+     * The parts of the executor on which effects act.
+     *
+     * @param workers runs an operation on a worker once its turn has come
+     * @param signalProgress wakes the threads that are waiting on the lock
+     */
+    record Targets(
+            Lifecycle lifecycle,
+            ObserverQueue observers,
+            Alarm alarm,
+            Executor callbacks,
+            Consumer<OperationCall<?>> workers,
+            Runnable signalProgress) {}
+
+    private final Targets targets;
+    private final boolean isOnTimer;
+
+    private @Nullable List<Runnable> effects;
+    private @Nullable List<Runnable> callbacks;
+    /** The operations to be run by workers. */
+    private @Nullable List<OperationCall<?>> toStart;
+
+    /** @param isOnTimer whether the step runs on the timer thread */
+    StepEffects(Targets targets, boolean isOnTimer) {
+        this.targets = targets;
+        this.isOnTimer = isOnTimer;
+    }
+
+    @Override
+    public void started(Turn turn, Moment now) {
+        Duration waited = OperationReports.waited(turn, now);
+        targets.observers.add(observer -> observer.started(turn.id, turn.operation.name(), turn.priority, waited));
+        log.debug("{} is starting after waiting {}", turn, waited);
+        OperationCall<?> call = (OperationCall<?>) turn;
+        call.signalTurn();
+        if (turn.hasSlot && !turn.boundToThread) {
+            toStart = Turn.with(toStart, call);
+        }
+    }
+
+    @Override
+    public void notifyCaller(Turn turn, Ending ending, @Nullable Object result) {
+        effects = Turn.with(
+                effects,
+                () -> completeStages(
+                        ((OperationCall<?>) turn).completeResult(ending.outcome(), result, ending.failure())));
+        targets.signalProgress.run();
+    }
+
+    /**
+     * Completes a future on this thread if it has no dependent stages, and otherwise on the callback executor, because
+     * the stages may block.
+     */
+    private void completeStages(@Nullable ResultFuture<?> future) {
+        if (future == null) {
+            return;
+        }
+        if (isOnTimer || future.hasStages()) {
+            callbacks = Turn.with(callbacks, future::propagateResult);
+        } else {
+            future.propagateResult();
+        }
+    }
+
+    @Override
+    public void stop(Turn turn, Throwable reason) {
+        OperationCall<?> call = (OperationCall<?>) turn;
+        call.cancellation = reason;
+        if (call.options.interrupt()) {
+            interrupt(call.runningBody);
+        }
+        for (Runnable action : call.takeOnCancel()) {
+            callbacks = Turn.with(callbacks, () -> onCancel(turn, action));
+        }
+    }
+
+    private static void onCancel(Turn turn, Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException | Error failure) {
+            log.warn("An onCancel action of {} failed", turn, failure);
+        }
+    }
+
+    @Override
+    public void stopRollback(Turn turn) {
+        interrupt(((OperationCall<?>) turn).runningRollback);
+    }
+
+    private void interrupt(@Nullable RunningBody runningBody) {
+        if (runningBody != null) {
+            effects = Turn.with(effects, runningBody::interrupt);
+        }
+    }
+
+    @Override
+    public void abandoned(Turn turn, Moment now) {
+        OperationCall<?> call = (OperationCall<?>) turn;
+        OperationStatus status = call.status(now);
+        RollbackReport rollback = turn.requireRun().runningRollback(now.nanos());
+        RunningBody runningBody = rollback == null ? call.runningBody : call.runningRollback;
+        Throwable stack = runningBody == null ? null : runningBody.stack();
+        log.warn(
+                "{} {} ({}) is still running although it was cancelled {} ago; {}."
+                        + " Its turn is handled according to onAbandoned={}. Make it respond to {}.",
+                rollback == null ? "The operation" : "The rollback of",
+                turn.id,
+                call.name(),
+                turn.options.cancelGrace(),
+                stack == null
+                        ? "its method has returned, but the returned stage has not completed, or work"
+                                + " that it started has not finished"
+                        : "it is running on the thread " + call.thread,
+                turn.options.onAbandoned(),
+                rollback == null ? "interrupts, or OperationContext.onCancel" : "interrupts",
+                stack);
+        targets.observers.add(observer -> observer.abandoned(status));
+        if (rollback != null) {
+            targets.observers.add(observer -> observer.rollbackAbandoned(rollback));
+        }
+        targets.signalProgress.run();
+    }
+
+    @Override
+    public void awaitsTransaction(Turn turn) {
+        log.debug("{} is waiting for the transaction of its caller", turn);
+        if (turn.caller != null) {
+            turn.caller.awaits(turn);
+        }
+        targets.signalProgress.run();
+    }
+
+    @Override
+    public void settled(Turn turn, OperationReport report) {
+        log.debug(
+                turn.run == null ? "{} ended as {} before its turn came" : "{} has finished: {}",
+                turn,
+                report.outcome());
+        OperationCall<?> call = (OperationCall<?>) turn;
+        Object result = turn.run == null ? null : turn.run.result;
+        // Notify the caller again: the thread responsible may not have done so yet, and the result must complete before
+        // the report
+        effects = Turn.with(effects, () -> {
+            completeStages(call.completeResult(report.outcome(), result, report.failure()));
+            completeStages(call.complete(report));
+        });
+        report.rollbacks().forEach(rollback -> targets.observers.add(observer -> observer.rolledBack(rollback)));
+        targets.observers.add(observer -> observer.settled(report));
+        if (call.surrounding != Surrounding.NONE) {
+            targets.observers.addTask(() -> endSurrounding(call, report));
+        }
+        call.signalTurn();
+        targets.signalProgress.run();
+    }
+
+    private static void endSurrounding(OperationCall<?> call, OperationReport report) {
+        try {
+            call.surrounding.ended(report);
+        } catch (RuntimeException | Error failure) {
+            log.error("The surrounding of {} failed after the operation had finished", call, failure);
+        }
+    }
+
+    @Override
+    public void stalled(Duration since, Moment now) {
+        List<OperationStatus> running = targets.lifecycle.begun().stream()
+                .map(turn -> ((OperationCall<?>) turn).status(now))
+                .toList();
+        log.warn(
+                "No progress in {} for {} although {} operations are queued. Running: {}",
+                targets.lifecycle.turns.registry.rules.executor(),
+                since,
+                targets.lifecycle.turns.registry.queued,
+                running);
+        targets.observers.add(observer -> observer.stalled(since, running));
+    }
+
+    @Override
+    public void slotShortage() {
+        TurnRules rules = targets.lifecycle.turns.registry.rules;
+        log.warn(
+                "An operation has waited {} s or more only for a slot: the executor \"{}\" runs {} at"
+                        + " a time, even if their keys differ. If operations may run concurrently, raise"
+                        + " coordination.operations.concurrency, or OperationExecutorBuilder.concurrency for a"
+                        + " custom executor. If there are several slots, one is reserved for critical"
+                        + " operations. This warning is logged only once.",
+                SlotShortageDetector.THRESHOLD.toSeconds(),
+                rules.executor(),
+                rules.nonCriticalSlots());
+    }
+
+    @Override
+    public void wakeAt(long nanos) {
+        targets.alarm.ringNoLaterThan(nanos);
+    }
+
+    void completeShutdown(CompletableFuture<@Nullable Void> ended) {
+        callbacks = Turn.with(callbacks, () -> ended.complete(null));
+    }
+
+    /**
+     * Applies the effects. All callers are notified before the first callback runs, because a callback may wait for any
+     * of their results.
+     */
+    void run() {
+        if (effects != null) {
+            effects.forEach(Runnable::run);
+        }
+        if (callbacks != null) {
+            callbacks.forEach(targets.callbacks::execute);
+        }
+        if (toStart != null) {
+            toStart.forEach(targets.workers);
+        }
+        targets.observers.dispatch();
+    }
+
+    /**
+     * Like {@link #run}, but returns one started operation for the calling worker thread to run itself, or null if
+     * there is none.
+     */
+    @Nullable
+    OperationCall<?> runAndTakeOne() {
+        OperationCall<?> taken = toStart == null ? null : toStart.remove(0);
+        run();
+        return taken;
+    }
+}

@@ -1,0 +1,226 @@
+package io.coordination.operation;
+
+import io.coordination.lock.Lease;
+import io.coordination.lock.LeaseFrame;
+import io.coordination.lock.LeaseLostException;
+import io.coordination.operation.OperationSurroundings.Scope;
+import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.RunningBody;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One execution of user code on the calling thread: either the body of an operation or a rollback. */
+final class UserCodeInvocation {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
+
+    private final CallingThreads threads;
+    private final OperationCall<?> call;
+
+    /** Whether the user code has started. The setup that precedes it may fail too. */
+    boolean hasStarted;
+
+    /**
+     * Whether an interceptor prevented the rollback from starting. Its exception then states the reason, and its stack
+     * trace is of no interest.
+     */
+    private boolean isVetoed;
+
+    @Nullable
+    Throwable thrown;
+
+    UserCodeInvocation(CallingThreads threads, OperationCall<?> call) {
+        this.threads = threads;
+        this.call = call;
+    }
+
+    /** Runs the body under its lease. Returns the body's result, or null if it throws. */
+    @Nullable
+    Object runBody() {
+        RunningBody runningBody = new RunningBody(interruptible(), outerBody());
+        call.thread = RunningBody.threadName();
+        call.runningBody = runningBody;
+        OperationCall<?> previous = threads.enter(call);
+        Scope scope = enterSurrounding(call);
+        Object result = null;
+        try {
+            thrown = call.cancellation();
+            if (thrown == null) {
+                result = runUnderLease();
+            }
+        } catch (Throwable failure) {
+            thrown = failure;
+        } finally {
+            close(scope);
+            runningBody.leave();
+            threads.enter(previous);
+            call.thread = null;
+        }
+        return thrown == null ? result : null;
+    }
+
+    @SuppressWarnings("try") // the frame is not referenced, only closed
+    private @Nullable Object runUnderLease() throws Exception {
+        if (call.lease == null) {
+            return run();
+        }
+        Lease bodyLease = call.lease.forBody(loss -> call.owner.cancel(call, loss));
+        Object result = null;
+        // If the lease is lost, closing the frame throws LeaseLostException, or adds it to the body's exception as
+        // suppressed.
+        try (LeaseFrame frame = bodyLease.enter()) {
+            result = run();
+        } catch (LeaseLostException lost) {
+            // The stage of an asynchronous body signals when the work has ended. Nothing is rolled back before that.
+            if (!call.operation.isAsync() || !(result instanceof CompletionStage<?>)) {
+                throw lost;
+            }
+        }
+        return result;
+    }
+
+    private @Nullable Object run() throws Exception {
+        OperationInterceptor interceptor = interceptor();
+        OperationInterceptor.Result substitute = interceptor == null ? null : interceptor.beforeBody();
+        if (substitute != null) {
+            return call.operation.isAsync()
+                    ? CompletableFuture.completedFuture(substitute.value())
+                    : substitute.value();
+        }
+        hasStarted = true;
+        Object result = call.operation.run(call);
+        if (result == null && call.operation.isAsync()) {
+            throw new NullPointerException(
+                    "The operation " + call + " returned null instead of a stage that signals its completion.");
+        }
+        return result;
+    }
+
+    private @Nullable OperationInterceptor interceptor() {
+        OperationInterceptor.Factory factory = call.operation.interceptor();
+        if (factory != null && call.interceptor == null) {
+            call.interceptor = factory.create(call.intercepted());
+        } else if (factory == null && call.outer instanceof OperationCall<?> outer && !call.isForRollback) {
+            OperationInterceptor outerInterceptor = outer.interceptor;
+            if (outerInterceptor != null && call.operation.rollback() != null) {
+                outerInterceptor.nested(call.name());
+            }
+        }
+        return call.interceptor;
+    }
+
+    /** Runs a rollback, shielded from the interrupt that ended the body. */
+    void runRollback(OperationCall<?> target, Rollback userRollback, RollbackContext context) {
+        OperationInterceptor interceptor = target.interceptor;
+        Rollback rollback = interceptor == null
+                ? userRollback
+                : actualContext -> intercept(interceptor, userRollback, actualContext);
+        InterruptibleThread shield = interruptible();
+        shield.shield();
+        RunningBody runningBody = new RunningBody();
+        call.thread = RunningBody.threadName();
+        call.runningRollback = runningBody;
+        OperationCall<?> previous = threads.enter(call);
+        Runnable restoreTransaction = target.surrounding.transactions().leaveEnded();
+        Scope scope = enterSurrounding(target);
+        try {
+            CallLease lease = target.nearestLease();
+            if (lease == null) {
+                hasStarted = true;
+                rollback.undo(context);
+            } else {
+                undoUnderLease(lease.forRollback(), rollback, context);
+            }
+        } catch (Throwable failure) {
+            thrown = failure;
+            if (isVetoed) {
+                log.warn("{}", failure.getMessage());
+            } else {
+                log.error("The rollback of {} failed, attempt {}", target, context.attempt(), failure);
+            }
+        } finally {
+            close(scope);
+            restoreTransaction.run();
+            runningBody.leave();
+            call.runningRollback = null;
+            call.thread = null;
+            threads.enter(previous);
+            shield.unshield();
+        }
+    }
+
+    private void intercept(OperationInterceptor interceptor, Rollback rollback, RollbackContext context)
+            throws Exception {
+        isVetoed = true;
+        interceptor.undo(
+                actualContext -> {
+                    isVetoed = false;
+                    rollback.undo(actualContext);
+                },
+                context);
+        isVetoed = false;
+    }
+
+    @SuppressWarnings("try") // the frame is not referenced, only closed
+    private void undoUnderLease(Lease lease, Rollback rollback, RollbackContext context) throws Exception {
+        try (LeaseFrame frame = lease.enter()) {
+            hasStarted = true;
+            rollback.undo(context.withLease(lease));
+        }
+    }
+
+    private InterruptibleThread interruptible() {
+        for (OperationCall<?> level = call; level != null; level = (OperationCall<?>) level.outer) {
+            if (level != call && rollbackOnThisThread(level) != null) {
+                // That rollback's shield does not extend to operations nested in it.
+                break;
+            }
+            InterruptibleThread thread = level.interruptible;
+            if (thread != null && thread.isCallingThread()) {
+                call.interruptible = thread;
+                return thread;
+            }
+        }
+        InterruptibleThread created = new InterruptibleThread();
+        call.interruptible = created;
+        return created;
+    }
+
+    /** Returns the body or rollback of the outer operation if it is running on the calling thread. */
+    private @Nullable RunningBody outerBody() {
+        OperationCall<?> outer = (OperationCall<?>) call.outer;
+        if (outer == null) {
+            return null;
+        }
+        RunningBody runningRollback = rollbackOnThisThread(outer);
+        return runningRollback == null ? onThisThread(outer.runningBody) : runningRollback;
+    }
+
+    private static @Nullable RunningBody rollbackOnThisThread(OperationCall<?> operationCall) {
+        return onThisThread(operationCall.runningRollback);
+    }
+
+    private static @Nullable RunningBody onThisThread(@Nullable RunningBody body) {
+        return body != null && body.isOnCallingThread() ? body : null;
+    }
+
+    private static Scope enterSurrounding(OperationCall<?> operationCall) {
+        try {
+            return operationCall.surrounding.enter();
+        } catch (RuntimeException | Error failure) {
+            log.error("The context of {} could not be restored; the operation runs without it", operationCall, failure);
+            return Scope.NONE;
+        }
+    }
+
+    private void close(Scope scope) {
+        try {
+            scope.close();
+        } catch (RuntimeException | Error failure) {
+            log.error("The context of {} could not be cleared", call, failure);
+        }
+    }
+}

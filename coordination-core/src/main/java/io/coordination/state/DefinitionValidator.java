@@ -1,0 +1,86 @@
+package io.coordination.state;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Validates a state definition. */
+final class DefinitionValidator {
+
+    private DefinitionValidator() {}
+
+    /**
+     * @param declared the explicitly declared transitions, by source state
+     * @param allTransitions the declared transitions plus the transitions from any state
+     */
+    static <S, E> List<String> problems(
+            @Nullable S initial,
+            Set<S> ends,
+            Map<S, List<Transition<S, E>>> declared,
+            Map<S, List<Transition<S, E>>> allTransitions) {
+        List<String> problems = new ArrayList<>();
+        if (initial == null) {
+            problems.add("it has no initial state. Specify one.");
+        }
+        declared.forEach((state, transitions) -> {
+            if (ends.contains(state) && !transitions.isEmpty()) {
+                problems.add(state + " is an end state, but " + transitions.size()
+                        + " transitions begin there. Remove them, or do not declare it as an end state.");
+            }
+        });
+        Set<S> reachable = initial == null ? allTransitions.keySet() : reachable(initial, allTransitions);
+        allTransitions.forEach((state, transitions) -> {
+            if (hasNoExit(transitions) && !ends.isEmpty() && !ends.contains(state)) {
+                problems.add(state + " is never left, and is not one of the end states " + ends
+                        + ". Declare it as an end state, or add a transition from it.");
+            }
+            addShadowed(state, transitions, problems);
+        });
+        allTransitions.keySet().stream()
+                .filter(state -> !reachable.contains(state))
+                .forEach(state -> problems.add(
+                        state + " is never reached from " + initial + ". Add a transition, or remove it."));
+        return problems;
+    }
+
+    static <S, E> boolean hasNoExit(List<Transition<S, E>> transitions) {
+        return transitions.stream().allMatch(Transition::isInternal);
+    }
+
+    /**
+     * A transition is unreachable if it is preceded by an unconditional transition for the same event or to the same
+     * state.
+     */
+    private static <S, E> void addShadowed(S state, List<Transition<S, E>> transitions, List<String> problems) {
+        for (int i = 0; i < transitions.size(); i++) {
+            Transition<S, E> later = transitions.get(i);
+            transitions.subList(0, i).stream()
+                    .filter(earlier -> earlier.conditions().isEmpty()
+                            && Objects.equals(earlier.event(), later.event())
+                            && (later.event() != null || earlier.to().equals(later.to())))
+                    .findFirst()
+                    .ifPresent(earlier -> problems.add("from " + state + ", the transition to " + later.to()
+                            + " is never taken, because the transition to " + earlier.to()
+                            + " has the same trigger, is declared earlier, and has no conditions."));
+        }
+    }
+
+    private static <S, E> Set<S> reachable(S from, Map<S, List<Transition<S, E>>> allTransitions) {
+        Set<S> reachable = new HashSet<>(Set.of(from));
+        Deque<S> frontier = new ArrayDeque<>(reachable);
+        while (!frontier.isEmpty()) {
+            for (Transition<S, E> transition : allTransitions.getOrDefault(frontier.remove(), List.of())) {
+                if (reachable.add(transition.to())) {
+                    frontier.add(transition.to());
+                }
+            }
+        }
+        return reachable;
+    }
+}

@@ -1,0 +1,42 @@
+package io.coordination.jdbc;
+
+import java.util.List;
+import org.springframework.jdbc.core.JdbcOperations;
+
+/**
+ * A number to store in a {@link HighWaterMarks} row.
+ *
+ * @param columns the columns to insert, with the id first and the number last
+ * @param values the values of those columns
+ * @param operator {@code <} or {@code <=}: the comparison that must hold between the stored number and its replacement
+ */
+record HighWaterMarkUpdate(String table, List<String> columns, List<Object> values, String operator) {
+
+    String column() {
+        return columns.get(columns.size() - 1);
+    }
+
+    Object number() {
+        return values.get(values.size() - 1);
+    }
+
+    /** @param number the expression for the last parameter */
+    String insert(String alias, String number) {
+        return "insert into " + table + alias + " (" + String.join(", ", columns) + ") values ("
+                + "?, ".repeat(values.size() - 1) + number + ")";
+    }
+
+    boolean update(JdbcOperations jdbc) {
+        String sql =
+                "update " + table + " set " + column() + " = ? where id = ? and " + column() + " " + operator + " ?";
+        return jdbc.update(sql, number(), values.get(0), number()) == 1;
+    }
+
+    /** Returns the stored number, or an empty list if the row does not exist. */
+    List<Long> stored(JdbcOperations jdbc, String lockClause) {
+        return jdbc.query(
+                "select " + column() + " from " + table + " where id = ?" + lockClause,
+                (row, index) -> row.getLong(1),
+                values.get(0));
+    }
+}

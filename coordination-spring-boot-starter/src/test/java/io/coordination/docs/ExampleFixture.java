@@ -1,0 +1,127 @@
+package io.coordination.docs;
+
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.connection.ConnectionStateSynchronizer;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.jdbc.JdbcFencingGuard;
+import io.coordination.job.ScheduledJobs;
+import io.coordination.journal.DurableOperations;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.FencingToken;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.state.SharedStates;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/** Provides the names that {@linkplain ExampleClass examples} use without defining them. */
+public abstract class ExampleFixture {
+    static final Order ORDER = new Order(17, "ada");
+
+    @Autowired
+    protected DistributedLockManager locks;
+
+    @Autowired
+    protected JdbcFencingGuard guard;
+
+    @Autowired
+    protected AtomicOperationExecutor operations;
+
+    @Autowired
+    protected DurableOperations durable;
+
+    @Autowired
+    protected CrossInstanceSynchronizer messages;
+
+    @Autowired
+    protected InstanceCoordinator coordinator;
+
+    @Autowired
+    protected ConnectionStateSynchronizer connections;
+
+    @Autowired
+    protected ScheduledJobs jobs;
+
+    @Autowired
+    protected SharedStates shared;
+
+    @Autowired
+    protected Shop orders;
+
+    @Autowired
+    protected Shop payments;
+
+    @Autowired
+    protected Shop seats;
+
+    protected final Order order = ORDER;
+
+    public record Order(long id, String customer) {}
+
+    public record Receipt(long order) {}
+
+    public enum Status {
+        RESERVED,
+        PAID
+    }
+
+    public enum Event {
+        PAY
+    }
+
+    /** The business logic of the application. Records the calls that examples make. */
+    public static class Shop {
+
+        final List<String> done = new CopyOnWriteArrayList<>();
+
+        public void ship(long id) {
+            done.add("ship " + id);
+        }
+
+        public void invoice() {
+            done.add("invoice");
+        }
+
+        public void bill(long tenant) {
+            done.add("bill " + tenant);
+        }
+
+        public void settleUntil(Instant time) {
+            done.add("settleUntil " + time);
+        }
+
+        public boolean expire() {
+            return done.add("expire");
+        }
+
+        public boolean accepts(Order order) {
+            return done.add("accepts " + order);
+        }
+
+        public Receipt charge(Order order) {
+            done.add("charge " + order);
+            return new Receipt(order.id());
+        }
+
+        public Receipt charge(Order order, String key) {
+            return charge(order);
+        }
+
+        public void refund(Order order, String key) {
+            refund(order);
+        }
+
+        public void refund(Order order) {
+            done.add("refund " + order);
+        }
+
+        public void sell(String seat, FencingToken token) {
+            done.add("sell " + seat + " " + token);
+        }
+
+        public void mark(String seat) {
+            done.add("mark " + seat);
+        }
+    }
+}

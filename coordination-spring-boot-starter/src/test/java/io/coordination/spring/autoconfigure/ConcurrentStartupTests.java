@@ -1,0 +1,57 @@
+package io.coordination.spring.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.spring.autoconfigure.CoordinationProperties.Jdbc;
+import io.coordination.spring.autoconfigure.CoordinationProperties.SchemaInitialization;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Instances that are deployed together initialize an empty database concurrently. */
+class ConcurrentStartupTests {
+
+    private static final int INSTANCES = 12;
+
+    @Test
+    void concurrentTableCreationSucceedsOnAllInstances() throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(INSTANCES);
+        try (EmbeddedPostgres postgres = EmbeddedPostgres.start()) {
+            DataSource database = postgres.getPostgresDatabase();
+            CyclicBarrier barrier = new CyclicBarrier(INSTANCES);
+            List<CompletableFuture<Void>> starts = IntStream.range(0, INSTANCES)
+                    .mapToObj(instance -> CompletableFuture.runAsync(() -> create(database, barrier), threads))
+                    .toList();
+            starts.forEach(CompletableFuture::join);
+
+            assertThat(new JdbcTemplate(database).queryForList("select id from coordination_lock"))
+                    .isEmpty();
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static void create(DataSource database, CyclicBarrier barrier) {
+        Jdbc jdbc = new Jdbc(
+                null,
+                "coordination_lock",
+                "coordination_fence",
+                "coordination_inbox",
+                "coordination_state",
+                SchemaInitialization.ALWAYS);
+        TableInitializer table = new TableInitializer(TableInitializer.Table.LOCK, jdbc, database, () -> {});
+        try {
+            barrier.await();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+        boolean unused = table.initializeDatabase();
+    }
+}

@@ -1,0 +1,134 @@
+package io.coordination.spring.fresh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.jdbc.StoreSource;
+import io.coordination.lock.Resource;
+import io.coordination.spring.fresh.Model.Rate;
+import io.coordination.spring.fresh.Model.Wallet;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hibernate.Hibernate;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Verifies the statements and connections that re-reading needs, and its limits. */
+@ExtendWith({Bank.CloseApplications.class, OutputCaptureExtension.class})
+class RefreshCostTests {
+
+    private final Bank bank = Bank.on(Database.POSTGRESQL);
+
+    /** Returns the ids of new rates, in order. */
+    private List<Long> rates(int count) {
+        List<Long> ids = Stream.generate(Bank::newId).limit(count).toList();
+        bank.onOtherInstance(
+                other -> other.createNativeQuery("insert into Rate (id, percent) select generate_series(?1, ?2), 0")
+                        .setParameter(1, ids.get(0))
+                        .setParameter(2, ids.get(count - 1))
+                        .executeUpdate());
+        return ids;
+    }
+
+    private List<Rate> load(List<Long> ids) {
+        return bank.entities
+                .createQuery("from Rate where id between ?1 and ?2 order by id", Rate.class)
+                .setParameter(1, ids.get(0))
+                .setParameter(2, ids.get(ids.size() - 1))
+                .getResultList();
+    }
+
+    private void raiseRates() {
+        bank.onOtherInstance(other ->
+                other.createQuery("update Rate set percent = percent + 1").executeUpdate());
+    }
+
+    @Test
+    void emptyContextUsesNoConnection() throws Exception {
+        bank.request(() -> {
+            bank.lock();
+            assertThat(isConnected(bank.entities)).isFalse();
+        });
+    }
+
+    private static boolean isConnected(EntityManager entities) {
+        return entities.unwrap(SessionImplementor.class)
+                .getJdbcCoordinator()
+                .getLogicalConnection()
+                .isPhysicallyConnected();
+    }
+
+    @ParameterizedTest
+    @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
+    void eachTypeAndCollectionAttributeCostsOneStatement(Database database) throws Exception {
+        Bank bank = Bank.on(database);
+        List<Long> ids = Stream.generate(() -> bank.wallet(wallet -> Bank.pay(wallet, 1)))
+                .limit(20)
+                .toList();
+        bank.request(() -> {
+            ids.forEach(id -> Hibernate.initialize(bank.find(id).payments));
+            bank.statements.clear();
+            bank.lock();
+            assertThat(bank.statements)
+                    .as("wallets, their collections, payments")
+                    .hasSize(3);
+        });
+    }
+
+    @Test
+    void sessionStillReleasesConnectionBetweenTransactions() {
+        long id = bank.wallet();
+        try (EntityManagerFactory unit = bank.recordedUnit(
+                        bank.pool,
+                        Map.of(
+                                "hibernate.connection.handling_mode",
+                                "DELAYED_ACQUISITION_AND_RELEASE_AFTER_TRANSACTION"));
+                EntityManager entities = unit.createEntityManager()) {
+            Wallet wallet = entities.find(Wallet.class, id);
+            bank.withCommittedWallet(id, other -> other.balance = 10);
+            TransactionSynchronizationManager.bindResource(unit, new EntityManagerHolder(entities));
+            try {
+                bank.lock();
+            } finally {
+                TransactionSynchronizationManager.unbindResource(unit);
+            }
+            assertThat(wallet.balance).isEqualTo(10);
+            assertThat(isConnected(entities)).isFalse();
+        }
+    }
+
+    @Test
+    void keyEntityAndNewestAreRefreshedBeyondLimit(CapturedOutput log) throws Exception {
+        List<Long> ids = rates(1_002);
+        bank.request(() -> {
+            List<Rate> rates = load(ids);
+            raiseRates();
+            bank.locks.run(Resource.of("rate", ids.get(0).toString()), lease -> {});
+            assertThat(rates).filteredOn(rate -> rate.percent == 0).containsExactly(rates.get(1), rates.get(2));
+        });
+        assertThat(log).containsOnlyOnce("at most 1000 of its entities");
+    }
+
+    @Test
+    void longLoopOfLocksRereadsFewerEntities(CapturedOutput log) throws Exception {
+        List<Long> ids = rates(1_000);
+        bank.request(() -> {
+            List<Rate> rates = load(ids);
+            IntStream.range(0, 20).forEach(round -> bank.lock());
+            assertThat(log).doesNotContain("too large");
+            raiseRates();
+            bank.locks.run(Resource.of("rate", ids.get(0).toString()), lease -> {});
+            assertThat(rates).filteredOn(rate -> rate.percent == 1).hasSize(50).contains(rates.get(0));
+        });
+        assertThat(log).containsOnlyOnce("at most 50 of its entities");
+    }
+}

@@ -1,0 +1,115 @@
+package io.coordination.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.ProcessId;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.Publishing;
+import io.coordination.causal.Subscriber;
+import io.coordination.causal.SubscriberOptions;
+import io.coordination.causal.SynchronizerBuilder;
+import io.coordination.jdbc.InboxTable;
+import io.coordination.jdbc.JdbcInbox;
+import io.coordination.jdbc.JdbcOutbox;
+import io.coordination.jdbc.OutboxTable;
+import io.coordination.jdbc.SpringTransactions;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.spring.message.PlainPayloadCodec;
+import io.coordination.test.network.Wire;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Tests a database connection that breaks while durable messages are published, possibly in the middle of a commit. */
+class OutboxOutageTests {
+
+    private static final int SALES_PER_PHASE = 200;
+
+    private final List<Integer> handled = new CopyOnWriteArrayList<>();
+    private int number;
+
+    @Test
+    @Timeout(300)
+    void everyCommittedMessageIsHandledOnce() throws Exception {
+        try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
+                Wire wire = new Wire(0, postgres.getPort());
+                HikariDataSource pool = new HikariDataSource();
+                HikariDataSource direct = new HikariDataSource();
+                DistributedLockManager locks = DistributedLockManager.inThisJvm()) {
+            direct.setDataSource(postgres.getPostgresDatabase());
+            new ResourceDatabasePopulator(
+                            new ClassPathResource(OutboxTable.SCRIPT), new ClassPathResource(InboxTable.SCRIPT))
+                    .execute(direct);
+            JdbcTemplate jdbc = new JdbcTemplate(direct);
+            jdbc.execute("create table sold (number int not null)");
+            pool.setJdbcUrl("jdbc:postgresql://localhost:" + wire.port() + "/postgres?user=postgres");
+            pool.setConnectionTimeout(500);
+
+            try (CrossInstanceSynchronizer messages = instance(1, pool, direct, locks)) {
+                sell(messages, pool, SALES_PER_PHASE, 0);
+                wire.cut();
+                sell(messages, pool, 0, 3);
+                wire.heal();
+                sell(messages, pool, SALES_PER_PHASE, 0);
+            }
+            try (CrossInstanceSynchronizer next = instance(2, pool, direct, locks)) {
+                List<Integer> sold = jdbc.queryForList("select number from sold order by number", Integer.class);
+                assertThat(sold).hasSizeGreaterThanOrEqualTo(2 * SALES_PER_PHASE);
+                Awaitility.await(next + " sends the remaining messages")
+                        .atMost(Duration.ofSeconds(60))
+                        .until(() -> jdbc.queryForList("select id from coordination_outbox")
+                                .isEmpty());
+                assertThat(handled).containsExactlyInAnyOrderElementsOf(sold);
+            }
+        }
+    }
+
+    /** Sells until the given numbers of transactions have committed and failed. */
+    private void sell(CrossInstanceSynchronizer messages, DataSource pool, int committed, int failed) {
+        TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
+        JdbcTemplate jdbc = new JdbcTemplate(pool);
+        int commits = 0;
+        int failures = 0;
+        while (commits < committed || failures < failed) {
+            int sale = ++number;
+            try {
+                transaction.executeWithoutResult(status -> {
+                    jdbc.update("insert into sold (number) values (?)", sale);
+                    messages.publish("sales", String.valueOf(sale));
+                });
+                commits++;
+            } catch (DataAccessException | TransactionException failure) {
+                failures++;
+            }
+        }
+    }
+
+    private CrossInstanceSynchronizer instance(
+            long incarnation, DataSource outbox, DataSource inbox, DistributedLockManager locks) {
+        CrossInstanceSynchronizer messages = new SynchronizerBuilder(
+                        new ProcessId("box-a", incarnation), new PlainPayloadCodec())
+                .publishing(Map.of("sales", Publishing.DURABLE), new SpringTransactions())
+                .outbox(new JdbcOutbox(outbox, new OutboxTable(OutboxTable.DEFAULT_NAME, "")), locks)
+                .build();
+        messages.subscribe(
+                Subscriber.of("sales", String.class, message -> handled.add(Integer.valueOf(message.payload())))
+                        .withOptions(SubscriberOptions.defaults()
+                                .withInbox(new JdbcInbox(inbox, new JdbcTransactionManager(inbox), "box-a"))));
+        messages.start();
+        return messages;
+    }
+}
