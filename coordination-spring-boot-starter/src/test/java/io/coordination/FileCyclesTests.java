@@ -36,7 +36,7 @@ class FileCyclesTests {
             // The state of one operation, claim or handle
             "Caller OperationRun RollbackStack Step Turn Wait",
             "CallView OperationCall UntrackedWaitDetector",
-            "Claim Replies",
+            "Claim PendingReplies",
             "LeaseHandle ThreadFrames");
 
     private final Map<JavaClass, Set<JavaClass>> dependencies = new HashMap<>();

@@ -51,7 +51,8 @@ final class Broadcast {
         awaited = new AwaitedNodes(processes, settings, effects);
         stability = new StabilityTracker(processes, awaited, effects);
         deliveries = new DeliveryTracker(processes, effects, repair, digests, stability);
-        incomingMessages = new IncomingMessageHandler(processes, settings, effects, transmissions, repair, digests, deliveries);
+        incomingMessages =
+                new IncomingMessageHandler(processes, settings, effects, transmissions, repair, digests, deliveries);
         window = new PublishWindow(processes, settings);
         membership = new MembershipTracker(processes, settings, effects);
         joinProtocol = new JoinProtocol(processes, effects, deliveries);
@@ -267,7 +268,8 @@ final class Broadcast {
             return;
         }
         if (digest.progress().stream()
-                .anyMatch(reported -> reported.process().equals(processes.self) && reported.delivered() > processes.ownLog.known())) {
+                .anyMatch(reported ->
+                        reported.process().equals(processes.self) && reported.delivered() > processes.ownLog.known())) {
             effects.drop(DropReason.IMPOSSIBLE);
             return;
         }

@@ -29,7 +29,12 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
     private @Nullable SenderLog lastRecentLog;
     private long now;
 
-    DeliveryTracker(KnownProcesses processes, BroadcastEffects effects, GapRepair repair, DigestSender digests, StabilityTracker stability) {
+    DeliveryTracker(
+            KnownProcesses processes,
+            BroadcastEffects effects,
+            GapRepair repair,
+            DigestSender digests,
+            StabilityTracker stability) {
         this.processes = processes;
         this.effects = effects;
         this.repair = repair;

@@ -92,7 +92,11 @@ final class DigestSender {
             RemoteProcess sender = processes.remotes.get(progress.process());
             SenderLog log = processes.log(progress.process());
             if (sender != null && log != null && sender != from && sender.linked) {
-                sendBy(sender, progress.handled() > 0 && progress.handled() <= log.lastAwaitingConfirmation ? now : now + changeDelay());
+                sendBy(
+                        sender,
+                        progress.handled() > 0 && progress.handled() <= log.lastAwaitingConfirmation
+                                ? now
+                                : now + changeDelay());
             }
         }
     }
@@ -118,7 +122,10 @@ final class DigestSender {
             }
             send(due, phase);
         }
-        processes.remotes.values().forEach(remote -> effects.scheduleTick(remote.linked ? remote.nextDigestAt : Alarm.NEVER));
+        processes
+                .remotes
+                .values()
+                .forEach(remote -> effects.scheduleTick(remote.linked ? remote.nextDigestAt : Alarm.NEVER));
     }
 
     void send(Collection<RemoteProcess> recipients, Phase phase) {

@@ -76,7 +76,8 @@ record HandlerCall(
 
     /** A dead letter is redelivered only in the process that requested it, and only to the subscriber that failed. */
     private boolean isForAnotherSubscriber(Subscriber<?> subscriber, @Nullable String request) {
-        return request != null && (keptDeadLetters == null || !keptDeadLetters.hasRequested(request, subscriber.name()));
+        return request != null
+                && (keptDeadLetters == null || !keptDeadLetters.hasRequested(request, subscriber.name()));
     }
 
     /**

@@ -217,7 +217,8 @@ final class JoinProtocol {
             }
             long skipped = processes.delivered(sender);
             if (phase == Phase.RESYNCING && first <= skipped) {
-                effects.notifyObservers(observer -> observer.skipped(new MessagesSkipped(sender, first, skipped, true)));
+                effects.notifyObservers(
+                        observer -> observer.skipped(new MessagesSkipped(sender, first, skipped, true)));
                 processes.includeDependencies(sender, cut.begin());
             }
         });

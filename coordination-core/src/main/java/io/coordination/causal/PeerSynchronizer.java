@@ -142,7 +142,8 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
      * Whether every running process has handled all of this process's messages. Stopped processes may be missing some.
      */
     boolean isHandledByRunning() {
-        return stepper.take(now -> broadcast.processes.isSatisfied(Guarantee.HANDLED, broadcast.processes.ownLog.known()));
+        return stepper.take(
+                now -> broadcast.processes.isSatisfied(Guarantee.HANDLED, broadcast.processes.ownLog.known()));
     }
 
     // ---- lifecycle
@@ -199,7 +200,8 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             queues.interruptAll();
             publications
                     .expired(Alarm.NEVER)
-                    .forEach(publication -> fail(publication, "will not be confirmed: this instance is shutting down."));
+                    .forEach(
+                            publication -> fail(publication, "will not be confirmed: this instance is shutting down."));
         });
         stepper.close();
     }

@@ -134,7 +134,8 @@ final class SenderLog {
         unhandledBytes += size;
         advanceKnown(message.id().number());
         if (message.guarantee() != Guarantee.ACCEPTED) {
-            lastAwaitingConfirmation = Math.max(lastAwaitingConfirmation, message.id().number());
+            lastAwaitingConfirmation =
+                    Math.max(lastAwaitingConfirmation, message.id().number());
         }
     }
 

@@ -69,7 +69,8 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     }
 
     private CompletionStage<MessageId> publishAfterCommit(PendingMessage message) {
-        Runnable unregister = transactions.afterCompletion(isCommitted -> committed.onTransactionEnded(message, isCommitted));
+        Runnable unregister =
+                transactions.afterCompletion(isCommitted -> committed.onTransactionEnded(message, isCommitted));
         if (unregister != null) {
             message.stage().bindToCurrentTransaction();
             try {

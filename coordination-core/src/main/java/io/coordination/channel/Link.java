@@ -124,7 +124,8 @@ final class Link {
      */
     private void countFrame(Moment now) throws LinkRefusedException {
         double seconds = Math.max(0, now.nanos() - lastCountedAt) / NANOS_PER_SECOND;
-        remainingFrames = Math.min(LinkLimits.FRAMES_PER_SECOND, remainingFrames + seconds * LinkLimits.FRAMES_PER_SECOND) - 1;
+        remainingFrames =
+                Math.min(LinkLimits.FRAMES_PER_SECOND, remainingFrames + seconds * LinkLimits.FRAMES_PER_SECOND) - 1;
         if (remainingFrames < 0) {
             throw new LinkRefusedException(
                     Cause.TOO_MANY, "it sent more than " + LinkLimits.FRAMES_PER_SECOND + " frames in a second.");
@@ -172,7 +173,9 @@ final class Link {
 
     /** Returns whether the message was accepted. */
     boolean offer(Lane lane, Destination destination, Body body) {
-        return state == LinkState.UP && body.length() <= cipher.maxBodyLength() && outgoing.offer(lane, destination, body);
+        return state == LinkState.UP
+                && body.length() <= cipher.maxBodyLength()
+                && outgoing.offer(lane, destination, body);
     }
 
     void closeGracefully(String reason) {
@@ -212,7 +215,11 @@ final class Link {
 
     View view() {
         return new View(
-                handshake.isSameGroup(), roundTrip, clockDifference, outgoing.waiting(Lane.CONTROL), outgoing.waiting(Lane.DATA));
+                handshake.isSameGroup(),
+                roundTrip,
+                clockDifference,
+                outgoing.waiting(Lane.CONTROL),
+                outgoing.waiting(Lane.DATA));
     }
 
     private void handleFrame(Frame frame, Moment now) throws LinkRefusedException {

@@ -157,7 +157,9 @@ final class Membership {
             peer.updateState(now);
             notifyIfChanged(peer, before);
             if (peers.containsKey(peer.node)) {
-                peer.dialableRoutes().filter(route -> route.dialAt <= now.nanos()).forEach(toDial::add);
+                peer.dialableRoutes()
+                        .filter(route -> route.dialAt <= now.nanos())
+                        .forEach(toDial::add);
             }
         }
         return pace(toDial, now);

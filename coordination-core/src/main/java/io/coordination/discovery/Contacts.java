@@ -71,7 +71,8 @@ final class Contacts {
         }
     }
 
-    private Contact withTls(ProcessId process, RegistrationDetails details, String fingerprint) throws GeneralSecurityException {
+    private Contact withTls(ProcessId process, RegistrationDetails details, String fingerprint)
+            throws GeneralSecurityException {
         // Including both keys prevents a man in the middle from relaying the proofs of the operator's secret
         String keys = Stream.of(key.fingerprint(), fingerprint).sorted().collect(Collectors.joining(" "));
         Secret secret = Secret.of(keys + " " + Objects.requireNonNullElse(security.secret(), ""));

@@ -87,7 +87,10 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     private Optional<TopicProgress> progressOf(String topic, String listener) {
         return progress().stream()
                 .filter(candidate -> candidate.topic().equals(topic)
-                        && candidate.find(listener, "").filter(Cursor::isListener).isPresent())
+                        && candidate
+                                .find(listener, "")
+                                .filter(Cursor::isListener)
+                                .isPresent())
                 .findFirst();
     }
 
@@ -179,7 +182,12 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     public List<DeadLetter> letters() {
         return deadLetters(null, MAX_DEAD_LETTERS).stream()
                 .map(candidate -> new DeadLetter(
-                        candidate.listener(), candidate.topic(), candidate.message(), candidate.payload(), candidate.attempts(), causeOf(candidate)))
+                        candidate.listener(),
+                        candidate.topic(),
+                        candidate.message(),
+                        candidate.payload(),
+                        candidate.attempts(),
+                        causeOf(candidate)))
                 .toList();
     }
 
@@ -189,7 +197,8 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
         Stream<StoredDeadLetter> stored =
                 find(new Filter(null, letter.subscriber(), letter.id()), MAX_DEAD_LETTERS).stream()
                         .filter(candidate -> candidate.topic().equals(letter.topic()))
-                        .sorted(Comparator.comparing(candidate -> !candidate.node().equals(node)));
+                        .sorted(Comparator.comparing(
+                                candidate -> !candidate.node().equals(node)));
         StoredDeadLetter chosen = stored.findFirst().orElse(null);
         if (chosen == null && !topics.readsLog(letter.topic(), letter.subscriber())) {
             return null;

@@ -219,7 +219,8 @@ final class Dispatcher {
     /** Returns the time at which {@link #nextCall} or {@link #nextPoll} next has work to do if no event occurs. */
     long due() {
         return Math.min(
-                pollAt(), waiting.stream().mapToLong(held -> held.startDeadline).min().orElse(Alarm.NEVER));
+                pollAt(),
+                waiting.stream().mapToLong(held -> held.startDeadline).min().orElse(Alarm.NEVER));
     }
 
     int waiting() {

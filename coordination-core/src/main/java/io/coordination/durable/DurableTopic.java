@@ -97,7 +97,10 @@ final class DurableTopic {
                 })
                 .put();
         for (int i = 0; i < currentListeners.size(); i++) {
-            currentListeners.get(i).registered(storedCursors.get(2 * i + 1), storedCursors.get(2 * i), Objects.requireNonNull(head.get()));
+            currentListeners
+                    .get(i)
+                    .registered(
+                            storedCursors.get(2 * i + 1), storedCursors.get(2 * i), Objects.requireNonNull(head.get()));
         }
         isRegistered = true;
         onCommit();

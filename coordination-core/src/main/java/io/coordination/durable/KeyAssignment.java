@@ -51,7 +51,8 @@ final class KeyAssignment {
     }
 
     /** @param keyExtractor returns the stored key of a message, or null if the message is not for this listener */
-    static Poll.Result execute(Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {
+    static Poll.Result execute(
+            Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {
         List<String> requestedKeys = Stream.concat(poll.releases().stream().map(Release::key), poll.renew().stream())
                 .toList();
         return new KeyAssignment(poll, transaction.begin(requestedKeys, poll.maxKeys() + 1, poll.page()))
@@ -141,7 +142,12 @@ final class KeyAssignment {
         long dueAt = now - byKey.size();
         for (Map.Entry<String, List<LogEntry>> keyMessages : byKey.entrySet()) {
             KeyRow row = new KeyRow(
-                    keyMessages.getKey(), "", ++dueAt, 0, 0, keyMessages.getValue().get(0).position());
+                    keyMessages.getKey(),
+                    "",
+                    ++dueAt,
+                    0,
+                    0,
+                    keyMessages.getValue().get(0).position());
             deleted.remove(row.key());
             put(row);
             if (claims.size() < poll.maxKeys() && !poll.held().contains(row.key())) {

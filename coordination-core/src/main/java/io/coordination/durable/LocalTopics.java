@@ -103,7 +103,8 @@ final class LocalTopics {
 
     boolean readsLog(String topic, String listener) {
         return isKnownToHaveTables()
-                && allListeners().anyMatch(candidate -> candidate.calls().name.equals(new ListenerName(topic, listener)));
+                && allListeners()
+                        .anyMatch(candidate -> candidate.calls().name.equals(new ListenerName(topic, listener)));
     }
 
     Stream<LogListener> allListeners() {
@@ -138,7 +139,8 @@ final class LocalTopics {
 
     private void heartbeat() {
         if (!hasTables()) {
-            allListeners().filter(SharedListener.class::isInstance)
+            allListeners()
+                    .filter(SharedListener.class::isInstance)
                     .forEach(listener -> log.error(
                             "The listener \"{}\" receives no messages without the tables of durable"
                                     + " topics. {} Then restart this instance.",
@@ -186,7 +188,8 @@ final class LocalTopics {
     /** Stops the listeners, and then leaves in the same way as on shutdown. */
     CompletableFuture<@Nullable Void> pause() {
         isPaused.set(true);
-        return leaveAfter(CompletableFuture.allOf(allListeners().map(LogListener::pause).toArray(CompletableFuture[]::new)));
+        return leaveAfter(
+                CompletableFuture.allOf(allListeners().map(LogListener::pause).toArray(CompletableFuture[]::new)));
     }
 
     /** Does nothing unless this instance is paused. */

@@ -34,7 +34,12 @@ final class Retention {
             String name = registration.listener();
             long position = progress.find(name, "").map(Cursor::position).orElse(newListenerPosition);
             Cursor listener = new Cursor(
-                    registration.isOnce() ? Kind.ONCE : Kind.EACH, progress.topic(), name, "", position, progress.now());
+                    registration.isOnce() ? Kind.ONCE : Kind.EACH,
+                    progress.topic(),
+                    name,
+                    "",
+                    position,
+                    progress.now());
             long instancePosition = progress.find(name, node)
                     .filter(instance -> instance.kind() == Kind.READER)
                     .map(Cursor::position)

@@ -2,8 +2,8 @@ package io.coordination.election;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.VectorClock;
-import io.coordination.election.ElectionMessage.CallResponse;
 import io.coordination.election.ElectionMessage.Call;
+import io.coordination.election.ElectionMessage.CallResponse;
 import io.coordination.time.Alarm;
 import java.time.Duration;
 import java.time.Instant;

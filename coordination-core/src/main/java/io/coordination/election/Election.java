@@ -1,12 +1,12 @@
 package io.coordination.election;
 
 import io.coordination.ProcessId;
-import io.coordination.election.ElectionMessage.CallResponse;
 import io.coordination.election.ElectionMessage.Call;
+import io.coordination.election.ElectionMessage.CallResponse;
 import io.coordination.election.ElectionMessage.Decided;
 import io.coordination.election.ElectionMessage.Declined;
-import io.coordination.election.ElectionMessage.Resigned;
 import io.coordination.election.ElectionMessage.LeaderReport;
+import io.coordination.election.ElectionMessage.Resigned;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

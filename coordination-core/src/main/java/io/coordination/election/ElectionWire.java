@@ -6,12 +6,12 @@ import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
-import io.coordination.election.ElectionMessage.CallResponse;
 import io.coordination.election.ElectionMessage.Call;
+import io.coordination.election.ElectionMessage.CallResponse;
 import io.coordination.election.ElectionMessage.Decided;
 import io.coordination.election.ElectionMessage.Declined;
-import io.coordination.election.ElectionMessage.Resigned;
 import io.coordination.election.ElectionMessage.LeaderReport;
+import io.coordination.election.ElectionMessage.Resigned;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,7 +126,8 @@ final class ElectionWire {
                 case 1 -> new CallResponse(positive(), priority(), clock(), signed(), load());
                 case 2 -> new Decided(positive(), candidates(), number(MAX_NUMBER));
                 case 3 -> new Declined(number(MAX_NUMBER));
-                case 4 -> new LeaderReport(priority(), choice(1) == 1, process(), number(MAX_NUMBER), number(MAX_NUMBER));
+                case 4 ->
+                    new LeaderReport(priority(), choice(1) == 1, process(), number(MAX_NUMBER), number(MAX_NUMBER));
                 default -> new Resigned(positive(), process());
             };
         }

@@ -170,8 +170,8 @@ final class GroupMember implements ElectionEffects {
             term = newTerm;
             listeners
                     .registrations()
-                    .forEach(registration ->
-                            stepper.afterwards(() -> registration.enqueue(listener -> listener.elected(newTerm), () -> {})));
+                    .forEach(registration -> stepper.afterwards(
+                            () -> registration.enqueue(listener -> listener.elected(newTerm), () -> {})));
         }
     }
 
@@ -229,7 +229,8 @@ final class GroupMember implements ElectionEffects {
                 participant.locks(),
                 Resource.of("election", group),
                 options(LOCK_LEASE.plus(settings.window()), settings.window().multipliedBy(2)),
-                (acquired, now) -> election.at(now).onLockAcquired(acquired.token().value()),
+                (acquired, now) ->
+                        election.at(now).onLockAcquired(acquired.token().value()),
                 now -> election.at(now).onLockLost());
     }
 

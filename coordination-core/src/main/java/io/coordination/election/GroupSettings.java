@@ -58,7 +58,9 @@ public record GroupSettings(
         Objects.requireNonNull(group, "group");
         if (group.isBlank()
                 || group.length() > MAX_NAME_LENGTH
-                || group.chars().anyMatch(character -> Character.isISOControl(character) || Character.isSurrogate((char) character))) {
+                || group.chars()
+                        .anyMatch(character ->
+                                Character.isISOControl(character) || Character.isSurrogate((char) character))) {
             throw new IllegalArgumentException("The name of a group must have 1 to " + MAX_NAME_LENGTH
                     + " characters, must not be blank, and must not contain control characters or surrogates,"
                     + " but was \"" + LogText.of(group) + "\".");

@@ -74,7 +74,9 @@ public final class Firing {
         tick = job.onClaimResponse(change, isClaimed, now);
         if (!isClaimed) {
             // One read saves the calls queued behind this one from making claims that would also fail
-            worker.jobs.values().stream().filter(JobStateMachine::isDispatched).forEach(waiting -> waiting.refresh(now));
+            worker.jobs.values().stream()
+                    .filter(JobStateMachine::isDispatched)
+                    .forEach(waiting -> waiting.refresh(now));
         }
     }
 

@@ -70,8 +70,8 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
             String job, JobSettings settings, Schedule schedule, Duration initialDelay, Consumer<Firing> dispatcher) {
         worker.open(stores);
         Registration registration = worker.locked(now -> {
-            JobStateMachine watch =
-                    worker.jobs.computeIfAbsent(job, name -> new JobStateMachine(name, settings, owners.get(), instance));
+            JobStateMachine watch = worker.jobs.computeIfAbsent(
+                    job, name -> new JobStateMachine(name, settings, owners.get(), instance));
             Timetable.Entry entry =
                     watch.timetable.add(schedule, now.nanos() + initialDelay.toNanos(), () -> fire(watch, dispatcher));
             watch.refresh(now);

@@ -1,8 +1,8 @@
 package io.coordination.job;
 
+import io.coordination.job.JobStateMachine.Effect;
 import io.coordination.job.JobStore.Change;
 import io.coordination.job.JobStore.Rows;
-import io.coordination.job.JobStateMachine.Effect;
 import io.coordination.runtime.Outage;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.SerialTask;

@@ -101,7 +101,8 @@ final class AttemptCloser {
             owner.release(attempt.rootId(), release.aborts(), attempt.problem());
         }
         owner.leave(attempt.id);
-        if (closeAction instanceof Attempt.CloseAction.Repeat repeat && !repeat.steps().isEmpty()) {
+        if (closeAction instanceof Attempt.CloseAction.Repeat repeat
+                && !repeat.steps().isEmpty()) {
             runOrRetry(attempt, () -> repeat(attempt, repeat.steps()));
         } else {
             recoveryTrigger.run();

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Commits the intent of a call unless an earlier call has the same id. In that case, it returns the stored result,
  * waits for that result, or rejects the call.
  */
-record DuplicateHandler(InterceptedCall call, Definition definition, RunningAttempt attempt, JournalComponents components) {
+record DuplicateHandler(
+        InterceptedCall call, Definition definition, RunningAttempt attempt, JournalComponents components) {
 
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(10);
     private static final Duration MAX_BACKOFF = Duration.ofMillis(250);
@@ -39,7 +40,8 @@ record DuplicateHandler(InterceptedCall call, Definition definition, RunningAtte
         String id = intent.operationId();
         boolean hasName = id.startsWith(intent.name() + ":");
         return definition.formerNames().stream()
-                .map(name -> components.journal()
+                .map(name -> components
+                        .journal()
                         .stepWithId(
                                 name,
                                 hasName ? name + id.substring(intent.name().length()) : id))
@@ -88,7 +90,8 @@ record DuplicateHandler(InterceptedCall call, Definition definition, RunningAtte
     private boolean isFreedByRecovery(StoredAttempt earlierAttempt) throws InterruptedException {
         if (!earlierAttempt.isOpen()) {
             // A paused owner inserted this step after the takeover, and its body never ran
-            components.journal()
+            components
+                    .journal()
                     .write(earlierAttempt.steps().stream()
                             .filter(step -> step.progress().state() == Progress.State.NESTED)
                             .map(step -> new Change(step.intent(), Change.Kind.DELETE))

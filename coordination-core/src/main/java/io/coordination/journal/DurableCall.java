@@ -44,7 +44,9 @@ final class DurableCall implements JournaledInterceptor {
         this.definition = arguments.definition();
         this.components = components;
         this.isRoot = call.outer() == null;
-        this.outermost = isRoot ? new OutermostInterceptor(call, this::toJson, components) : rootOf(call.outermost(), components);
+        this.outermost = isRoot
+                ? new OutermostInterceptor(call, this::toJson, components)
+                : rootOf(call.outermost(), components);
     }
 
     private static OutermostInterceptor rootOf(InterceptedCall root, JournalComponents components) {
@@ -228,7 +230,8 @@ final class DurableCall implements JournaledInterceptor {
                 components.context(),
                 components.owner(),
                 intent(),
-                (running, problem) -> components.owner()
+                (running, problem) -> components
+                        .owner()
                         .reportHanging(attempt().rootId(), components.owner().runningProgress(), problem));
         try {
             attempt().locks.runUnder(() -> {

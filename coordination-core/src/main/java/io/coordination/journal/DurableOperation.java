@@ -25,7 +25,8 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
     private final Function<A, List<@Nullable Object>> toArguments;
     private final JournalComponents components;
 
-    DurableOperation(Definition definition, Function<A, List<@Nullable Object>> toArguments, JournalComponents components) {
+    DurableOperation(
+            Definition definition, Function<A, List<@Nullable Object>> toArguments, JournalComponents components) {
         this.definition = definition;
         this.toArguments = toArguments;
         this.components = components;
@@ -59,11 +60,13 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
         }
         // Always attach a rollback, so that the executor keeps the lease and notifies the journal if the step is
         // discarded
-        return operation.withInterceptor(new InterceptorFactory(stored, components)).withRollback(context -> {
-            if (rollback != null) {
-                rollback.undo(arguments, context);
-            }
-        });
+        return operation
+                .withInterceptor(new InterceptorFactory(stored, components))
+                .withRollback(context -> {
+                    if (rollback != null) {
+                        rollback.undo(arguments, context);
+                    }
+                });
     }
 
     private record InterceptorFactory(CallArguments arguments, JournalComponents components)

@@ -100,7 +100,8 @@ public final class DurableOperations implements AutoCloseable {
 
     private @Nullable InterceptedCall currentBody() {
         InterceptedCall call = isInUse()
-                ? InterceptedCall.of(components.context().executor().get().current().orElse(null))
+                ? InterceptedCall.of(
+                        components.context().executor().get().current().orElse(null))
                 : null;
         return call == null || call.isUndoing() ? null : call;
     }

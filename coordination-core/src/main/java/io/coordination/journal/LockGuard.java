@@ -22,7 +22,8 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
     @Override
     public boolean guards(String name) {
         // Keep this order, because the first survey may add the name concurrently
-        return (components.recovery().awaitsFirstSurvey() || components.definitions().hasLockName(name))
+        return (components.recovery().awaitsFirstSurvey()
+                        || components.definitions().hasLockName(name))
                 && !takeover.isAcquiring();
     }
 
@@ -38,15 +39,18 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
 
     @Override
     public CompletableFuture<?> check(List<Lease> leases) {
-        OperationContext caller = components.context().executor().get().current().orElse(null);
+        OperationContext caller =
+                components.context().executor().get().current().orElse(null);
         String lock = "The lock " + leases.get(0).resource();
         CompletableFuture<Boolean> result = new CompletableFuture<>();
-        Scheduler.Scheduled timeout = components.context()
+        Scheduler.Scheduled timeout = components
+                .context()
                 .after(
                         Recovery.CALLER_TIMEOUT,
                         () -> refuse(
                                 result,
-                                Takeover.unfinishedError(lock, "of its last holder", "The rollback is still running.")));
+                                Takeover.unfinishedError(
+                                        lock, "of its last holder", "The rollback is still running.")));
         components.context().workers().execute(() -> {
             try {
                 Takeover.Unfinished unfinished = undoAllUnder(leases, caller);

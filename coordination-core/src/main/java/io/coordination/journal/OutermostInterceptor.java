@@ -35,11 +35,13 @@ final class OutermostInterceptor implements JournaledInterceptor {
     private @Nullable End deferredSuccess;
 
     /** @param toJson returns an empty string if the result is not stored */
-    OutermostInterceptor(InterceptedCall call, Function<@Nullable Object, String> toJson, JournalComponents components) {
+    OutermostInterceptor(
+            InterceptedCall call, Function<@Nullable Object, String> toJson, JournalComponents components) {
         this.call = call;
         this.toJson = toJson;
         this.components = components;
-        this.attempt = new RunningAttempt(components.context(), components.owner(), components.definitions(), call.id());
+        this.attempt =
+                new RunningAttempt(components.context(), components.owner(), components.definitions(), call.id());
     }
 
     @Override
@@ -106,14 +108,17 @@ final class OutermostInterceptor implements JournaledInterceptor {
         Journal.Transaction bodyTransaction = ownTransaction;
         ownTransaction = null;
         try {
-            return bodyTransaction == null ? succeed(result) : bodyTransaction.isCompleting() ? afterOwnTransaction(result) : result;
+            return bodyTransaction == null
+                    ? succeed(result)
+                    : bodyTransaction.isCompleting() ? afterOwnTransaction(result) : result;
         } catch (RuntimeException | Error failure) {
             return new Result(null, failure);
         }
     }
 
     private Result succeed(Result result) {
-        Journal.Transaction enclosing = call.isAsync() ? null : components.journal().transaction();
+        Journal.Transaction enclosing =
+                call.isAsync() ? null : components.journal().transaction();
         if (enclosing != null) {
             // Check again before the commit, because the caller may catch our exception
             enclosing.beforeCommit(attempt::ensureNotAborted);
@@ -138,8 +143,9 @@ final class OutermostInterceptor implements JournaledInterceptor {
 
     /** Retries until the operation's deadline, so that the operation survives a short outage. */
     private void succeedWithoutTransaction(End success) {
-        Duration limit =
-                call.context().remaining().orElse(components.context().settings().lease());
+        Duration limit = call.context()
+                .remaining()
+                .orElse(components.context().settings().lease());
         long deadline = components.context().time().nanos() + limit.toNanos();
         Exception lastFailure = null;
         while (true) {
@@ -151,7 +157,9 @@ final class OutermostInterceptor implements JournaledInterceptor {
             if (attempt.queryState(Attempt::verdict) == Attempt.Verdict.SUCCESS) {
                 return;
             }
-            if (attempt.queryState(Attempt::isDecided) || components.context().time().nanos() >= deadline || !pause()) {
+            if (attempt.queryState(Attempt::isDecided)
+                    || components.context().time().nanos() >= deadline
+                    || !pause()) {
                 throw attempt.notCommittedError(lastFailure);
             }
         }
@@ -203,7 +211,9 @@ final class OutermostInterceptor implements JournaledInterceptor {
     @Override
     public void ended() {
         try {
-            components.attemptCloser().close(attempt, deferredSuccess != null && call.hasSucceeded() ? deferredSuccess : null);
+            components
+                    .attemptCloser()
+                    .close(attempt, deferredSuccess != null && call.hasSucceeded() ? deferredSuccess : null);
         } finally {
             attempt.locks.release();
         }

@@ -170,7 +170,9 @@ final class Owner {
         Progress runningProgress = runningProgress();
         Progress released = problem.isEmpty()
                 ? runningProgress.released("", Duration.ZERO)
-                : runningProgress.withTryCounted().released(problem, context.settings().backoff(1));
+                : runningProgress
+                        .withTryCounted()
+                        .released(problem, context.settings().backoff(1));
         boolean unused = journal.replace(rootId, runningProgress, released);
     }
 

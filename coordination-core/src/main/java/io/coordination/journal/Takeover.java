@@ -232,7 +232,8 @@ final class Takeover {
                 attempt, observed, next.delayed(problem, context.settings().backoff(next.tries())));
     }
 
-    private String reportUnknown(StoredAttempt attempt, Progress observed, RollbackRunner.UnreadableException unreadable) {
+    private String reportUnknown(
+            StoredAttempt attempt, Progress observed, RollbackRunner.UnreadableException unreadable) {
         String problem = String.valueOf(unreadable.getMessage());
         log.debug("{}", problem, unreadable);
         return observed.state() == Progress.State.UNKNOWN

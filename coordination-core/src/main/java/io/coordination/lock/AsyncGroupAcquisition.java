@@ -101,7 +101,8 @@ final class AsyncGroupAcquisition {
 
     private void fail(Throwable failure) {
         LeaseLostException lost = failure instanceof CancellationException ? group.loss() : null;
-        Throwable explained = failure instanceof LockNotAcquiredException refused ? group.translateFailure(refused) : failure;
+        Throwable explained =
+                failure instanceof LockNotAcquiredException refused ? group.translateFailure(refused) : failure;
         Throwable outcome = lost == null ? explained : lost;
         Lease closed = group.releaseAll();
         if (GroupAcquisition.isStoreFailure(failure)) {

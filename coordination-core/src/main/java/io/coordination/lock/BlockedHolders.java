@@ -160,8 +160,11 @@ final class BlockedHolders implements LongWaits {
         // Search again, because a lease with several holders can be part of several cycles
         do {
             found = DeadlockSearch.from(from, holdsOf).stream()
-                    .filter(element ->
-                            element.holds().stream().map(Hold::holder).distinct().count() >= minThreads)
+                    .filter(element -> element.holds().stream()
+                                    .map(Hold::holder)
+                                    .distinct()
+                                    .count()
+                            >= minThreads)
                     .toList();
             for (Deadlock deadlock : found) {
                 // Leases and waits can end during a search. If all of them still exist, they existed at the same time.

@@ -26,7 +26,9 @@ record LockStatusReader(
         Map<Resource, LockStatus> found = new HashMap<>();
         allStripes.forEach(stripe -> stripe.forEach((resource, lock) -> found.put(resource, status(resource, lock))));
         permits.locks().forEach(lock -> found.put(lock, withPermitWaiters(lock, found.get(lock))));
-        return found.values().stream().filter(LockStatusReader::isInUse).collect(Collectors.toCollection(ArrayList::new));
+        return found.values().stream()
+                .filter(LockStatusReader::isInUse)
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     Optional<LockStatus> status(Resource resource) {
@@ -38,7 +40,10 @@ record LockStatusReader(
         List<Acquisition> found = new ArrayList<>();
         long now = time.nanos();
         Function<Waiter, Acquisition> waiting = candidate -> new Acquisition(
-                candidate.holder, candidate.thread, false, Duration.ofNanos(Math.max(0, now - candidate.since.nanos())));
+                candidate.holder,
+                candidate.thread,
+                false,
+                Duration.ofNanos(Math.max(0, now - candidate.since.nanos())));
         Object unused = stripes.apply(resource).read(resource, lock -> {
             Grant grant = lock.held();
             if (grant != null && !grant.hasEnded() && maximum > 0) {

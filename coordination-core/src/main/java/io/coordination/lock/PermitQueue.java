@@ -213,7 +213,10 @@ final class PermitQueue {
             search(now);
         }
         if (isSaturated && searches.isEmpty() && nonWaitingCallers > 0) {
-            callers.queue.stream().filter(Waiter::isSingleAttempt).toList().forEach(caller -> refuse(caller, refusal(caller), now));
+            callers.queue.stream()
+                    .filter(Waiter::isSingleAttempt)
+                    .toList()
+                    .forEach(caller -> refuse(caller, refusal(caller), now));
         }
         if (callers.queue.isEmpty()) {
             removePlaceholders();

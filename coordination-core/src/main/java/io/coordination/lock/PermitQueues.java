@@ -171,7 +171,8 @@ final class PermitQueues {
 
         @Override
         public void search(LeaseRequest request) {
-            Consumer<AcquireAnswer> reply = answer -> step((unusedQueue, now) -> queue.onSearchResponse(request, answer));
+            Consumer<AcquireAnswer> reply =
+                    answer -> step((unusedQueue, now) -> queue.onSearchResponse(request, answer));
             stepper.afterwards(() -> manager.runner.requestLease(request, reply));
         }
 
@@ -206,8 +207,8 @@ final class PermitQueues {
 
         @Override
         public void forward(LeaseRequest request, AcquireAnswer answer) {
-            stepper.afterwards(
-                    () -> stepLock(request.resource(), (permit, now) -> permit.onAcquireResponse(request, answer, now)));
+            stepper.afterwards(() ->
+                    stepLock(request.resource(), (permit, now) -> permit.onAcquireResponse(request, answer, now)));
         }
 
         @Override

@@ -90,7 +90,8 @@ final class StripedLockManager implements DistributedLockManager {
         this.statuses = new LockStatusReader(time, List.of(stripes), this::stripe, permits);
         this.wakeUps = builder.wakeUps == null
                 ? null
-                : builder.wakeUps.subscribe(resource -> stripe(resource).stepIfPresent(resource, ResourceLock::onWakeUp));
+                : builder.wakeUps.subscribe(
+                        resource -> stripe(resource).stepIfPresent(resource, ResourceLock::onWakeUp));
     }
 
     @Override
@@ -144,7 +145,8 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage added here is propagated to the result
-    private CompletableFuture<Lease> doAcquireAsync(Resource resource, LockOptions options, Consumer<LeaseHandle> onReady) {
+    private CompletableFuture<Lease> doAcquireAsync(
+            Resource resource, LockOptions options, Consumer<LeaseHandle> onReady) {
         Waiter waiter = begin(resource, options);
         CompletableFuture<Lease> result = new CompletableFuture<>();
         if (waiter.isDone()) {

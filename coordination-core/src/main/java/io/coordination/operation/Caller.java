@@ -16,7 +16,8 @@ final class Caller {
     int openOperations;
 
     /** The operation that the thread most recently waited for or waited within. */
-    @Nullable Turn awaits;
+    @Nullable
+    Turn awaits;
 
     private final Set<Turn> running = new HashSet<>();
 

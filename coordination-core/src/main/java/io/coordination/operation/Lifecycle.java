@@ -108,7 +108,8 @@ final class Lifecycle {
         if (thrown != null) {
             cancelNested(turn, now, out);
         }
-        return afterTransition(turn, turn.requireRun().bodyExited(attempt, bodyStarted, value, thrown, now.nanos()), now, out);
+        return afterTransition(
+                turn, turn.requireRun().bodyExited(attempt, bodyStarted, value, thrown, now.nanos()), now, out);
     }
 
     Step nestedExited(Turn turn, Moment now, Effects out) {

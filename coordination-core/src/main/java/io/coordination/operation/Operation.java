@@ -108,13 +108,15 @@ public final class Operation<T extends @Nullable Object> {
      */
     public Operation<T> withId(String value) {
         requireValid("The id of an operation", value);
-        return new Operation<>(name, body, isAsync, value, key, dependencies, rollback, lock, optionsCustomizer, interceptor);
+        return new Operation<>(
+                name, body, isAsync, value, key, dependencies, rollback, lock, optionsCustomizer, interceptor);
     }
 
     /** Sets a non-blank key. Operations with the same key never overlap, regardless of the executor's concurrency. */
     public Operation<T> withKey(String value) {
         requireValid("The key of an operation", value);
-        return new Operation<>(name, body, isAsync, id, value, dependencies, rollback, lock, optionsCustomizer, interceptor);
+        return new Operation<>(
+                name, body, isAsync, id, value, dependencies, rollback, lock, optionsCustomizer, interceptor);
     }
 
     /** Adds the ids of operations that must succeed first. */

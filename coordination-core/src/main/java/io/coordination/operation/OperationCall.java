@@ -348,7 +348,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     List<CallLease> takeLeases() {
         List<CallLease> local = retainedLeases;
         retainedLeases = List.of();
-        OperationCall<?> parent = requireRun().outcome() == OperationOutcome.SUCCEEDED ? (OperationCall<?>) outer : null;
+        OperationCall<?> parent =
+                requireRun().outcome() == OperationOutcome.SUCCEEDED ? (OperationCall<?>) outer : null;
         if (parent != null) {
             local.forEach(parent::retain);
             local = List.of();

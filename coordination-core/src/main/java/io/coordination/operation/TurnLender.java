@@ -57,8 +57,8 @@ record TurnLender(StepLock steps, CallingThreads threads, CallRunner runner) {
             }
             // The lender resumes when its turn is returned. An operation that ran here may have joined a transaction of
             // this thread, which ends later.
-            steps.awaitUninterruptibly(() ->
-                    lent.report != null || !lent.boundToThread && lent.requireRun().awaitsTransaction());
+            steps.awaitUninterruptibly(() -> lent.report != null
+                    || !lent.boundToThread && lent.requireRun().awaitsTransaction());
         } finally {
             if (shielded) {
                 body.unshield();

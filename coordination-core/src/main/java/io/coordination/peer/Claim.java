@@ -277,7 +277,8 @@ final class Claim {
      * grants with its base count.
      */
     private @Nullable Moment quorumStamp(@Nullable Vote candidate) {
-        List<Moment> echoes = votes.echoes(vote -> isValidGrant(vote) && (candidate == null || candidate.base == vote.base));
+        List<Moment> echoes =
+                votes.echoes(vote -> isValidGrant(vote) && (candidate == null || candidate.base == vote.base));
         return echoes.size() >= quorum() ? echoes.get(quorum() - 1) : null;
     }
 

@@ -208,8 +208,8 @@ final class MessageWriter extends WireWriter {
         StringBuilder result = new StringBuilder(truncated.length());
         truncated
                 .codePoints()
-                .forEach(
-                        codePoint -> result.appendCodePoint(Character.getType(codePoint) == Character.SURROGATE ? '?' : codePoint));
+                .forEach(codePoint ->
+                        result.appendCodePoint(Character.getType(codePoint) == Character.SURROGATE ? '?' : codePoint));
         return result.toString();
     }
 }

@@ -176,7 +176,9 @@ final class PeerNode {
 
     long nextDeadline() {
         long requesterDeadline = requester.nextDeadline();
-        long nextDeadline = voter == null || successor != null ? requesterDeadline : Math.min(requesterDeadline, voter.nextDeadline());
+        long nextDeadline = voter == null || successor != null
+                ? requesterDeadline
+                : Math.min(requesterDeadline, voter.nextDeadline());
         return nextDeadline == Timers.NEVER ? nextDeadline : nextDeadline - suspendedNanos;
     }
 
@@ -219,7 +221,8 @@ final class PeerNode {
 
     private @Nullable String requestBlockReason() {
         if (successor != null) {
-            return "a newer process of " + membership.node() + " was detected, with incarnation " + successor.incarnation()
+            return "a newer process of " + membership.node() + " was detected, with incarnation "
+                    + successor.incarnation()
                     + "; this process has " + membership.self().incarnation()
                     + ". Stop one of them, or give them different values for coordination.node-id.";
         }

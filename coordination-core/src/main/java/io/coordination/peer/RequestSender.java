@@ -27,7 +27,11 @@ final class RequestSender {
     final HybridClock clock;
     long lastStamp = Long.MIN_VALUE;
 
-    RequestSender(PeerContext membership, HybridClock clock, Supplier<@Nullable String> blockedReason, Consumer<Resource> hints) {
+    RequestSender(
+            PeerContext membership,
+            HybridClock clock,
+            Supplier<@Nullable String> blockedReason,
+            Consumer<Resource> hints) {
         this.membership = membership;
         this.clock = clock;
         this.blockedReason = blockedReason;

@@ -106,7 +106,9 @@ final class Requester {
 
     void tick(Moment now) {
         confirmations.tick(now);
-        for (Resource resource = timers.takeDue(now.nanos()); resource != null; resource = timers.takeDue(now.nanos())) {
+        for (Resource resource = timers.takeDue(now.nanos());
+                resource != null;
+                resource = timers.takeDue(now.nanos())) {
             Claim claim = claims.get(resource);
             if (claim != null) {
                 claim.expireIfDue(now);

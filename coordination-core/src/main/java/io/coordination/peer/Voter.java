@@ -180,7 +180,9 @@ final class Voter {
             }
             finishRecovery(now);
         }
-        for (Resource resource = timers.takeDue(now.nanos()); resource != null; resource = timers.takeDue(now.nanos())) {
+        for (Resource resource = timers.takeDue(now.nanos());
+                resource != null;
+                resource = timers.takeDue(now.nanos())) {
             VoterRecord record = record(resource);
             if (record != null) {
                 record.tick(now);

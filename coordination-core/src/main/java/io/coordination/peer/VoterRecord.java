@@ -341,7 +341,11 @@ final class VoterRecord {
                 from,
                 request,
                 now.nanos()
-                        + 3 * responder.membership.times().keepAlive(request.lease().toNanos()));
+                        + 3
+                                * responder
+                                        .membership
+                                        .times()
+                                        .keepAlive(request.lease().toNanos()));
         if (known != null) {
             queue.remove(known);
             entry.reservedOnce = known.reservedOnce && known.base == request.base();
@@ -362,7 +366,8 @@ final class VoterRecord {
         Duration remaining = Duration.ofNanos(Math.max(0, free - now.nanos()));
         ProcessId owner = current == null ? null : current.owner();
         responder.send(
-                from, new Queued(resource, request.stamp(), responder.standing(floor), remaining, owner, behindEarlier));
+                from,
+                new Queued(resource, request.stamp(), responder.standing(floor), remaining, owner, behindEarlier));
         notifyOwner(from, request);
     }
 

@@ -70,7 +70,8 @@ final class Proposal {
      *
      * @param isReplaced tests whether a voter has restarted and may have forgotten its response
      */
-    boolean onResponse(ProcessId from, JobMessage response, int requiredResponses, Predicate<ProcessId> isReplaced, Moment now) {
+    boolean onResponse(
+            ProcessId from, JobMessage response, int requiredResponses, Predicate<ProcessId> isReplaced, Moment now) {
         if (response.kind() == Kind.FULL) {
             fail("A voter keeps " + Replica.MAXIMUM_JOBS + " jobs, and has refused the job \"" + name
                     + "\". Job names must not change often. To discard removed jobs, stop all voters at the same"
@@ -97,7 +98,8 @@ final class Proposal {
         long agreeing = responses.values().stream()
                 .filter(job -> job.accepted() == latest.accepted() && job.promised() == job.accepted())
                 .count();
-        boolean isChosen = agreeing >= requiredResponses && triedBallots.stream().allMatch(ballot -> ballot <= latest.accepted());
+        boolean isChosen =
+                agreeing >= requiredResponses && triedBallots.stream().allMatch(ballot -> ballot <= latest.accepted());
         if (isChosen && !matchesVersion(latest)) {
             complete(latest);
             return false;

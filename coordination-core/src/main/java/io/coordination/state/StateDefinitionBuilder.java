@@ -79,7 +79,8 @@ public final class StateDefinitionBuilder<S, E> {
             S to, UnaryOperator<TransitionBuilder<S, E>> transition, S... except) {
         Set<S> excluded = new LinkedHashSet<>(Arrays.asList(except));
         excluded.add(to);
-        fromAny.add(new AnySourceTransition<>(transition.apply(new TransitionBuilder<>()).build(to, false), excluded));
+        fromAny.add(new AnySourceTransition<>(
+                transition.apply(new TransitionBuilder<>()).build(to, false), excluded));
         return this;
     }
 
@@ -120,7 +121,8 @@ public final class StateDefinitionBuilder<S, E> {
                         declared.values().stream().flatMap(List::stream),
                         fromAny.stream().map(AnySourceTransition::transition))
                 .map(Transition::to);
-        Stream.concat(targets, ends.stream()).forEach(state -> allTransitions.computeIfAbsent(state, key -> new ArrayList<>()));
+        Stream.concat(targets, ends.stream())
+                .forEach(state -> allTransitions.computeIfAbsent(state, key -> new ArrayList<>()));
         allTransitions.forEach((state, transitions) -> fromAny.stream()
                 .filter(candidate -> !ends.contains(state) && !candidate.except.contains(state))
                 .forEach(candidate -> transitions.add(candidate.transition)));

@@ -86,7 +86,10 @@ final class TransitionAttempt<S, E> {
     }
 
     private TransitionResult<S> result(
-            TransitionStatus status, Transition<S, E> transition, @Nullable Throwable cause, List<Throwable> rollbackFailures) {
+            TransitionStatus status,
+            Transition<S, E> transition,
+            @Nullable Throwable cause,
+            List<Throwable> rollbackFailures) {
         long version = from.version() + (status == TransitionStatus.COMMITTED ? 1 : 0);
         return new TransitionResult<>(status, from.state(), transition.to(), version, cause, rollbackFailures);
     }

@@ -54,7 +54,8 @@ final class TransitionRequest<S, E> {
             throws Exception {
         for (int i = 0; i < transitions.size(); i++) {
             Transition<S, E> candidate = transitions.get(i);
-            if (matches(candidate) && (candidate.conditions().isEmpty() || isAllowed(candidate, name, key, from, time))) {
+            if (matches(candidate)
+                    && (candidate.conditions().isEmpty() || isAllowed(candidate, name, key, from, time))) {
                 return candidate;
             }
         }

@@ -96,7 +96,8 @@ final class DeliverySimulation {
     private void leave() {
         hasLeft = true;
         members.removeIf(member -> member.name.equals(DEPARTING_MEMBER));
-        members.forEach(member -> member.inFlight.removeIf(next -> sentByDepartingMember.get(next.id) && random.nextBoolean()));
+        members.forEach(
+                member -> member.inFlight.removeIf(next -> sentByDepartingMember.get(next.id) && random.nextBoolean()));
     }
 
     private void send(Member sender) {

@@ -34,7 +34,8 @@ class TicksTests {
             long period = random.nextLong(1, 1L << random.nextInt(1, 35));
             Instant until = at(random.nextInt(-1, 30) * period + random.nextInt(-1, 2));
             int count = random.nextInt(1, 20);
-            List<Instant> allTicks = Stream.iterate(START, tick -> !tick.isAfter(until), tick -> tick.plusMillis(period))
+            List<Instant> allTicks = Stream.iterate(
+                            START, tick -> !tick.isAfter(until), tick -> tick.plusMillis(period))
                     .toList();
 
             assertThat(Ticks.every(Duration.ofMillis(period), START).latest(count, until))

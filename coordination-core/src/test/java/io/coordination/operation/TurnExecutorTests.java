@@ -40,7 +40,8 @@ class TurnExecutorTests {
 
     @Test
     void submitRunsOnWorkerThread() throws Exception {
-        OperationHandle<Thread> handle = executor.submit(Operation.of("currentThread", context -> Thread.currentThread()));
+        OperationHandle<Thread> handle =
+                executor.submit(Operation.of("currentThread", context -> Thread.currentThread()));
         assertThat(handle.await()).isNotSameAs(Thread.currentThread());
         OperationReport report = handle.settled().get(10, TimeUnit.SECONDS);
         assertThat(report.outcome()).isEqualTo(OperationOutcome.SUCCEEDED);

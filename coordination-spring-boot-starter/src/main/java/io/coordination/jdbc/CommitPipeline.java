@@ -85,7 +85,8 @@ final class CommitPipeline implements TransactionExecutionListener {
     }
 
     private boolean isLastListener() {
-        return manager.getTransactionExecutionListeners() instanceof List<?> listeners && equals(listeners.get(listeners.size() - 1));
+        return manager.getTransactionExecutionListeners() instanceof List<?> listeners
+                && equals(listeners.get(listeners.size() - 1));
     }
 
     private @Nullable Object connection() {

@@ -83,7 +83,9 @@ final class DurableTables {
     }
 
     String id(Cursor cursorKey) {
-        return cursorKey.kind() == Kind.HEAD ? topicId(cursorKey.topic()) : id(cursorKey.topic(), cursorKey.listener(), cursorKey.node());
+        return cursorKey.kind() == Kind.HEAD
+                ? topicId(cursorKey.topic())
+                : id(cursorKey.topic(), cursorKey.listener(), cursorKey.node());
     }
 
     /**
@@ -181,7 +183,13 @@ final class DurableTables {
     }
 
     /** Adds a message without a position to the log. */
-    Sql append(Dialect dialect, String id, String topic, MessageId message, Body payload, @Nullable Redelivery redelivery) {
+    Sql append(
+            Dialect dialect,
+            String id,
+            String topic,
+            MessageId message,
+            Body payload,
+            @Nullable Redelivery redelivery) {
         return new Sql(
                         "insert into " + log + " (" + LOG_COLUMNS + (redelivery == null ? "" : ", listener, node")
                                 + ") values (?, ?, 0, ",

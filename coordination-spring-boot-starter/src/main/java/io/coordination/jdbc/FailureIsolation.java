@@ -116,7 +116,8 @@ final class FailureIsolation {
             if (found.contains(request.resource())) {
                 request.result()
                         .completeExceptionally(
-                                new SQLTransientException("Another transaction has locked the row of the lock " + request.resource() + ". Commit it, or roll it back."));
+                                new SQLTransientException("Another transaction has locked the row of the lock "
+                                        + request.resource() + ". Commit it, or roll it back."));
             } else {
                 remaining.add(request);
             }

@@ -91,7 +91,8 @@ final class JdbcKeyTransaction implements KeyTransaction {
         return new Stored(
                 Set.copyOf(existing),
                 messages.stream()
-                        .sorted(Comparator.comparingLong(entry -> entry.getValue().position()))
+                        .sorted(Comparator.comparingLong(
+                                entry -> entry.getValue().position()))
                         .collect(Collectors.groupingBy(
                                 Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList()))));
     }

@@ -51,7 +51,8 @@ record JournalChanges(JournalTables tables, Duration retention) {
             IdentityHashMap<Replacement, AtomicInteger> counts = new IdentityHashMap<>();
             batch.stream()
                     .sorted(Comparator.comparing(Replacement::rootId))
-                    .forEach(replacement -> counts.put(replacement, statements.count(update(statements.dialect, replacement))));
+                    .forEach(replacement ->
+                            counts.put(replacement, statements.count(update(statements.dialect, replacement))));
             return counts;
         };
         IdentityHashMap<Replacement, AtomicInteger> counts = batch.size() == 1

@@ -144,8 +144,8 @@ final class LastUseRows {
                             scope + 9)
                     .add(condition)
                     .add(" order by u.id limit " + PAGE_SIZE);
-            List<LastUse> page =
-                    inbox.runOutsideTransaction(jdbc -> jdbc.query(select.text(), (row, index) -> read(row), select.values()));
+            List<LastUse> page = inbox.runOutsideTransaction(
+                    jdbc -> jdbc.query(select.text(), (row, index) -> read(row), select.values()));
             page.forEach(action);
             if (page.size() < PAGE_SIZE) {
                 return;

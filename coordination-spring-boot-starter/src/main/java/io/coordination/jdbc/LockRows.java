@@ -175,7 +175,9 @@ final class LockRows {
                 .add(" where ")
                 .add(dialect.in(
                         "id",
-                        handOvers.stream().map(change -> change.previousRow().id()).toList()))
+                        handOvers.stream()
+                                .map(change -> change.previousRow().id())
+                                .toList()))
                 .add(" and (")
                 .addEach(handOvers, " or ", change -> unchangedCondition(change.previousRow()))
                 .add(")");

@@ -35,7 +35,8 @@ final class TransactionOutcome implements TransactionSynchronization {
      * Returns a callback that removes the listener.
      */
     static Runnable addListener(Consumer<Boolean> onCompletion) {
-        return register(new TransactionOutcome(LOWEST_PRECEDENCE, status -> onCompletion.accept(status == STATUS_COMMITTED)));
+        return register(
+                new TransactionOutcome(LOWEST_PRECEDENCE, status -> onCompletion.accept(status == STATUS_COMMITTED)));
     }
 
     /**
@@ -43,8 +44,8 @@ final class TransactionOutcome implements TransactionSynchronization {
      * Returns a callback that removes the listener.
      */
     static Runnable addListenerFirst(Consumer<Boolean> onCompletion) {
-        return register(
-                new TransactionOutcome(LAST_ORDER.decrementAndGet(), status -> onCompletion.accept(status != STATUS_ROLLED_BACK)));
+        return register(new TransactionOutcome(
+                LAST_ORDER.decrementAndGet(), status -> onCompletion.accept(status != STATUS_ROLLED_BACK)));
     }
 
     /** Tracks the outcome of the transaction's work so far, without a listener. */
@@ -106,7 +107,8 @@ final class TransactionOutcome implements TransactionSynchronization {
 
     /** Returns the hidden resources of the completed transaction, by their Spring resource key. */
     static Map<?, ?> hiddenResources() {
-        return TransactionSynchronizationManager.getResource(TransactionOutcome.class) instanceof Map<?, ?> hiddenResources
+        return TransactionSynchronizationManager.getResource(TransactionOutcome.class)
+                        instanceof Map<?, ?> hiddenResources
                 ? hiddenResources
                 : Map.of();
     }

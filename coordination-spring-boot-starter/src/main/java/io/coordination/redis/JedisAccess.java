@@ -97,7 +97,8 @@ final class JedisAccess {
                 if (connection.getNativeConnection() instanceof UnifiedJedis cluster) {
                     try (AbstractPipeline pipeline = pipelineOf(cluster)) {
                         invocations.forEach(invocation -> responses.put(
-                                invocation, pipeline.evalsha(script.text().getSha1(), invocation.keys(), invocation.arguments())));
+                                invocation,
+                                pipeline.evalsha(script.text().getSha1(), invocation.keys(), invocation.arguments())));
                     }
                 }
             } catch (RuntimeException failure) {

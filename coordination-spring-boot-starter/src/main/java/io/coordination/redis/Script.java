@@ -15,7 +15,8 @@ record Script(RedisScript<List> text) {
 
     /** Concatenates the given files into one script. */
     static Script read(String... names) {
-        return new Script(RedisScript.of(Stream.of(names).map(Script::readFile).collect(Collectors.joining()), List.class));
+        return new Script(
+                RedisScript.of(Stream.of(names).map(Script::readFile).collect(Collectors.joining()), List.class));
     }
 
     private static String readFile(String name) {

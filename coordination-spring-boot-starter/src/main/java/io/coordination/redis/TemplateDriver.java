@@ -95,7 +95,8 @@ final class TemplateDriver implements RedisDriver {
             int dot = name.lastIndexOf('.');
             byServer.computeIfAbsent(name.substring(0, dot + 1), server -> new Properties())
                     .setProperty(
-                            name.substring(dot + 1), Objects.requireNonNull(info).getProperty(name));
+                            name.substring(dot + 1),
+                            Objects.requireNonNull(info).getProperty(name));
         }
         return List.copyOf(byServer.values());
     }

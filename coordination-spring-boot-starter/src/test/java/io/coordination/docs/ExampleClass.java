@@ -70,7 +70,8 @@ final class ExampleClass extends SimpleJavaFileObject {
             statements.append(isMember ? blankLines : block).append("\n\n");
         }
         lines = members.chars().filter(c -> c == '\n').count();
-        source = "package io.coordination.docs; " + IMPORTS + exampleImports + "class " + nameOf(example) + " extends ExampleFixture {\n" + members + "void example() throws Exception {" + statements + "}}";
+        source = "package io.coordination.docs; " + IMPORTS + exampleImports + "class " + nameOf(example)
+                + " extends ExampleFixture {\n" + members + "void example() throws Exception {" + statements + "}}";
     }
 
     static String nameOf(Example example) {

@@ -243,7 +243,8 @@ class DurableMessagesTests {
         MessageId id = new MessageId(owner, 1);
 
         assertThat(outbox.claim(rows, owner, List.of(id))).hasSize(1);
-        assertThat(outbox.claim(rows, otherInstance, List.of(new MessageId(otherInstance, 1)))).isEmpty();
+        assertThat(outbox.claim(rows, otherInstance, List.of(new MessageId(otherInstance, 1))))
+                .isEmpty();
         assertThat(outbox.claim(rows, owner, List.of(id)))
                 .as("a retry after an error")
                 .hasSize(1);
@@ -268,7 +269,8 @@ class DurableMessagesTests {
         List<Row> rows =
                 List.of(shared.add(slow, TOPIC, Body.of(new byte[1])), shared.add(slow, TOPIC, Body.of(new byte[1])));
 
-        assertThat(shared.claim(rows, otherInstance, List.of(new MessageId(otherInstance, 1), new MessageId(otherInstance, 2))))
+        assertThat(shared.claim(
+                        rows, otherInstance, List.of(new MessageId(otherInstance, 1), new MessageId(otherInstance, 2))))
                 .hasSize(2);
         assertThat(shared.claim(rows, slow, List.of(new MessageId(slow, 1), new MessageId(slow, 2))))
                 .isEmpty();

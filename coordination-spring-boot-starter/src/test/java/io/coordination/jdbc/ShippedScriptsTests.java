@@ -49,8 +49,9 @@ class ShippedScriptsTests {
             }
         }
 
-        Stream<Path> sources =
-                RELEASES.stream().flatMap(candidate -> candidate.addedScripts().stream()).map(CURRENT_SCRIPTS::resolve);
+        Stream<Path> sources = RELEASES.stream()
+                .flatMap(candidate -> candidate.addedScripts().stream())
+                .map(CURRENT_SCRIPTS::resolve);
         assertThat(files(CURRENT_SCRIPTS))
                 .as("Each feature script must be listed in RELEASES")
                 .containsExactlyInAnyOrderElementsOf(

@@ -100,7 +100,9 @@ final class Cluster {
             if (condition.call()) {
                 return true;
             }
-            sharedInstances().stream().filter(instance -> !instance.equals(owner)).forEach(Instance::pollNow);
+            sharedInstances().stream()
+                    .filter(instance -> !instance.equals(owner))
+                    .forEach(Instance::pollNow);
             return false;
         });
     }

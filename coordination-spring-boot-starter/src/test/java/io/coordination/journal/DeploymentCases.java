@@ -24,8 +24,8 @@ abstract class DeploymentCases extends Scenario {
             Instance instance, String operationName, Class<A> argumentType) {
         return instance.durable
                 .define(operationName, argumentType, Receipt.class)
-                .rollback((argument, context) ->
-                        script.rollbacks.add(new RollbackCall(instance.node, operationName, (Order) argument, context)));
+                .rollback((argument, context) -> script.rollbacks.add(
+                        new RollbackCall(instance.node, operationName, (Order) argument, context)));
     }
 
     private Receipt call(Instance instance, DurableOperation<Order, Receipt> operation) throws InterruptedException {
@@ -71,7 +71,9 @@ abstract class DeploymentCases extends Scenario {
 
         third.startScans();
 
-        assertThat(awaitRecovery()).extracting(RollbackCall::node, RollbackCall::order).containsExactly(tuple("third", order));
+        assertThat(awaitRecovery())
+                .extracting(RollbackCall::node, RollbackCall::order)
+                .containsExactly(tuple("third", order));
     }
 
     @Test

@@ -36,7 +36,9 @@ abstract class EarlyFaultCases extends Scenario {
     void crashBeforeBodyIsRolledBack() {
         pauseAt("owner after begin", () -> owner.shop.charge(order));
 
-        assertThat(awaitRecovery()).extracting(RollbackCall::node, RollbackCall::order).containsExactly(tuple("survivor", order));
+        assertThat(awaitRecovery())
+                .extracting(RollbackCall::node, RollbackCall::order)
+                .containsExactly(tuple("survivor", order));
         assertThat(script.count("owner charges")).isZero();
     }
 

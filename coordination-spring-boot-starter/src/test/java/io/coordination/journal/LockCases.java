@@ -130,7 +130,9 @@ abstract class LockCases extends Scenario {
         pauseAt("owner ships", Executors.callable(() -> owner.shop.saga(order)));
         script.once(
                 "survivor works",
-                () -> assertThat(rollbacks(order)).extracting(RollbackCall::step).containsExactly("ship", "locked", "saga"));
+                () -> assertThat(rollbacks(order))
+                        .extracting(RollbackCall::step)
+                        .containsExactly("ship", "locked", "saga"));
 
         survivor.shop.work(order.seats());
     }

@@ -26,7 +26,9 @@ abstract class PausedOwnerCases extends Scenario {
         assertFails(Reason.ABORTED, call::finish);
 
         assertThat(tickets(order)).isZero();
-        assertThat(finalRollbacks()).extracting(rollback -> rollback.context().attemptId()).containsExactly(attemptId, attemptId);
+        assertThat(finalRollbacks())
+                .extracting(rollback -> rollback.context().attemptId())
+                .containsExactly(attemptId, attemptId);
     }
 
     @OnEachDatabase
@@ -120,7 +122,9 @@ abstract class PausedOwnerCases extends Scenario {
 
         assertFails(Reason.ABORTED, first::finish);
 
-        assertThat(finalRollbacks()).extracting(rollback -> rollback.context().attemptId()).containsExactly(undone, undone);
+        assertThat(finalRollbacks())
+                .extracting(rollback -> rollback.context().attemptId())
+                .containsExactly(undone, undone);
         assertThat(second.attemptId()).isNotEqualTo(undone);
         assertThat(owner.shop.charge(order)).isEqualTo(second);
     }
@@ -236,6 +240,8 @@ abstract class PausedOwnerCases extends Scenario {
         assertFails(Reason.ABORTED, withoutTransaction::finish);
 
         assertThat(tickets(order)).isZero();
-        assertThat(finalRollbacks()).extracting(RollbackCall::step).containsExactlyInAnyOrder("pay", "charge", "pay", "charge");
+        assertThat(finalRollbacks())
+                .extracting(RollbackCall::step)
+                .containsExactlyInAnyOrder("pay", "charge", "pay", "charge");
     }
 }

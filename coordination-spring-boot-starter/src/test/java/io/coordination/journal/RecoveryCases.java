@@ -54,7 +54,10 @@ abstract class RecoveryCases extends Scenario {
 
         Cluster.await(() -> third.operations.operations().isEmpty());
         assertThat(rollbacks(order))
-                .extracting(RollbackCall::node, RollbackCall::step, rollback -> rollback.context().attempt())
+                .extracting(
+                        RollbackCall::node,
+                        RollbackCall::step,
+                        rollback -> rollback.context().attempt())
                 .containsExactly(
                         tuple("third", "reserve", 1), tuple("survivor", "reserve", 2), tuple("survivor", "saga", 2));
     }
@@ -102,7 +105,10 @@ abstract class RecoveryCases extends Scenario {
         refunds.open();
 
         awaitRecovery();
-        assertThat(script.rollbacks).hasSize(orphans).extracting(RollbackCall::order).doesNotHaveDuplicates();
+        assertThat(script.rollbacks)
+                .hasSize(orphans)
+                .extracting(RollbackCall::order)
+                .doesNotHaveDuplicates();
     }
 
     @Test

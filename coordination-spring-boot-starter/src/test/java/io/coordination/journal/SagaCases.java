@@ -51,7 +51,10 @@ abstract class SagaCases extends Scenario {
         assertThat(rollbacks).hasSize(4);
         Receipt receipt = new Receipt(order, "owner", rollbacks.get(1).context().attemptId());
         assertThat(rollbacks)
-                .extracting(RollbackCall::step, RollbackCall::order, rollback -> rollback.context().result())
+                .extracting(
+                        RollbackCall::step,
+                        RollbackCall::order,
+                        rollback -> rollback.context().result())
                 .containsExactly(
                         tuple("ship", parcel, null),
                         tuple("charge", order, receipt),
@@ -74,7 +77,9 @@ abstract class SagaCases extends Scenario {
 
         assertThatThrownBy(() -> owner.shop.saga(order)).hasMessage("Failed on purpose");
 
-        assertThat(finalRollbacks()).extracting(RollbackCall::step).containsExactlyInAnyOrder("ship", "charge", "reserve", "saga");
+        assertThat(finalRollbacks())
+                .extracting(RollbackCall::step)
+                .containsExactlyInAnyOrder("ship", "charge", "reserve", "saga");
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
     }
 

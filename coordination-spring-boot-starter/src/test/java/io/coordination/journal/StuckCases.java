@@ -41,8 +41,8 @@ abstract class StuckCases extends Scenario {
 
         for (int hours = 1; hours <= 3; hours++) {
             int tries = hours;
-            StuckOperation stuck = awaitStuck(
-                    operation -> operation.tries() == tries && !operation.nextTryIn().isZero());
+            StuckOperation stuck = awaitStuck(operation ->
+                    operation.tries() == tries && !operation.nextTryIn().isZero());
             assertThat(stuck.nextTryIn()).isBetween(Duration.ofHours(hours).minusMinutes(10), Duration.ofHours(hours));
             assertFails(Reason.UNFINISHED, () -> survivor.shop.charge(order));
             assertThat(rollbacks(order)).hasSize(tries);

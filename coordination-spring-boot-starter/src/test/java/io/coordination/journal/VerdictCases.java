@@ -90,7 +90,9 @@ abstract class VerdictCases extends Scenario {
             return owner.shop.charge(order);
         });
 
-        assertThat(finalRollbacks()).extracting(rollback -> rollback.context().result()).containsExactly(receipt);
+        assertThat(finalRollbacks())
+                .extracting(rollback -> rollback.context().result())
+                .containsExactly(receipt);
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
     }
 

@@ -57,7 +57,15 @@ class ConversationTests {
 
     @Test
     void greetingsAndProofsSurviveSpecialCharacters() {
-        Greeting greeting = Greeting.of(Map.of("node", SPECIAL_CHARACTERS, "we:ird \\n\u00fc", "x", "empty", "", SPECIAL_CHARACTERS, SPECIAL_CHARACTERS));
+        Greeting greeting = Greeting.of(Map.of(
+                "node",
+                SPECIAL_CHARACTERS,
+                "we:ird \\n\u00fc",
+                "x",
+                "empty",
+                "",
+                SPECIAL_CHARACTERS,
+                SPECIAL_CHARACTERS));
         Frame hello = new Frame.Hello(greeting);
         Frame welcome = new Frame.Welcome(greeting, "abc+/A==");
         Frame proof = new Frame.Proof("zzz+/A==");
@@ -251,8 +259,8 @@ class ConversationTests {
         atDialer.read(bytes("MESSAGE\ndestination:" + Bundle.DESTINATION + "\n\n\0"));
 
         assertThat(List.of(atHub.errors, atDialer.errors))
-                .allSatisfy(errors ->
-                        assertThat(errors).singleElement().asString().contains("A bundle must not"));
+                .allSatisfy(
+                        errors -> assertThat(errors).singleElement().asString().contains("A bundle must not"));
     }
 
     private static byte[] bytes(String text) {

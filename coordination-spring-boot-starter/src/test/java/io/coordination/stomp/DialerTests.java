@@ -178,7 +178,10 @@ class DialerTests {
             TestEndpoint remote = hub.nextEnd();
             remote.next();
             remote.next();
-            local.pipe().write(List.of(TestEndpoint.message(0, "d", "final message"), new Frame.Refused("enough")), () -> {});
+            local.pipe()
+                    .write(
+                            List.of(TestEndpoint.message(0, "d", "final message"), new Frame.Refused("enough")),
+                            () -> {});
             local.pipe().close();
             assertThat(remote.next()).isEqualTo(TestEndpoint.message(0, "d", "final message"));
             assertThat(remote.next()).isEqualTo(new Frame.Refused("enough"));

@@ -175,7 +175,8 @@ class FuzzTests {
         try (SocketLoop loop = new SocketLoop()) {
             RefusalListener ignored = (cause, reason, remote) -> {};
             InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-            Hub hub = new Hub(address, () -> null, TestEndpoint::silent, ignored, new PendingConnections(ignored), loop);
+            Hub hub =
+                    new Hub(address, () -> null, TestEndpoint::silent, ignored, new PendingConnections(ignored), loop);
             for (int round = 0; round < INPUTS / 2_000; round++) {
                 List<BareClient> clients = new ArrayList<>();
                 for (int i = 1; i < Limits.PENDING_CONNECTIONS; i++) {

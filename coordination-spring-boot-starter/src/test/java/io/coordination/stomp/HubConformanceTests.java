@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Verifies each server requirement of STOMP 1.2 over a real WebSocket. */
 class HubConformanceTests {
 
-    private static final String SUBSCRIBE_ALL = "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:s\n\n\0";
+    private static final String SUBSCRIBE_ALL =
+            "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:s\n\n\0";
 
     private static TestHub hub;
 
@@ -89,7 +90,8 @@ class HubConformanceTests {
     @Test
     void receiptIsSentForEachFrameThatRequestsOne() {
         try (RawClient client = RawClient.accepted(hub.endpoint())) {
-            assertThat(client.send(SUBSCRIBE_ALL).next()).isEqualTo(new ReceivedMessage("RECEIPT\nreceipt-id:s\n\n\0", false));
+            assertThat(client.send(SUBSCRIBE_ALL).next())
+                    .isEqualTo(new ReceivedMessage("RECEIPT\nreceipt-id:s\n\n\0", false));
             client.send("SEND\ndestination:/coordination/tell\nreceipt:a-1\n\nhello\0");
             assertThat(client.next().headers()).containsEntry("receipt-id", "a-1");
             client.send("ACK\nid:1\nreceipt:a-2\n\n\0");
@@ -120,7 +122,10 @@ class HubConformanceTests {
         try (RawClient client = RawClient.accepted(hub.endpoint())) {
             client.send(SUBSCRIBE_ALL).next();
             TestEndpoint end = hub.nextEnd();
-            end.send(TestEndpoint.message(5, "tell", "hello"), TestEndpoint.message(0, "tell", "control"), new Frame.Ping(9));
+            end.send(
+                    TestEndpoint.message(5, "tell", "hello"),
+                    TestEndpoint.message(0, "tell", "control"),
+                    new Frame.Ping(9));
             String content = client.next().content();
             assertThat(content)
                     .isEqualTo("MESSAGE\ndestination:/coordination/tell\ncoordination-number:5\nsubscription:0\n"
@@ -249,7 +254,8 @@ class HubConformanceTests {
     @Test
     void frameBeforeConnectIsRejected() {
         try (RawClient client = new RawClient(hub.endpoint())) {
-            assertThat(client.send(SUBSCRIBE_ALL).next().headers().get("message")).contains("before CONNECT");
+            assertThat(client.send(SUBSCRIBE_ALL).next().headers().get("message"))
+                    .contains("before CONNECT");
         }
     }
 

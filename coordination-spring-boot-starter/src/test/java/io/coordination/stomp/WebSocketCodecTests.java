@@ -163,7 +163,8 @@ class WebSocketCodecTests {
         text[text.length - 5] = (byte) 0xff;
         assertThatThrownBy(() -> read(frame(0x81, text, 1), 100_000))
                 .isInstanceOfSatisfying(
-                        WebSocketCodec.ProtocolViolationException.class, e -> assertThat(e.code).isEqualTo(1007));
+                        WebSocketCodec.ProtocolViolationException.class,
+                        e -> assertThat(e.code).isEqualTo(1007));
     }
 
     @Test

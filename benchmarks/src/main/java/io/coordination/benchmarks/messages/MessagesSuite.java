@@ -1,10 +1,10 @@
 package io.coordination.benchmarks.messages;
 
 import io.coordination.benchmarks.loopback.LogSilencer;
+import io.coordination.benchmarks.report.EnumVariables;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.Page;
-import io.coordination.benchmarks.report.EnumVariables;
 import io.coordination.benchmarks.report.Spread;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -46,7 +46,9 @@ record Overhead(double perMessage, double perReport) {
                     reports.clear();
                 }
                 int publisher = i < members ? i : i % 2;
-                var unused = synchronizers.get(publisher).publish(CausalGroup.TOPIC, new byte[PAYLOAD], CausalGroup.LONG_WAIT);
+                var unused = synchronizers
+                        .get(publisher)
+                        .publish(CausalGroup.TOPIC, new byte[PAYLOAD], CausalGroup.LONG_WAIT);
                 long expected = (i + 1L) * members;
                 Await.until(() -> handled.get() == expected, "all members have handled the message");
             }

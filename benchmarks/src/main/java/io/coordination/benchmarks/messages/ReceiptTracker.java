@@ -79,7 +79,9 @@ final class ReceiptTracker implements Group.MessageListener {
     List<Latencies> takeLatencies() {
         List<Latencies> taken = latencies;
         latencies = newLatencies(members);
-        return taken.stream().filter(memberLatencies -> memberLatencies.count() > 0).toList();
+        return taken.stream()
+                .filter(memberLatencies -> memberLatencies.count() > 0)
+                .toList();
     }
 
     private int index(int member, int sender) {

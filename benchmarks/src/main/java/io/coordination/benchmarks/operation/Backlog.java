@@ -42,7 +42,8 @@ final class Backlog {
             try (PrioritizedQueue queue = isBaseline ? new PriorityPool(2 * TOTAL) : Operations.withMeters(2 * TOTAL)) {
                 Map<Integer, Cost> costs = new Backlog().measure(queue);
                 if (pass >= WARM_UP) {
-                    costs.forEach((queued, cost) -> costsByLength.computeIfAbsent(queued, key -> new ArrayList<>())
+                    costs.forEach((queued, cost) -> costsByLength
+                            .computeIfAbsent(queued, key -> new ArrayList<>())
                             .add(cost));
                 }
             }

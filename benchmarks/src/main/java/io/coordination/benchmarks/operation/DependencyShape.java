@@ -29,8 +29,9 @@ enum DependencyShape {
         Operation<?> connect(Operation<?> operation, int number) {
             return number < COUNT
                     ? operation
-                    : operation.dependsOn(
-                            IntStream.range(0, COUNT).mapToObj(DependencyShape::id).toArray(String[]::new));
+                    : operation.dependsOn(IntStream.range(0, COUNT)
+                            .mapToObj(DependencyShape::id)
+                            .toArray(String[]::new));
         }
     },
     FAN_OUT("10,000 depend on one") {

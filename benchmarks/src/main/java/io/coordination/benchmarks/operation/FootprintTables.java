@@ -32,7 +32,8 @@ final class FootprintTables {
                         List.of(
                                 "**operation**",
                                 Spread.number(QueueFootprint.measureSinglePriority(Operations.withMeters(CAPACITY))),
-                                Spread.number(QueueFootprint.measureMixedPriorities(Operations.withMeters(CAPACITY))))));
+                                Spread.number(
+                                        QueueFootprint.measureMixedPriorities(Operations.withMeters(CAPACITY))))));
         addDependencyTable(page, false, "Dependencies, submitted one by one");
         addDependencyTable(page, true, "Dependencies, submitted together");
         page.paragraph("10,001 operations with ids, and 10,000 dependencies between them."
@@ -49,7 +50,9 @@ final class FootprintTables {
                         ? baseline.perOperation()
                         : shape.measure(asBatch).perEdge(baseline);
                 if (pass >= WARM_UP) {
-                    costsByShape.computeIfAbsent(shape, key -> new ArrayList<>()).add(cost);
+                    costsByShape
+                            .computeIfAbsent(shape, key -> new ArrayList<>())
+                            .add(cost);
                 }
             }
         }

@@ -23,7 +23,8 @@ final class QueueFootprint {
     }
 
     static double measureMixedPriorities(PrioritizedQueue queue) throws InterruptedException {
-        return measure(queue, (number, done) -> queue.submit(PRIORITIES[number % PRIORITIES.length], () -> count(done)));
+        return measure(
+                queue, (number, done) -> queue.submit(PRIORITIES[number % PRIORITIES.length], () -> count(done)));
     }
 
     /** Measures the bytes per queued body, and closes the queue. */

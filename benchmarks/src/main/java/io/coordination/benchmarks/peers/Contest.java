@@ -58,8 +58,8 @@ final class Contest implements Closeable {
         Map<Contestant, List<Trial>> results = new LinkedHashMap<>();
         for (int round = 0; round < rounds; round++) {
             for (Contestant contestant : locksByContestant.keySet()) {
-                Trial trial =
-                        new Load(clientsOf(contestant).subList(0, clientCount), nameCount).run(iteration.multipliedBy(3));
+                Trial trial = new Load(clientsOf(contestant).subList(0, clientCount), nameCount)
+                        .run(iteration.multipliedBy(3));
                 results.computeIfAbsent(contestant, key -> new ArrayList<>()).add(trial);
                 System.out.println(clientCount + " clients, " + nameCount + " names: " + contestant + " " + trial);
             }

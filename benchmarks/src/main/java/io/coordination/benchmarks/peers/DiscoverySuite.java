@@ -72,7 +72,8 @@ public final class DiscoverySuite {
         return instance;
     }
 
-    private void measureThreeInstances(String prefix, Supplier<DiscoveredInstance> factory) throws InterruptedException {
+    private void measureThreeInstances(String prefix, Supplier<DiscoveredInstance> factory)
+            throws InterruptedException {
         factory.get().start();
         factory.get().start();
         TimeUnit.SECONDS.sleep(3);
@@ -102,7 +103,10 @@ public final class DiscoverySuite {
                 prefix + "median latency at 1,000 messages per second, ms",
                 50,
                 singleValue(Latencies.micros(
-                                instances.stream().map(instance -> instance.latencies).toList(), 0.5)
+                                instances.stream()
+                                        .map(instance -> instance.latencies)
+                                        .toList(),
+                                0.5)
                         / 1_000));
         goals.atMost(
                 prefix + "seconds until a stopped instance is reported as gone",

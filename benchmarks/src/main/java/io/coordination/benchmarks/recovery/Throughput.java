@@ -101,7 +101,9 @@ final class Throughput {
             rows.add(row);
         });
         page.table(title, COLUMNS, rows);
-        contenders.stream().filter(Contender::usesStarter).forEach(contender -> addGoals(title, contender, trials, threads));
+        contenders.stream()
+                .filter(Contender::usesStarter)
+                .forEach(contender -> addGoals(title, contender, trials, threads));
     }
 
     private void addGoals(String title, Contender contender, Map<Contender, Trials> trials, int threads) {

@@ -18,7 +18,8 @@ public final class Selection {
 
     public static Selection of(Map<String, String> environment) {
         return new Selection(
-                EnumVariables.parse(environment, "PARTS", Part.class), EnumVariables.parse(environment, "STORES", Store.class));
+                EnumVariables.parse(environment, "PARTS", Part.class),
+                EnumVariables.parse(environment, "STORES", Store.class));
     }
 
     public boolean isComplete() {

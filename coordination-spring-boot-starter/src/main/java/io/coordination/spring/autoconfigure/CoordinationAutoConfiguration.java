@@ -76,7 +76,9 @@ public final class CoordinationAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     CoordinationNode coordinationNode(
-            ObjectProvider<LeaseStore> stores, ObjectProvider<StoreDescription> descriptions, LocalInstance localInstance) {
+            ObjectProvider<LeaseStore> stores,
+            ObjectProvider<StoreDescription> descriptions,
+            LocalInstance localInstance) {
         String id = localInstance.nodeId();
         LeaseStore store = uniqueStore(stores);
         if (store instanceof LocalLeaseStore) {

@@ -77,7 +77,8 @@ public final class CoordinationMetricsAutoConfiguration {
     }
 
     @Bean
-    MetersBinding coordinationMetersBinding(CoordinationProperties properties, LocalInstance localInstance, BeanFactory beans) {
+    MetersBinding coordinationMetersBinding(
+            CoordinationProperties properties, LocalInstance localInstance, BeanFactory beans) {
         List<String> otherNodeIds = properties.peers().members().keySet().stream()
                 .filter(node -> !node.equals(localInstance.nodeId()))
                 .sorted()

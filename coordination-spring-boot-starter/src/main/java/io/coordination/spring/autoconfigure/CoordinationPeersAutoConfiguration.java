@@ -66,7 +66,8 @@ public final class CoordinationPeersAutoConfiguration {
         AtomicReference<PeerChannel> channelReference = new AtomicReference<>();
         Transport transport = transports.getIfAvailable(
                 () -> Links.transport(peers, listed == null ? 0 : listed.getPort(), bundles, channelReference));
-        PeerChannelBuilder builder = new PeerChannelBuilder(instance.id(), transport, instance.time(), instance.scheduler())
+        PeerChannelBuilder builder = new PeerChannelBuilder(
+                        instance.id(), transport, instance.time(), instance.scheduler())
                 .members(members)
                 .cluster(instance.cluster())
                 .group(Long.toHexString(group.fingerprint()))
@@ -124,7 +125,12 @@ public final class CoordinationPeersAutoConfiguration {
     PeerStatus coordinationPeerStatus(
             LocalInstance instance, PeerGroup group, Channel channel, ObjectProvider<PeerLeaseStore> store) {
         return new PeerStatus(
-                instance.nodeId(), instance.cluster(), group, channel, store.getIfAvailable(), instance.directory() != null);
+                instance.nodeId(),
+                instance.cluster(),
+                group,
+                channel,
+                store.getIfAvailable(),
+                instance.directory() != null);
     }
 
     @Bean

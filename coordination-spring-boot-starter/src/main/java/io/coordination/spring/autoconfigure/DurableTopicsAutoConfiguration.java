@@ -113,7 +113,8 @@ public final class DurableTopicsAutoConfiguration {
         return topics.listeners();
     }
 
-    private static Optional<String> tableProblem(JdbcDurableStore tables, @Nullable TableInitializerBean initializerBean) {
+    private static Optional<String> tableProblem(
+            JdbcDurableStore tables, @Nullable TableInitializerBean initializerBean) {
         if (initializerBean != null && initializerBean.initializer().isPending()) {
             throw new CannotGetJdbcConnectionException(
                     "The tables of durable topics will be created as soon as the database responds.");

@@ -102,7 +102,8 @@ final class EnvironmentVariables {
                     .filter(Objects::nonNull)
                     // The first variable of an entry determines its key, and releases 0.1 and 0.2 read only single-word
                     // names
-                    .sorted(Comparator.comparing((ParsedVariable candidate) -> candidate.words().size())
+                    .sorted(Comparator.comparing((ParsedVariable candidate) ->
+                                    candidate.words().size())
                             .thenComparing(candidate -> nameOf(candidate.variable())))
                     .forEach(parsed -> add(section, parsed, added));
         }
@@ -143,7 +144,8 @@ final class EnvironmentVariables {
         return null;
     }
 
-    private void add(NamedSection section, ParsedVariable parsed, Map<ConfigurationPropertyName, ConfigurationProperty> added) {
+    private void add(
+            NamedSection section, ParsedVariable parsed, Map<ConfigurationPropertyName, ConfigurationProperty> added) {
         ConfigurationProperty variable = parsed.variable();
         ConfigurationPropertyName entry = entry(section, parsed);
         if (entry != null) {

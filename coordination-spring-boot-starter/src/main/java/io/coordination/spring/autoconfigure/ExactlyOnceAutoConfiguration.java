@@ -42,7 +42,11 @@ public final class ExactlyOnceAutoConfiguration {
                 () -> inboxes.stream()
                         .filter(JdbcInbox.class::isInstance)
                         .map(inbox -> new InboxCleanup(
-                                (JdbcInbox) inbox, application, instance.cluster(), instance.id(), () -> members(channel)))
+                                (JdbcInbox) inbox,
+                                application,
+                                instance.cluster(),
+                                instance.id(),
+                                () -> members(channel)))
                         .toList(),
                 outbox::getIfUnique,
                 instance.time(),

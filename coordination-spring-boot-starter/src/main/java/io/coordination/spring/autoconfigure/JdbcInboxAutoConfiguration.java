@@ -46,7 +46,8 @@ public final class JdbcInboxAutoConfiguration {
 
     @Bean
     @DependsOnDatabaseInitialization
-    JdbcInbox coordinationJdbcInbox(DataSources databases, PlatformTransactionManager transactions, LocalInstance instance) {
+    JdbcInbox coordinationJdbcInbox(
+            DataSources databases, PlatformTransactionManager transactions, LocalInstance instance) {
         InboxTable table = new InboxTable(databases.jdbc.inboxTable());
         return new JdbcInbox(databases.forTransactions(Table.INBOX), transactions, instance.nodeId(), table);
     }

@@ -190,7 +190,12 @@ public final class JobsAutoConfiguration {
         @ConditionalOnMissingBean
         JobStore coordinationJobStore(LocalInstance instance, PeerGroup group, Channel channel, PeerLeaseStore leases) {
             return new PeerJobStore(
-                    instance.id(), group, channel, () -> leases.state() == PeerState.READY, TIME, new SystemScheduler(TIME));
+                    instance.id(),
+                    group,
+                    channel,
+                    () -> leases.state() == PeerState.READY,
+                    TIME,
+                    new SystemScheduler(TIME));
         }
     }
 

@@ -93,7 +93,8 @@ final class MessageSubscribers implements SubscriberRegistry {
         beans.orderedStream().forEach(this::addBean);
         topics.check(subscribers.stream().map(Subscriber::topic).collect(Collectors.toSet()));
         // An application without subscribers may have several synchronizers
-        CrossInstanceSynchronizer synchronizer = hasSubscribers() ? synchronizers.getObject() : synchronizers.getIfUnique();
+        CrossInstanceSynchronizer synchronizer =
+                hasSubscribers() ? synchronizers.getObject() : synchronizers.getIfUnique();
         if (synchronizer != null) {
             subscribers.forEach(subscriber -> synchronizer.subscribe(topics.configure(subscriber)));
             synchronizer.start();
@@ -117,8 +118,9 @@ final class MessageSubscribers implements SubscriberRegistry {
     }
 
     private void addBean(Subscriber<?> subscriber) {
-        String problem =
-                subscriber.handler() instanceof OncePerApplication ? onceRequirements.findProblem(subscriber.topic()) : null;
+        String problem = subscriber.handler() instanceof OncePerApplication
+                ? onceRequirements.findProblem(subscriber.topic())
+                : null;
         if (problem != null) {
             throw new IllegalStateException("The subscriber \"" + subscriber.name() + "\" cannot start: " + problem);
         }

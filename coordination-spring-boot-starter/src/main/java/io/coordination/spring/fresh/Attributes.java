@@ -40,7 +40,11 @@ final class Attributes {
     }
 
     private static boolean areSame(
-            Type[] types, Object[] first, Object[] second, SessionFactoryImplementor factory, CollectionComparison collections) {
+            Type[] types,
+            Object[] first,
+            Object[] second,
+            SessionFactoryImplementor factory,
+            CollectionComparison collections) {
         for (int i = 0; i < types.length; i++) {
             if (!isSame(types[i], first[i], second[i], factory, collections)) {
                 return false;

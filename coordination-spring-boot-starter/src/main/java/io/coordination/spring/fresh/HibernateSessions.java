@@ -100,7 +100,8 @@ final class HibernateSessions {
 
     private void refresh(SessionImplementor session, SessionState state, Lease lease) {
         int limit = Math.max(ROWS_PER_LOCK_BEYOND_BUDGET, Math.min(ROWS_PER_LOCK, state.budget));
-        RefreshSelection selection = new RefreshSelection(session, lease.resource().key(), limit);
+        RefreshSelection selection =
+                new RefreshSelection(session, lease.resource().key(), limit);
         state.budget = Math.max(0, state.budget - selection.rows());
         if (!selection.isComplete()) {
             warnings.report(StaleRead.TOO_MANY_ENTITIES, lease, limit);

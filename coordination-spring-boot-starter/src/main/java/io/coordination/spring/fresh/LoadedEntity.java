@@ -130,8 +130,9 @@ final class LoadedEntity {
 
     /** Describes the entity and its collections, if they have unflushed changes. */
     Stream<String> pendingChanges() {
-        Stream<String> changedCollections =
-                collections.stream().filter(LoadedCollection::isChanged).map(collection -> "The collection " + collection.role());
+        Stream<String> changedCollections = collections.stream()
+                .filter(LoadedCollection::isChanged)
+                .map(collection -> "The collection " + collection.role());
         return isChanged && !hasDatabaseLock(entry)
                 ? Stream.concat(Stream.of("An entity of type " + entry.getEntityName()), changedCollections)
                 : changedCollections;

@@ -42,7 +42,9 @@ final class PersistenceContexts implements LockedWorkListener {
                 refresh(hibernate, session, lease);
             } else {
                 warnings.report(
-                        StaleRead.UNSUPPORTED_PROVIDER, lease, session.getClass().getName());
+                        StaleRead.UNSUPPORTED_PROVIDER,
+                        lease,
+                        session.getClass().getName());
             }
         }
     }

@@ -66,7 +66,9 @@ public final class JobAdvicePostProcessor implements BeanPostProcessor {
     private void advise(Advised outermost) {
         Advised proxy = outermost;
         int position = 0;
-        for (Object current = outermost; current instanceof Advised inner; current = AopProxyUtils.getSingletonTarget(inner)) {
+        for (Object current = outermost;
+                current instanceof Advised inner;
+                current = AopProxyUtils.getSingletonTarget(inner)) {
             Advisor[] advisors = inner.getAdvisors();
             for (int i = 0; i < advisors.length; i++) {
                 if (advisors[i] instanceof AsyncAnnotationAdvisor) {

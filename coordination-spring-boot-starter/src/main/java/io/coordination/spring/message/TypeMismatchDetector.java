@@ -24,7 +24,9 @@ record TypeMismatchDetector(Mapper mapper, Set<String> declaredOnly, Set<String>
         Set<String> declaredOnly = properties(mapper, declared);
         Set<String> otherOnly = properties(mapper, other);
         declaredOnly.removeIf(otherOnly::remove);
-        return declaredOnly.isEmpty() || otherOnly.isEmpty() ? null : new TypeMismatchDetector(mapper, declaredOnly, otherOnly);
+        return declaredOnly.isEmpty() || otherOnly.isEmpty()
+                ? null
+                : new TypeMismatchDetector(mapper, declaredOnly, otherOnly);
     }
 
     /** Returns an empty set if the JSON structure cannot be derived from the class. */

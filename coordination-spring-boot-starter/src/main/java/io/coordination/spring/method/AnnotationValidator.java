@@ -134,8 +134,9 @@ final class AnnotationValidator implements SmartInitializingSingleton {
                     warnIfKeyMissing(lock, method, location);
                 }
                 defaultNames.check(annotated, method, beanName, location, methodProblems);
-                DurableMethod durable =
-                        annotated.operation() == null ? null : annotated.operation().durable();
+                DurableMethod durable = annotated.operation() == null
+                        ? null
+                        : annotated.operation().durable();
                 if (durable != null) {
                     durable.bindToBean(beanName, methodProblems);
                 }

@@ -70,7 +70,8 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
     }
 
     @SuppressWarnings("try") // the frame variable exists only to be closed
-    private static @Nullable CompletionStage<?> invokeForStage(MethodInvocation invocation, Lease lease) throws Throwable {
+    private static @Nullable CompletionStage<?> invokeForStage(MethodInvocation invocation, Lease lease)
+            throws Throwable {
         CompletionStage<?> stage = null;
         try (LeaseFrame frame = lease.enter()) {
             stage = (CompletionStage<?>) invocation.proceed();

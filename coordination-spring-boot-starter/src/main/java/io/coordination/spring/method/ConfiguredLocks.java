@@ -46,6 +46,7 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names,
      * all locks.
      */
     LockSettings settings(String name, LockSettings annotated) {
-        return names.getOrDefault(variables.entryFor(name), LockSettings.NONE).withDefaults(annotated.withDefaults(all));
+        return names.getOrDefault(variables.entryFor(name), LockSettings.NONE)
+                .withDefaults(annotated.withDefaults(all));
     }
 }

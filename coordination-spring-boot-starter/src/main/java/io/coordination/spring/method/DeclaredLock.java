@@ -54,7 +54,8 @@ record DeclaredLock(
                 MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(WithLock.class)
                         .toList();
         List<WithLock> nearest = candidates.stream()
-                .filter(candidate -> candidate.getAggregateIndex() == candidates.get(0).getAggregateIndex())
+                .filter(candidate ->
+                        candidate.getAggregateIndex() == candidates.get(0).getAggregateIndex())
                 .map(MergedAnnotation::synthesize)
                 .distinct()
                 .toList();

@@ -52,7 +52,8 @@ final class ExplicitAttributesReader extends ClassVisitor {
             if (composed != null) {
                 names.addAll(new ExplicitAttributesReader(null, annotation.getType()).read(composed.getType()));
             } else if (annotation.getSource() instanceof Method source) {
-                names.addAll(new ExplicitAttributesReader(source, annotation.getType()).read(source.getDeclaringClass()));
+                names.addAll(
+                        new ExplicitAttributesReader(source, annotation.getType()).read(source.getDeclaringClass()));
             }
         }
         return names;

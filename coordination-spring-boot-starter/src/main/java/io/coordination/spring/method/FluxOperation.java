@@ -22,7 +22,8 @@ record FluxOperation(OperationMethod method) implements MethodCall {
     @Override
     public Object run(MethodInvocation invocation) {
         MethodInvocation call = ((ProxyMethodInvocation) invocation).invocableClone();
-        return Flux.deferContextual(context -> new Subscription(new SubscriptionOperation(method, call, context)).values());
+        return Flux.deferContextual(
+                context -> new Subscription(new SubscriptionOperation(method, call, context)).values());
     }
 
     private static final class Subscription {

@@ -76,7 +76,8 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
 
     private static @Nullable String interfaceProxyProblem(Method method, Class<?> targetClass) {
         if (method.getDeclaringClass().isInterface()
-                || ProxyMethod.findInInterfaces(ClassUtils.getAllInterfacesForClassAsSet(targetClass), method, targetClass)
+                || ProxyMethod.findInInterfaces(
+                                ClassUtils.getAllInterfacesForClassAsSet(targetClass), method, targetClass)
                         != null) {
             return null;
         }

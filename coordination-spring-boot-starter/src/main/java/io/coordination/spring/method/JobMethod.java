@@ -45,8 +45,8 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         Method method = attributes.method();
         MergedAnnotation<WithLock> merged = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(
                         WithLock.class)
-                .filter(candidate ->
-                        candidate.getMetaTypes().contains(SchedulerLock.class) && annotations.contains(candidate.synthesize()))
+                .filter(candidate -> candidate.getMetaTypes().contains(SchedulerLock.class)
+                        && annotations.contains(candidate.synthesize()))
                 .findFirst()
                 .orElse(null);
         if (merged == null) {

@@ -59,7 +59,8 @@ final class OperationGraph {
                     + ". To refer to the id of another operation, write a SpEL expression over the arguments.";
         }
         if (operation.hasId()
-                && named.stream().anyMatch(declaration -> declaration.operation().hasId())) {
+                && named.stream()
+                        .anyMatch(declaration -> declaration.operation().hasId())) {
             return null;
         }
         return "dependsOn = \"" + dependency + "\" refers to the operation with that name and the same id, but "

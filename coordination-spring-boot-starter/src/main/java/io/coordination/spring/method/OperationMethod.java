@@ -91,7 +91,8 @@ record OperationMethod(
         }
         List<Dependency> result = new ArrayList<>();
         if (value != null) {
-            declared.dependsOn().forEach(dependency -> result.add(Dependency.onSuccessOf(dependency + SEPARATOR + value)));
+            declared.dependsOn()
+                    .forEach(dependency -> result.add(Dependency.onSuccessOf(dependency + SEPARATOR + value)));
         }
         dependencyIdExpressions.forEach(expression ->
                 expression.texts(call).forEach(dependency -> result.add(Dependency.onSuccessOf(dependency))));

@@ -61,7 +61,8 @@ public final class OperationTransactionAdvisor extends AbstractPointcutAdvisor {
         @Override
         public boolean matches(Method method, Class<?> targetClass) {
             Method specific = AopUtils.getMostSpecificMethod(method, targetClass);
-            AtomicOperation operation = AnnotatedMethods.findAnnotation(specific, AtomicOperation.class, new ArrayList<>());
+            AtomicOperation operation =
+                    AnnotatedMethods.findAnnotation(specific, AtomicOperation.class, new ArrayList<>());
             return operation != null
                     && (operation.durable()
                             || new AnnotationTransactionAttributeSource(false)

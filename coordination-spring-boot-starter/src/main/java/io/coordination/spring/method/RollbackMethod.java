@@ -168,8 +168,8 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
                 return "nothing, (" + context + ") or (Throwable)";
             }
             String typeNames = arguments.stream().map(Class::getSimpleName).collect(Collectors.joining(", "));
-            return "(" + typeNames + "), (" + typeNames + ", " + context + "), (" + typeNames + ", Throwable), (" + context
-                    + ") or nothing";
+            return "(" + typeNames + "), (" + typeNames + ", " + context + "), (" + typeNames + ", Throwable), ("
+                    + context + ") or nothing";
         }
 
         private String describe(Stream<Method> methods) {

@@ -50,7 +50,8 @@ final class TransactionBoundLeases {
         }
         TransactionSynchronizationManager transaction = new TransactionSynchronizationManager(current);
         synchronized (current) {
-            TransactionBoundLeases retained = (TransactionBoundLeases) transaction.getResource(TransactionBoundLeases.class);
+            TransactionBoundLeases retained =
+                    (TransactionBoundLeases) transaction.getResource(TransactionBoundLeases.class);
             if (retained == null) {
                 retained = new TransactionBoundLeases(transaction);
                 transaction.bindResource(TransactionBoundLeases.class, retained);

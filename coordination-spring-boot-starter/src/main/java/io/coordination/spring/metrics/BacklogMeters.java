@@ -81,7 +81,8 @@ public final class BacklogMeters implements SmartLifecycle {
     private void update(List<ListenerBacklog> backlogs, MeterRegistry registry) {
         Map<ListenerKey, BacklogStats> stats = new HashMap<>();
         for (ListenerBacklog backlog : backlogs) {
-            ListenerKey name = stats.size() < LimitedNames.MAX_NAMES ? ListenerKey.gaugeFunction(backlog) : ListenerKey.OTHER;
+            ListenerKey name =
+                    stats.size() < LimitedNames.MAX_NAMES ? ListenerKey.gaugeFunction(backlog) : ListenerKey.OTHER;
             stats.merge(name, BacklogStats.gaugeFunction(backlog), BacklogStats::plus);
         }
         updateLock.lock();
@@ -105,9 +106,15 @@ public final class BacklogMeters implements SmartLifecycle {
                 .with("listener", name.listener);
         return List.of(
                 meters.gauge(
-                        "backlog", "Durable messages waiting for a listener", this, gaugeFunction(name, BacklogStats::messages)),
+                        "backlog",
+                        "Durable messages waiting for a listener",
+                        this,
+                        gaugeFunction(name, BacklogStats::messages)),
                 meters.nanos(
-                        "backlog.age", "Age of the oldest waiting message", this, gaugeFunction(name, BacklogStats::ageNanos)),
+                        "backlog.age",
+                        "Age of the oldest waiting message",
+                        this,
+                        gaugeFunction(name, BacklogStats::ageNanos)),
                 meters.gauge(
                         "dead.letters.stored",
                         "Dead letters in the database",
@@ -119,7 +126,8 @@ public final class BacklogMeters implements SmartLifecycle {
      * Reports NaN for outdated readings, so that an instance that cannot reach the database does not contradict the
      * other instances for long.
      */
-    private static ToDoubleFunction<BacklogMeters> gaugeFunction(ListenerKey name, ToDoubleFunction<BacklogStats> value) {
+    private static ToDoubleFunction<BacklogMeters> gaugeFunction(
+            ListenerKey name, ToDoubleFunction<BacklogStats> value) {
         return meters -> {
             Reading reading = meters.latest;
             BacklogStats stats = reading.stats.get(name);

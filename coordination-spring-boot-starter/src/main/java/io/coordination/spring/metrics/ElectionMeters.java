@@ -25,7 +25,8 @@ public final class ElectionMeters implements ElectionObserver {
     }
 
     private static void bind(Meters meters, InstanceCoordinator coordinator, String group) {
-        meters.gauge("leader", "1 if this instance leads the group", coordinator, source -> source.isLeader(group) ? 1 : 0);
+        meters.gauge(
+                "leader", "1 if this instance leads the group", coordinator, source -> source.isLeader(group) ? 1 : 0);
         meters.gauge(
                 "term",
                 "The current term, which increases with each leader",

@@ -51,7 +51,8 @@ public final class BrokerShutdown {
     /** Waits until the links have sent the queued frames. A closing link sends only as many as fit into its window. */
     public void flush(Channel channel) {
         if (!Polling.until(
-                deadline(), () -> unfinishedTasks().getOrDefault(BROKER_EXECUTOR, 0) == 0 && !hasQueuedFrames(channel))) {
+                deadline(),
+                () -> unfinishedTasks().getOrDefault(BROKER_EXECUTOR, 0) == 0 && !hasQueuedFrames(channel))) {
             log.warn(
                     "Frames for the browsers of other instances are still queued after {} s."
                             + " This instance is stopping anyway, so they may be lost."

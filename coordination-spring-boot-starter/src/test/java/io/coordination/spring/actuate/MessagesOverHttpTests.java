@@ -133,7 +133,8 @@ class MessagesOverHttpTests {
         assertThat(health()).startsWith("resyncing: it has missed messages that are no longer kept");
 
         synchronizer.setStatus(status(State.JOINED, new MemberProgress(BOX_C, true, false, 5, 5)));
-        assertThat(health()).isEqualTo("joined; no longer waits for box-c/19, which was unreachable or behind for too long");
+        assertThat(health())
+                .isEqualTo("joined; no longer waits for box-c/19, which was unreachable or behind for too long");
     }
 
     private static MessagesStatus status(State state, MemberProgress member) {

@@ -76,8 +76,7 @@ class SpringIntegrationTests {
 
         @Bean
         IntegrationFlow leaderOnly() {
-            return flow -> flow.bridge(
-                            spec -> spec.id("poller").role("polling").autoStartup(false))
+            return flow -> flow.bridge(spec -> spec.id("poller").role("polling").autoStartup(false))
                     .nullChannel();
         }
 
@@ -167,8 +166,7 @@ class SpringIntegrationTests {
 
     private void awaitLeader(ConfigurableApplicationContext leader) {
         eventually(() -> assertThat(instances.running)
-                .filteredOn(instance -> instance
-                                .getBean(LockRegistryLeaderInitiator.class)
+                .filteredOn(instance -> instance.getBean(LockRegistryLeaderInitiator.class)
                                 .getContext()
                                 .isLeader()
                         && instance.getBean("poller", AbstractEndpoint.class).isRunning())

@@ -153,8 +153,8 @@ class CoordinationOperationsAutoConfigurationTests {
                     .submit(Operation.of("ship", running -> "shipped"))
                     .settled()
                     .join();
-            await().untilAsserted(() ->
-                    assertThat(started.getBean(SettledOperationRecorder.class).names).containsExactly("ship"));
+            await().untilAsserted(() -> assertThat(started.getBean(SettledOperationRecorder.class).names)
+                    .containsExactly("ship"));
         });
     }
 

@@ -245,7 +245,8 @@ class EnvironmentVariablesTests {
             }
         }
 
-        assertThat(boundProperties(application("", variables.toArray(String[]::new)))).isEqualTo(boundProperties(application("")));
+        assertThat(boundProperties(application("", variables.toArray(String[]::new))))
+                .isEqualTo(boundProperties(application("")));
         assertThat(output).doesNotContain("is ignored because there is no such property");
     }
 

@@ -134,10 +134,12 @@ class GracefulShutdownTests {
     }
 
     private static void assertReceivedByAll(
-            ConfigurableApplicationContext publisher, String price, Collection<ConfigurableApplicationContext> contexts) {
+            ConfigurableApplicationContext publisher,
+            String price,
+            Collection<ConfigurableApplicationContext> contexts) {
         messages(publisher).publish("prices", price);
-        contexts.forEach(context ->
-                eventually(() -> assertThat(context.getBean(Prices.class).received).contains(price)));
+        contexts.forEach(context -> eventually(
+                () -> assertThat(context.getBean(Prices.class).received).contains(price)));
     }
 
     private static void stopConcurrently(Collection<ConfigurableApplicationContext> contexts) {

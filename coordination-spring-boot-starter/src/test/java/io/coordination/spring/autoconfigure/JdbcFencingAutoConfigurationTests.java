@@ -101,7 +101,10 @@ class JdbcFencingAutoConfigurationTests {
 
     @Test
     void everyTransactionManagerReportsEndedTransactions() {
-        embedded.withBean("custom", JdbcTransactionManager.class, () -> new JdbcTransactionManager(h2DataSource("custom")))
+        embedded.withBean(
+                        "custom",
+                        JdbcTransactionManager.class,
+                        () -> new JdbcTransactionManager(h2DataSource("custom")))
                 .run(started -> assertThat(started.getBean("custom", JdbcTransactionManager.class)
                                 .getTransactionExecutionListeners())
                         .hasAtLeastOneElementOfType(EndedTransactions.class));

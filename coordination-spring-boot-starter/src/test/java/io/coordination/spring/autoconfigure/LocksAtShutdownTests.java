@@ -101,7 +101,11 @@ class LocksAtShutdownTests {
     @Test
     void minimumHoldOutlivesShutdown() throws InterruptedException {
         var app = start(lettuce());
-        locks(app).run(EXPORT, NO_WAIT.withLease(Duration.ofSeconds(4)).withMinimumHold(Duration.ofHours(1)), lease -> {});
+        locks(app)
+                .run(
+                        EXPORT,
+                        NO_WAIT.withLease(Duration.ofSeconds(4)).withMinimumHold(Duration.ofHours(1)),
+                        lease -> {});
 
         app.close();
 

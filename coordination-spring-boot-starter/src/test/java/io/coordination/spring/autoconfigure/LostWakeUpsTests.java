@@ -75,8 +75,9 @@ class LostWakeUpsTests {
                 .run(holderContext -> runner.withPropertyValues("coordination.node-id=there")
                         .run(waiterContext -> {
                             DistributedLockManager waiter = waiterContext.getBean(DistributedLockManager.class);
-                            Lease held =
-                                    holderContext.getBean(DistributedLockManager.class).acquire(SEAT, LONG_WAIT);
+                            Lease held = holderContext
+                                    .getBean(DistributedLockManager.class)
+                                    .acquire(SEAT, LONG_WAIT);
                             CompletableFuture<Lease> next = waiter.acquireAsync(SEAT, LONG_WAIT);
                             Awaitility.await("refused")
                                     .until(() ->

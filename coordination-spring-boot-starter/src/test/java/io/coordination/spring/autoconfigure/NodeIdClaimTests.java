@@ -131,8 +131,10 @@ class NodeIdClaimTests {
                 HOUR);
         HostNames machine = container("host");
 
-        assertThat(claimName(new NodeIdClaim(unavailable, unavailable), machine)).isEqualTo("host");
-        assertThat(claimName(new NodeIdClaim(unavailable, unavailable), machine)).isEqualTo("host.2");
+        assertThat(claimName(new NodeIdClaim(unavailable, unavailable), machine))
+                .isEqualTo("host");
+        assertThat(claimName(new NodeIdClaim(unavailable, unavailable), machine))
+                .isEqualTo("host.2");
         assertThat(claimName(new NodeIdClaim(unavailable, unavailable), container("localhost")))
                 .matches("localhost\\.\\d{9}");
     }

@@ -233,7 +233,8 @@ class PeerSettingsTests {
 
     private static void assertStartupFails(String... arguments) {
         List<String> argumentList = new ArrayList<>(Arrays.asList(arguments));
-        assertThatThrownBy(() -> application().run(argumentList.toArray(String[]::new))).isInstanceOf(Exception.class);
+        assertThatThrownBy(() -> application().run(argumentList.toArray(String[]::new)))
+                .isInstanceOf(Exception.class);
     }
 
     private static SpringApplication application() {

@@ -55,7 +55,8 @@ class TypedValuesTests {
                 .map(name -> name.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT) + "=")
                 .toArray(String[]::new);
 
-        assertThat(boundProperties(application("coordination: {node-id: a, locks.lease: 5s, locks.renew: false}", variables)))
+        assertThat(boundProperties(
+                        application("coordination: {node-id: a, locks.lease: 5s, locks.renew: false}", variables)))
                 .isEqualTo(boundProperties(application("")));
     }
 
@@ -124,7 +125,9 @@ class TypedValuesTests {
 
     @Test
     void emptyApplicationNameIsKept() {
-        assertThat(boundProperties(application("coordination.jdbc.application:")).jdbc().application())
+        assertThat(boundProperties(application("coordination.jdbc.application:"))
+                        .jdbc()
+                        .application())
                 .isEmpty();
     }
 
@@ -233,7 +236,8 @@ class TypedValuesTests {
         var application =
                 application("").withPropertyValues("\u00ef\u00bb\u00bfcoordination.locks.names.seat.lease=3s");
 
-        assertThat(boundProperties(application).locks().names().get("seat").lease()).hasSeconds(3);
+        assertThat(boundProperties(application).locks().names().get("seat").lease())
+                .hasSeconds(3);
     }
 
     @Test

@@ -131,7 +131,9 @@ class IdenticalInstancesTests {
             assertThat(coordinators)
                     .filteredOn(coordinator -> coordinator.leadership("jobs").isPresent())
                     .hasSize(1);
-            assertThat(coordinators.stream().map(coordinator -> coordinator.status("jobs").leader()).distinct())
+            assertThat(coordinators.stream()
+                            .map(coordinator -> coordinator.status("jobs").leader())
+                            .distinct())
                     .hasSize(1);
         });
     }

@@ -85,7 +85,8 @@ class JobAdviceTests {
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static Advisor operators() {
-            return outerAdvisor("decorated*", call -> ((Mono<?>) call.proceed()).hide().timeout(Duration.ofHours(1)));
+            return outerAdvisor(
+                    "decorated*", call -> ((Mono<?>) call.proceed()).hide().timeout(Duration.ofHours(1)));
         }
 
         /**

@@ -155,7 +155,10 @@ class JobCallTests {
     void nestedJobCallsCountAsOneRun() {
         JobRun run = instance.runNow("outer");
         assertThat(run.outcome()).isEqualTo(JobRun.Outcome.SUCCEEDED);
-        assertThat(runs.runsOf("outer")).last().extracting(RecordedRuns.Run::tick).isEqualTo(run.tick());
+        assertThat(runs.runsOf("outer"))
+                .last()
+                .extracting(RecordedRuns.Run::tick)
+                .isEqualTo(run.tick());
         assertThat(instance.history("outer")).hasSize(1);
         assertThat(runs.runsOf("inner")).hasSize(1);
         assertThat(instance.history("inner")).isEmpty();

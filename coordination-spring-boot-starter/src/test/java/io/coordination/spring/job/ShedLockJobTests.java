@@ -117,7 +117,9 @@ class ShedLockJobTests {
 
         second.bean(Jobs.class).direct();
         assertThat(second.history("direct")).isEmpty();
-        assertThat(runs.await("elsewhere", 2)).extracting(RecordedRuns.Run::instance).containsExactly("a", "b");
+        assertThat(runs.await("elsewhere", 2))
+                .extracting(RecordedRuns.Run::instance)
+                .containsExactly("a", "b");
         for (String task : List.of("direct", "expression", "elsewhere")) {
             assertThat(runs.await(task, 1)).extracting(RecordedRuns.Run::tick).containsOnlyNulls();
         }

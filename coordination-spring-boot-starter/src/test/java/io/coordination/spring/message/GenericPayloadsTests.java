@@ -94,7 +94,8 @@ class GenericPayloadsTests {
 
     @Test
     void plainMapperReadsEveryContainer() throws Exception {
-        for (TypedPayload payload : new TypedPayload(new ObjectWrapped.One(1), ObjectWrapped.class).inEveryContainer()) {
+        for (TypedPayload payload :
+                new TypedPayload(new ObjectWrapped.One(1), ObjectWrapped.class).inEveryContainer()) {
             assertThat(PLAIN.<Object>readValue(json(payload.value()), PLAIN.constructType(payload.type())))
                     .usingRecursiveComparison()
                     .isEqualTo(payload.value());

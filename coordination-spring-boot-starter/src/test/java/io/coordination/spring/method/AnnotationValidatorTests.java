@@ -404,7 +404,9 @@ class AnnotationValidatorTests {
     }
 
     @Lazy
-    static class LazyBean { @WithLock final void closed() {}
+    static class LazyBean {
+        @WithLock
+        final void closed() {}
     }
 
     @Scope(value = "prototype", proxyMode = ScopedProxyMode.TARGET_CLASS)

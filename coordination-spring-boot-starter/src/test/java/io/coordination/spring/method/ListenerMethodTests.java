@@ -128,7 +128,8 @@ class ListenerMethodTests {
         ListenerContext.with(Configured.class)
                 .withPropertyValues("seats.topic=seats", "seats.timeout=3s")
                 .run(app -> {
-                    Subscriber<?> withDefaults = synchronizer(app).subscriber("listenerMethodTests.Configured.defaults");
+                    Subscriber<?> withDefaults =
+                            synchronizer(app).subscriber("listenerMethodTests.Configured.defaults");
                     assertThat(withDefaults.topic()).isEqualTo("seats");
                     assertThat(withDefaults.options()).isEqualTo(SubscriberOptions.defaults());
 

@@ -23,11 +23,15 @@ class LockSettingsTests {
 
     @Test
     void namedPropertiesOverrideAnnotationAndGlobalSettings() {
-        ConfiguredLocks configured = new ConfiguredLocks(allSettings(ONE_SECOND), Map.of("named", lease(THREE_SECONDS)));
-        assertThat(configured.settings("named", allSettings(TWO_SECONDS)).lease()).isEqualTo(THREE_SECONDS);
-        assertThat(configured.settings("named", allSettings(TWO_SECONDS)).maximumHold()).isEqualTo(TWO_SECONDS);
+        ConfiguredLocks configured =
+                new ConfiguredLocks(allSettings(ONE_SECOND), Map.of("named", lease(THREE_SECONDS)));
+        assertThat(configured.settings("named", allSettings(TWO_SECONDS)).lease())
+                .isEqualTo(THREE_SECONDS);
+        assertThat(configured.settings("named", allSettings(TWO_SECONDS)).maximumHold())
+                .isEqualTo(TWO_SECONDS);
         assertThat(configured.settings("other", lease(TWO_SECONDS)).lease()).isEqualTo(TWO_SECONDS);
-        assertThat(configured.settings("other", lease(TWO_SECONDS)).maximumHold()).isEqualTo(ONE_SECOND);
+        assertThat(configured.settings("other", lease(TWO_SECONDS)).maximumHold())
+                .isEqualTo(ONE_SECOND);
         assertThat(configured.settings("other", LockSettings.NONE)).isEqualTo(allSettings(ONE_SECOND));
     }
 
@@ -40,7 +44,8 @@ class LockSettingsTests {
         assertThat(interval.withDefaults(wait).waitAtMost()).isNull();
         assertThat(LockSettings.NONE.withDefaults(wait).waitAtMost()).isEqualTo(THREE_SECONDS);
         assertThat(wait.withDefaults(retries).waitAtMost()).isEqualTo(THREE_SECONDS);
-        assertThat(retries.withDefaults(LockOptions.defaults().withWaitAtMost(THREE_SECONDS)).waitAtMost())
+        assertThat(retries.withDefaults(LockOptions.defaults().withWaitAtMost(THREE_SECONDS))
+                        .waitAtMost())
                 .isNull();
     }
 

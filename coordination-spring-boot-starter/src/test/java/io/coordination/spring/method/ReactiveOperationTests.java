@@ -272,7 +272,8 @@ class ReactiveOperationTests {
             Mono<String> holder = feed.keyed("k", work::asMono);
             Mono<String> waiter = feed.keyed("k", () -> Mono.just("keyed"));
             Mono<Sinks.EmitResult> releaseHolder = Mono.fromCallable(() -> work.tryEmitValue("first"));
-            Mono<String> combined = Mono.zip(holder, waiter, releaseHolder).map(tuple -> tuple.getT1() + " " + tuple.getT2());
+            Mono<String> combined =
+                    Mono.zip(holder, waiter, releaseHolder).map(tuple -> tuple.getT1() + " " + tuple.getT2());
             assertThat(feed.mono("outer", () -> combined).block(TIMEOUT)).isEqualTo("first keyed");
         });
     }

@@ -16,7 +16,8 @@ class SchedulerLockTests {
     @Test
     void callIsSkippedWhileLockIsHeld() {
         LockContext.with(Jobs.class).run(app -> {
-            try (Lease competingLease = app.getBean(DistributedLockManager.class).acquire(Resource.named("invoices"))) {
+            try (Lease competingLease =
+                    app.getBean(DistributedLockManager.class).acquire(Resource.named("invoices"))) {
                 competingLease.ensureHeld();
                 app.getBean(Jobs.class).sendInvoices();
             }

@@ -43,7 +43,8 @@ class SynchronousCallTests {
     @Test
     void busyLockFailsCallWithoutRunningMethod() {
         LockContext.with(Desk.class).run(app -> {
-            try (Lease competingLease = app.getBean(DistributedLockManager.class).acquire(Resource.of("desk", "1"))) {
+            try (Lease competingLease =
+                    app.getBean(DistributedLockManager.class).acquire(Resource.of("desk", "1"))) {
                 competingLease.ensureHeld();
                 assertThatThrownBy(() -> app.getBean(Desk.class).run("1", () -> "ran"))
                         .isInstanceOf(LockNotAcquiredException.class)
@@ -101,7 +102,8 @@ class SynchronousCallTests {
     void composedAnnotationIsSupported() {
         LockContext.with(Desk.class).run(app -> {
             assertThat(app.getBean(Desk.class).composed("7")).isEqualTo(Resource.of("order", "7"));
-            try (Lease competingLease = app.getBean(DistributedLockManager.class).acquire(Resource.of("order", "7"))) {
+            try (Lease competingLease =
+                    app.getBean(DistributedLockManager.class).acquire(Resource.of("order", "7"))) {
                 competingLease.ensureHeld();
                 assertThat(app.getBean(Desk.class).composedOrSkipped("7")).isEmpty();
             }
@@ -111,7 +113,8 @@ class SynchronousCallTests {
     @Test
     void busyLockSkipsCallIfConfigured() {
         LockContext.with(Desk.class).run(app -> {
-            try (Lease competingLease = app.getBean(DistributedLockManager.class).acquire(Resource.named("skipped"))) {
+            try (Lease competingLease =
+                    app.getBean(DistributedLockManager.class).acquire(Resource.named("skipped"))) {
                 competingLease.ensureHeld();
                 assertThat(app.getBean(Desk.class).skippedOptional()).isEmpty();
                 app.getBean(Desk.class).skippedVoid();
@@ -136,7 +139,8 @@ class SynchronousCallTests {
     @Test
     void interruptIsThrownIfMethodDeclaresIt() {
         LockContext.with(Desk.class).run(app -> {
-            try (Lease competingLease = app.getBean(DistributedLockManager.class).acquire(Resource.named("wait"))) {
+            try (Lease competingLease =
+                    app.getBean(DistributedLockManager.class).acquire(Resource.named("wait"))) {
                 competingLease.ensureHeld();
                 Thread.currentThread().interrupt();
                 assertThatThrownBy(() -> app.getBean(Desk.class).interruptible())
@@ -149,7 +153,8 @@ class SynchronousCallTests {
     @Test
     void interruptStatusIsKeptIfMethodDoesNotDeclareIt() {
         LockContext.with(Desk.class).run(app -> {
-            try (Lease competingLease = app.getBean(DistributedLockManager.class).acquire(Resource.named("wait"))) {
+            try (Lease competingLease =
+                    app.getBean(DistributedLockManager.class).acquire(Resource.named("wait"))) {
                 competingLease.ensureHeld();
                 Thread.currentThread().interrupt();
                 assertThatThrownBy(() -> app.getBean(Desk.class).uninterruptible())

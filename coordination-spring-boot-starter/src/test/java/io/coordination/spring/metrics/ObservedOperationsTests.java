@@ -163,7 +163,8 @@ class ObservedOperationsTests {
         operations(custom).execute(ship());
 
         assertThat(recording.singleStopped().getName()).isEqualTo("work");
-        assertThat(recording.singleStopped().getLowCardinalityKeyValue("region")).isEqualTo(KeyValue.of("region", "eu"));
+        assertThat(recording.singleStopped().getLowCardinalityKeyValue("region"))
+                .isEqualTo(KeyValue.of("region", "eu"));
     }
 
     @Test

@@ -41,7 +41,11 @@ class LastFramesTests {
             throws Exception {
         var remaining = chats.start("a", linkMode, Object.class);
         var stopping = chats.start(
-                "b", linkMode, Presence.class, "server.shutdown=" + shutdown, "chat.broker-executor=" + hasBrokerExecutor);
+                "b",
+                linkMode,
+                Presence.class,
+                "server.shutdown=" + shutdown,
+                "chat.broker-executor=" + hasBrokerExecutor);
         Browser ada = chats.connect(remaining, "ada").subscribe("/topic/presence");
         ada.awaitProbe(stopping, "/topic/presence");
         for (int i = 0; i < SESSIONS; i++) {

@@ -87,8 +87,8 @@ final class LockRecorder implements LockObserver {
     }
 
     private @Nullable String failureMessage(Resource expected, int startIndex) {
-        boolean hasEnded =
-                monitor.await(() -> acquisitionsSince(startIndex, expected).stream().allMatch(taken -> taken.hasEnded));
+        boolean hasEnded = monitor.await(
+                () -> acquisitionsSince(startIndex, expected).stream().allMatch(taken -> taken.hasEnded));
         return monitor.<@Nullable String>call(() -> {
             List<Acquisition> taken = acquisitionsSince(startIndex, expected);
             if (taken.isEmpty()) {

@@ -41,7 +41,9 @@ public final class OtherInstance {
      * @param coordinator supplies the application's coordinator, or null if it is not known
      */
     OtherInstance(
-            CompetingLeaseStore leaseStore, LockRecorder recorder, Supplier<@Nullable InstanceCoordinator> coordinator) {
+            CompetingLeaseStore leaseStore,
+            LockRecorder recorder,
+            Supplier<@Nullable InstanceCoordinator> coordinator) {
         this.leaseStore = leaseStore;
         this.recorder = recorder;
         this.coordinator = coordinator;

@@ -38,7 +38,8 @@ class OtherInstanceConfiguration {
             ObjectProvider<InstanceCoordinator> coordinators,
             ConfigurableApplicationContext application) {
         // A test may close its application before the other instance is reset.
-        return new OtherInstance(leaseStore, recorder, () -> application.isActive() ? coordinators.getIfUnique() : null);
+        return new OtherInstance(
+                leaseStore, recorder, () -> application.isActive() ? coordinators.getIfUnique() : null);
     }
 
     @Bean

@@ -6,8 +6,8 @@ import java.util.PriorityQueue;
 /** Future events, ordered by time. Events with the same time keep the order in which they were scheduled. */
 final class EventQueue {
 
-    private final PriorityQueue<ScheduledEvent> events =
-            new PriorityQueue<>(Comparator.comparingLong(ScheduledEvent::at).thenComparingLong(ScheduledEvent::sequence));
+    private final PriorityQueue<ScheduledEvent> events = new PriorityQueue<>(
+            Comparator.comparingLong(ScheduledEvent::at).thenComparingLong(ScheduledEvent::sequence));
     private long now;
     private long nextSequence;
 

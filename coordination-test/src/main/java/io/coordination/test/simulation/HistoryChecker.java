@@ -81,7 +81,8 @@ final class HistoryChecker {
             reportUnlessExempt(
                     occurredFaults.allowsDecreasingTokens(),
                     "tokens that fell",
-                    "the token of " + lease.resource() + " did not increase: " + lease.token() + " of " + process + " after " + last);
+                    "the token of " + lease.resource() + " did not increase: " + lease.token() + " of " + process
+                            + " after " + last);
         }
     }
 

@@ -48,7 +48,8 @@ public final class PeerSimulation {
         checker.log("%s", setting);
         this.network = new SimulatedNetwork(
                 eventQueue, random.split(), setting.loss(), setting.duplication(), MILLIS * setting.delayMillis());
-        this.nodes = new SimulatedNodes(eventQueue, random.split(), setting, network, checker, this::scheduleNextRequest);
+        this.nodes =
+                new SimulatedNodes(eventQueue, random.split(), setting, network, checker, this::scheduleNextRequest);
         this.faults = new SimulatedFaults(eventQueue, random.split(), setting, network, nodes, checker);
     }
 

@@ -48,7 +48,8 @@ final class Rollout {
     }
 
     boolean isComplete(Collection<SimulatedProcess> running) {
-        return running.stream().allMatch(process -> hasCurrentVoters(process.group) && process.member.state() == PeerState.READY);
+        return running.stream()
+                .allMatch(process -> hasCurrentVoters(process.group) && process.member.state() == PeerState.READY);
     }
 
     /**

@@ -109,8 +109,7 @@ final class SimulatedFaults {
             return;
         }
         checker.count("started twice");
-        checker.occurredFaults.duplicateVoterProcess |=
-                process.group.voters().contains(node);
+        checker.occurredFaults.duplicateVoterProcess |= process.group.voters().contains(node);
         checker.log("%s keeps running while another process with its node id starts", process);
         nodes.older.put(node, process);
         nodes.start(node);

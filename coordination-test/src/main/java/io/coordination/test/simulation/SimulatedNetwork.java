@@ -18,7 +18,8 @@ final class SimulatedNetwork {
     private boolean healed;
     private long messages;
 
-    SimulatedNetwork(EventQueue eventQueue, SplittableRandom random, double loss, double duplication, long typicalDelay) {
+    SimulatedNetwork(
+            EventQueue eventQueue, SplittableRandom random, double loss, double duplication, long typicalDelay) {
         this.eventQueue = eventQueue;
         this.random = random;
         this.loss = loss;

@@ -32,7 +32,8 @@ class PurchaseExceptionHandler {
     @ExceptionHandler
     ProblemDetail refusedByJournal(DurableOperationException e) {
         return ProblemDetail.forStatusAndDetail(
-                hasDifferentArguments(e) ? HttpStatus.UNPROCESSABLE_CONTENT : HttpStatus.SERVICE_UNAVAILABLE, message(e));
+                hasDifferentArguments(e) ? HttpStatus.UNPROCESSABLE_CONTENT : HttpStatus.SERVICE_UNAVAILABLE,
+                message(e));
     }
 
     static String message(Throwable e) {

@@ -32,7 +32,8 @@ final class CausalMutations {
                 new Mutation(
                         "duplicate messages are accepted",
                         ".* retains state .*",
-                        Mutant.of(IncomingMessageHandler.class, "number <= log.delivered() || log.has(number)", "false")),
+                        Mutant.of(
+                                IncomingMessageHandler.class, "number <= log.delivered() || log.has(number)", "false")),
                 new Mutation(
                         "a restarted process is mistaken for its predecessor",
                         ".*The number of handled messages must not exceed the number of delivered"

@@ -206,8 +206,8 @@ final class CausalWalk {
         int first = history.messages();
         for (WalkProcess process : running.values()) {
             if (!process.publish()) {
-                throw violation(
-                        process.self + " cannot publish after all faults were healed: " + process.synchronizer.status());
+                throw violation(process.self + " cannot publish after all faults were healed: "
+                        + process.synchronizer.status());
             }
         }
         advanceTime(settings.patience().toMillis() * 4 + 30_000);

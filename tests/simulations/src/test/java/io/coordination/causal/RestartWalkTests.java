@@ -73,7 +73,10 @@ class RestartWalkTests {
                 new Mutation(
                         "a stopped process counts as unresponsive",
                         ".* SILENT",
-                        Mutant.of(MembershipTracker.class, "remote.isStopped ? Reason.GOODBYE", "false ? Reason.GOODBYE")),
+                        Mutant.of(
+                                MembershipTracker.class,
+                                "remote.isStopped ? Reason.GOODBYE",
+                                "false ? Reason.GOODBYE")),
                 new Mutation(
                         "workers retain no messages for each other when their last voter leaves",
                         MISS_VIOLATION,

@@ -234,8 +234,8 @@ final class WalkProcess implements MessageObserver {
                 return;
             }
             (range.handledByOthers() ? skipped : lost).set(message);
-            boolean isHandledElsewhere =
-                    reader(message) == orders && walk.running().stream().anyMatch(process -> process.hasHandled(message));
+            boolean isHandledElsewhere = reader(message) == orders
+                    && walk.running().stream().anyMatch(process -> process.hasHandled(message));
             if (isHandledElsewhere && isPresent() && !walk.mayHaveMissedMessages()) {
                 walk.problem(self + " was always present, but does not receive message " + message + " of "
                         + range.sender());

@@ -132,7 +132,11 @@ final class DurableWalk {
     private void injectFault() {
         int kind = random.nextInt(7);
         if (kind < 3 || instances.isEmpty()) {
-            start(List.of(List.of(ONCE_LISTENER), List.of(PER_INSTANCE_LISTENER), List.of(ONCE_LISTENER, PER_INSTANCE_LISTENER)).get(random.nextInt(3)));
+            start(List.of(
+                            List.of(ONCE_LISTENER),
+                            List.of(PER_INSTANCE_LISTENER),
+                            List.of(ONCE_LISTENER, PER_INSTANCE_LISTENER))
+                    .get(random.nextInt(3)));
             return;
         }
         Instance instance = instances.get(random.nextInt(instances.size()));
@@ -198,7 +202,10 @@ final class DurableWalk {
                     listeners.stream()
                             .map(name -> new Registration(name, name.equals(ONCE_LISTENER)))
                             .toList()));
-            return tables.progress().find(PER_INSTANCE_LISTENER, node).map(Cursor::position).orElse(0L);
+            return tables.progress()
+                    .find(PER_INSTANCE_LISTENER, node)
+                    .map(Cursor::position)
+                    .orElse(0L);
         }
 
         void heartbeat() {

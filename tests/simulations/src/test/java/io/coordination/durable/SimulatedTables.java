@@ -54,7 +54,12 @@ final class SimulatedTables implements KeyTransaction {
                 deliveries.isEmpty() ? Long.MAX_VALUE : deliveries.firstKey(),
                 keys.values().stream().mapToLong(KeyRow::dueAt).min().orElse(Long.MAX_VALUE));
         return new TopicProgress(
-                TOPIC, now, allCursors, false, log.isEmpty() ? Long.MAX_VALUE : log.firstKey(), Map.of(ONCE_LISTENER, pending));
+                TOPIC,
+                now,
+                allCursors,
+                false,
+                log.isEmpty() ? Long.MAX_VALUE : log.firstKey(),
+                Map.of(ONCE_LISTENER, pending));
     }
 
     void apply(Changes changes) {

@@ -170,8 +170,10 @@ final class ElectionWalk {
                 throw violation(process.self + " shows " + process.reportedLeader() + " as leader instead of " + known);
             }
         }
-        int highest =
-                running.values().stream().mapToInt(instance -> instance.priority).max().orElseThrow();
+        int highest = running.values().stream()
+                .mapToInt(instance -> instance.priority)
+                .max()
+                .orElseThrow();
         if (preference == Preference.PRIORITY && currentLeader.priority < highest) {
             throw violation(currentLeader.self + " leads with priority " + currentLeader.priority
                     + " although the highest priority is " + highest);

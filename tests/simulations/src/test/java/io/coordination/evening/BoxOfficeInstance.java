@@ -176,9 +176,11 @@ final class BoxOfficeInstance {
 
     private void expire() {
         if (coordinator.isLeader(EXPIRY)) {
-            simulation.theatre
+            simulation
+                    .theatre
                     .expired(simulation.time.now().nanos())
-                    .forEach((seat, reservation) -> locks.acquireAsync(seat(seat), SEAT_OPTIONS.withWaitAtMost(Duration.ZERO))
+                    .forEach((seat, reservation) -> locks.acquireAsync(
+                                    seat(seat), SEAT_OPTIONS.withWaitAtMost(Duration.ZERO))
                             .thenAccept(lease -> simulation.transaction(
                                     this,
                                     () -> releaseReservation(seat, reservation, lease),

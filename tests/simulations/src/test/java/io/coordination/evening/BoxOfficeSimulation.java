@@ -165,8 +165,8 @@ final class BoxOfficeSimulation {
         });
         for (BoxOfficeInstance boxOffice : running.values()) {
             if (!boxOffice.receivedSales.containsAll(published)) {
-                reportProblem(boxOffice.self + " received " + boxOffice.receivedSales + ", which does not include all of "
-                        + published + ": " + boxOffice.progress());
+                reportProblem(boxOffice.self + " received " + boxOffice.receivedSales
+                        + ", which does not include all of " + published + ": " + boxOffice.progress());
             }
             if (!boxOffice.isIdle()) {
                 reportProblem(boxOffice.self + " still holds a lock or runs an operation");

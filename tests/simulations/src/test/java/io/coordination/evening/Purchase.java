@@ -101,7 +101,8 @@ final class Purchase {
         simulation.theatre.check(lease);
         OrderState state = boxOffice.state(order);
         if (!OrderState.ORDER.ends().contains(state)) {
-            boxOffice.transitionOrder(order, state == OrderState.RESERVED ? OrderState.EXPIRED : OrderState.REFUNDED, lease);
+            boxOffice.transitionOrder(
+                    order, state == OrderState.RESERVED ? OrderState.EXPIRED : OrderState.REFUNDED, lease);
         }
         simulation.theatre.refund(order);
         simulation.theatre.free(seat, order);

@@ -34,12 +34,14 @@ final class JobMutations {
                 new Mutation(
                         "no job is overdue",
                         "a stopped job is not reported as overdue",
-                        Mutant.of(
-                                Timetable.class, "graceUntil.isBefore(limit)", "graceUntil.isAfter(Instant.MAX)")),
+                        Mutant.of(Timetable.class, "graceUntil.isBefore(limit)", "graceUntil.isAfter(Instant.MAX)")),
                 new Mutation(
                         "a job is overdue before its tick",
                         "an on-time job is reported as overdue",
-                        Mutant.of(Timetable.class, "minus(OVERDUE_THRESHOLD)", "plus(OVERDUE_THRESHOLD.multipliedBy(30))")));
+                        Mutant.of(
+                                Timetable.class,
+                                "minus(OVERDUE_THRESHOLD)",
+                                "plus(OVERDUE_THRESHOLD.multipliedBy(30))")));
     }
 
     private static Stream<Mutation> claimMutations() {

@@ -148,7 +148,8 @@ final class TickInvariants {
         }
         attempt.isConfirmed = true;
         forgetEndedRuns();
-        active.forEach(other -> world.require(isExplainedByCrash(attempt, other), "two runs overlap", List.of(other, attempt)));
+        active.forEach(other ->
+                world.require(isExplainedByCrash(attempt, other), "two runs overlap", List.of(other, attempt)));
         active.add(attempt);
         return attempt;
     }
@@ -159,8 +160,8 @@ final class TickInvariants {
                 .filter(other -> other.hasStarted)
                 .toList();
         attempt.hasStarted = true;
-        earlier.forEach(
-                other -> world.require(isExplainedByCrash(attempt, other), "a tick runs twice", List.of(other, attempt)));
+        earlier.forEach(other ->
+                world.require(isExplainedByCrash(attempt, other), "a tick runs twice", List.of(other, attempt)));
         world.require(earlier.size() <= job.retries(), "a tick runs more often than retriesAfterCrash allows", attempt);
         world.count(!earlier.isEmpty() ? "repeats" : attempt.isManual() ? "manual runs" : "runs");
     }

@@ -91,7 +91,10 @@ final class JournalMutations {
                 new Mutation(
                         "a late effect is not undone again",
                         LOST,
-                        Mutant.of(Attempt.class, "new CloseAction.Repeat(lateSteps())", "new CloseAction.Repeat(List.of())")),
+                        Mutant.of(
+                                Attempt.class,
+                                "new CloseAction.Repeat(lateSteps())",
+                                "new CloseAction.Repeat(List.of())")),
                 new Mutation(
                         "a repeated rollback ignores a later call",
                         "a repeated rollback may undo a later call",

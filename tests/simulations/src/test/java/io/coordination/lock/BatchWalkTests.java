@@ -96,7 +96,10 @@ class BatchWalkTests {
                 new Mutation(
                         "an unknown answer confirms a release",
                         "a release is confirmed.*",
-                        Mutant.of(PendingReleases.class, "release.confirmation, isReleased", "release.confirmation, true")),
+                        Mutant.of(
+                                PendingReleases.class,
+                                "release.confirmation, isReleased",
+                                "release.confirmation, true")),
                 new Mutation(
                         "the queue has no limit",
                         "the queue exceeds.*",

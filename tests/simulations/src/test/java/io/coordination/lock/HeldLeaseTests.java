@@ -46,7 +46,8 @@ class HeldLeaseTests extends LockScript {
                         "renewalAnswered",
                         (lock, grant, now) ->
                                 lock.onRenewResponse(request(grant, now), new RenewAnswer.Renewed(now, false), now)),
-                Named.of("releaseAnswered", (lock, grant, now) -> lock.onReleaseResponse(UNKNOWN_TICKET, RELEASED, now)),
+                Named.of(
+                        "releaseAnswered", (lock, grant, now) -> lock.onReleaseResponse(UNKNOWN_TICKET, RELEASED, now)),
                 Named.of("storeHold", (lock, grant, now) -> lock.storeHold(grant, LEASE, now)),
                 Named.of("released", (lock, grant, now) -> lock.released(grant, now)),
                 Named.of("onWakeUp", (lock, grant, now) -> lock.onWakeUp(now)),

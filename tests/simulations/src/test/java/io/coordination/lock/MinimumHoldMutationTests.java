@@ -30,7 +30,10 @@ class MinimumHoldMutationTests {
                         "kept after a crash"),
                 mutation(
                         "a call with several locks writes no hold",
-                        Mutant.of(LeaseHandle.class, "resourceLease instanceof LeaseHandle handle", "$0 && handle.isClosed()"),
+                        Mutant.of(
+                                LeaseHandle.class,
+                                "resourceLease instanceof LeaseHandle handle",
+                                "$0 && handle.isClosed()"),
                         MinimumHoldTests::asyncCallWritesHoldsBeforeBodyRuns,
                         "kept after a crash"),
                 mutation(

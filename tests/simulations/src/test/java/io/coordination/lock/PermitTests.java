@@ -97,8 +97,9 @@ class PermitTests {
     void waitersOfSeveralInstancesAreServedInArrivalOrder() {
         DistributedLockManager third = builder("third").build();
         LockOptions sevenPermits = TWO_PERMITS.withPermits(7);
-        List<Lease> held =
-                IntStream.range(0, 7).mapToObj(i -> acquire(third, sevenPermits)).toList();
+        List<Lease> held = IntStream.range(0, 7)
+                .mapToObj(i -> acquire(third, sevenPermits))
+                .toList();
         List<CompletableFuture<Lease>> waiting = new ArrayList<>();
         for (DistributedLockManager instance : List.of(local, local, remote, local, remote, remote, local)) {
             waiting.add(instance.acquireAsync(EXPORTS, sevenPermits));
@@ -170,8 +171,10 @@ class PermitTests {
     @EnumSource(names = {"REQUEST_LOST", "REPLY_LOST", "THROWS", "SILENT"})
     void waitWithoutResponsesEndsAsStoreUnavailable(FaultyStore.Fault fault) {
         countingStore.onAcquire(fault);
-        CompletableFuture<Lease> waiting = local.acquireAsync(EXPORTS, TWO_PERMITS.withWaitAtMost(Duration.ofSeconds(5)));
-        CompletableFuture<Lease> singleAttempt = local.acquireAsync(Resource.named("other"), TWO_PERMITS.withWaitAtMost(Duration.ZERO));
+        CompletableFuture<Lease> waiting =
+                local.acquireAsync(EXPORTS, TWO_PERMITS.withWaitAtMost(Duration.ofSeconds(5)));
+        CompletableFuture<Lease> singleAttempt =
+                local.acquireAsync(Resource.named("other"), TWO_PERMITS.withWaitAtMost(Duration.ZERO));
 
         time.advance(Duration.ofMinutes(1));
 
@@ -182,7 +185,8 @@ class PermitTests {
     void waitEndsAtDeadlineOrShutdown() {
         acquire(remote, TWO_PERMITS);
         acquire(remote, TWO_PERMITS);
-        CompletableFuture<Lease> shortWait = local.acquireAsync(EXPORTS, TWO_PERMITS.withWaitAtMost(Duration.ofSeconds(1)));
+        CompletableFuture<Lease> shortWait =
+                local.acquireAsync(EXPORTS, TWO_PERMITS.withWaitAtMost(Duration.ofSeconds(1)));
         CompletableFuture<Lease> longWait = local.acquireAsync(EXPORTS, TWO_PERMITS);
 
         time.advance(Duration.ofSeconds(1));

@@ -130,7 +130,9 @@ class WaiterRequestTests extends LockScript {
         respondBusy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
         millis += OPTIONS.retryInterval().toMillis();
         lock.onReleaseResponse(released, new ReleaseAnswer.Released(), now());
-        assertThat(effectsOfType(Effect.Acquire.class)).as("after a duplicate response").isEmpty();
+        assertThat(effectsOfType(Effect.Acquire.class))
+                .as("after a duplicate response")
+                .isEmpty();
     }
 
     @Test

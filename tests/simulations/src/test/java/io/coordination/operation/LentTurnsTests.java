@@ -47,7 +47,8 @@ class LentTurnsTests {
         OperationHandle<String> outer = executor.submit(Operation.of("outer", context -> {
             OperationHandle<String> async = submitAsync();
             OperationHandle<Boolean> other = executor.submit(Operation.of("other", innerContext -> log.add("other")));
-            executor.submit(Operation.of("last", innerContext -> log.add("last")).withId("last"));
+            executor.submit(
+                    Operation.of("last", innerContext -> log.add("last")).withId("last"));
             // Depends on both, so that the turn is lent to each of them, starting with the asynchronous operation
             OperationHandle<Boolean> both = executor.submit(
                     Operation.of("both", innerContext -> log.add("both")).dependsOn("last", "async"));
@@ -105,7 +106,8 @@ class LentTurnsTests {
             submitAsync();
             Thread helper = new Thread(() -> {
                 try {
-                    context.execute(Operation.of("nested", innerContext -> "nested").dependsOn("async"));
+                    context.execute(
+                            Operation.of("nested", innerContext -> "nested").dependsOn("async"));
                 } catch (OperationCancelledException | InterruptedException expected) {
                     log.add("never ran");
                 }

@@ -53,8 +53,8 @@ class NestingTests {
     @Test
     void failedNestedOperationIsRolledBackImmediately() throws Exception {
         OperationHandle<String> outer = ops.executor.submit(Operation.of("outer", context -> {
-                    assertThatThrownBy(() -> context.execute(
-                                    failingOperation("nested").withRollback(undo -> ops.log.add("undone " + undo.reason()))))
+                    assertThatThrownBy(() -> context.execute(failingOperation("nested")
+                                    .withRollback(undo -> ops.log.add("undone " + undo.reason()))))
                             .hasMessage("nested broke");
                     ops.log.add("outer continues");
                     return "outer";
@@ -85,8 +85,9 @@ class NestingTests {
     @Test
     void nestedTimeoutDoesNotInterruptOuterOperation() throws Exception {
         OperationHandle<Boolean> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
-            OperationHandle<String> nested = context.start(
-                    Operation.of("nested", nestedContext -> ops.waitForInterrupt()).withTimeout(SECOND));
+            OperationHandle<String> nested =
+                    context.start(Operation.of("nested", nestedContext -> ops.waitForInterrupt())
+                            .withTimeout(SECOND));
             assertThatThrownBy(nested::await).isInstanceOf(OperationTimeoutException.class);
             return Thread.currentThread().isInterrupted() || context.isCancelled();
         }));
@@ -97,7 +98,8 @@ class NestingTests {
     @Test
     void outerTimeoutPersistsAfterNestedOperationEnds() throws Exception {
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
-                    assertThatThrownBy(() -> context.execute(Operation.of("nested", nestedContext -> ops.waitForInterrupt())))
+                    assertThatThrownBy(() ->
+                                    context.execute(Operation.of("nested", nestedContext -> ops.waitForInterrupt())))
                             .isInstanceOf(OperationCancelledException.class);
                     ops.log.add("interrupted " + Thread.currentThread().isInterrupted());
                     assertThatThrownBy(() -> context.execute(ops.logging("too late")))

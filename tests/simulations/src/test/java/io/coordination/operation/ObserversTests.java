@@ -57,7 +57,8 @@ class ObserversTests {
 
         @Override
         public void rollbackAbandoned(RollbackReport interimReport) {
-            events.add("rollback abandoned " + interimReport.name() + " " + interimReport.attempts() + " " + interimReport.took());
+            events.add("rollback abandoned " + interimReport.name() + " " + interimReport.attempts() + " "
+                    + interimReport.took());
         }
 
         @Override

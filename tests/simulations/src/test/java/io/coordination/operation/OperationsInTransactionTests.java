@@ -87,8 +87,8 @@ class OperationsInTransactionTests {
                                     .withId("2")))
                     .withKey("b"));
             ops.executor.execute(ops.logging("last").withKey("b").dependsOn("2"));
-            transaction.commit(
-                    () -> ops.executor.execute(ops.logging("in a new transaction").withKey("a")));
+            transaction.commit(() ->
+                    ops.executor.execute(ops.logging("in a new transaction").withKey("a")));
         });
         assertThat(ops.log).containsExactly("first", "first", "second", "nested", "last", "in a new transaction");
         assertThat(ops.executor.operations()).isEmpty();
@@ -128,11 +128,7 @@ class OperationsInTransactionTests {
         });
         assertThat(ops.log)
                 .containsExactly(
-                        "charge a",
-                        "charge separate",
-                        "charge b",
-                        "refund b, OUTER_FAILED",
-                        "refund a, OUTER_FAILED");
+                        "charge a", "charge separate", "charge b", "refund b, OUTER_FAILED", "refund a, OUTER_FAILED");
         OperationReport report = report(handles.get(0));
         assertThat(report.outcome()).isEqualTo(OperationOutcome.SUCCEEDED);
         assertThat(report.rollbacks()).hasSize(1);

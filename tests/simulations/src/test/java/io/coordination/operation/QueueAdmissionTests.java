@@ -63,7 +63,8 @@ class QueueAdmissionTests {
         assertThatThrownBy(() -> executor.submit(loggingOperation("c")))
                 .hasMessageContaining(
                         "is full: it holds 3 operations, with 1 of its places reserved for critical operations.");
-        OperationHandle<?> critical = executor.submit(loggingOperation("critical").withPriority(Priority.CRITICAL));
+        OperationHandle<?> critical =
+                executor.submit(loggingOperation("critical").withPriority(Priority.CRITICAL));
         assertRefused(loggingOperation("more critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
         assertThat(executor.counts().remaining()).isZero();
         proceed.countDown();
@@ -113,7 +114,9 @@ class QueueAdmissionTests {
         OperationHandle<Boolean> urgent =
                 executor.submit(loggingOperation("urgent").dependsOn("second").withPriority(Priority.HIGH));
         assertThatThrownBy(other::await).isInstanceOf(OperationRejectedException.class);
-        assertRefused(loggingOperation("more urgent").dependsOn(urgent.id()).withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
+        assertRefused(
+                loggingOperation("more urgent").dependsOn(urgent.id()).withPriority(Priority.CRITICAL),
+                Reason.QUEUE_FULL);
         proceed.countDown();
         assertThat(urgent.await()).isTrue();
         assertThat(log).containsExactly("first", "second", "urgent");
@@ -127,7 +130,8 @@ class QueueAdmissionTests {
                 .whenFull(WhenFull.WAIT)
                 .offerTimeout(Duration.ofMinutes(1)));
         executor.submit(loggingOperation("queued"));
-        FutureTask<OperationHandle<Boolean>> waiting = new FutureTask<>(() -> executor.submit(loggingOperation("waited")));
+        FutureTask<OperationHandle<Boolean>> waiting =
+                new FutureTask<>(() -> executor.submit(loggingOperation("waited")));
         Thread submitter = new Thread(waiting);
         submitter.start();
         while (submitter.isAlive() && submitter.getState() != Thread.State.TIMED_WAITING) {
@@ -204,10 +208,12 @@ class QueueAdmissionTests {
     @Test
     void duplicateIdIsRejectedJoinedOrReplaced() throws Exception {
         occupy(new OperationExecutorBuilder());
-        OperationHandle<Boolean> first = executor.submit(loggingOperation("first").withId("x"));
+        OperationHandle<Boolean> first =
+                executor.submit(loggingOperation("first").withId("x"));
         assertRefused(loggingOperation("second").withId("x"), Reason.DUPLICATE);
-        assertThat(executor.submit(
-                        loggingOperation("joins").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.JOIN))))
+        assertThat(executor.submit(loggingOperation("joins")
+                        .withId("x")
+                        .withOptions(o -> o.withWhenDuplicate(WhenDuplicate.JOIN))))
                 .isSameAs(first);
         OperationHandle<Boolean> third = executor.submit(
                 loggingOperation("replaces").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.REPLACE)));
@@ -220,25 +226,28 @@ class QueueAdmissionTests {
         proceed.countDown();
         assertThat(third.await()).isTrue();
         third.settled().get(30, TimeUnit.SECONDS);
-        assertThat(executor.submit(loggingOperation("again").withId("x")).await()).isTrue();
+        assertThat(executor.submit(loggingOperation("again").withId("x")).await())
+                .isTrue();
         assertThat(log).containsExactly("replaces", "again");
     }
 
     @Test
     void batchIsAcceptedAtomically() throws Exception {
         occupy(new OperationExecutorBuilder().queueCapacity(3).reservedForCritical(0));
-        assertThatThrownBy(() -> executor.submitAll(List.of(loggingOperation("a"), loggingOperation("b"), loggingOperation("c"), loggingOperation("d"))))
+        assertThatThrownBy(() -> executor.submitAll(List.of(
+                        loggingOperation("a"), loggingOperation("b"), loggingOperation("c"), loggingOperation("d"))))
                 .isInstanceOf(OperationRejectedException.class);
         assertThat(executor.counts().remaining()).isEqualTo(3);
-        assertThatThrownBy(() -> executor.submitAll(
-                        List.of(loggingOperation("a").withId("a"), loggingOperation("b").dependsOn("unknown"))))
+        assertThatThrownBy(() -> executor.submitAll(List.of(
+                        loggingOperation("a").withId("a"), loggingOperation("b").dependsOn("unknown"))))
                 .isInstanceOfSatisfying(OperationRejectedException.class, refused -> {
                     assertThat(refused.reason()).isEqualTo(Reason.UNKNOWN_DEPENDENCY);
                     assertThat(refused.path()).last().isEqualTo("unknown");
                 });
         assertThat(executor.find("a")).isEmpty();
         assertThat(executor.submitAll(List.of(
-                        loggingOperation("b").withId("b").dependsOn("a"), loggingOperation("a").withId("a"))))
+                        loggingOperation("b").withId("b").dependsOn("a"),
+                        loggingOperation("a").withId("a"))))
                 .hasSize(2);
     }
 
@@ -249,7 +258,8 @@ class QueueAdmissionTests {
                 .hasMessageContaining("257");
         assertThatThrownBy(() -> loggingOperation("x").withId(" ")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> loggingOperation("x").withId(nullString())).isInstanceOf(NullPointerException.class);
-        assertThatThrownBy(() -> loggingOperation("x").dependsOn(nullString())).isInstanceOf(NullPointerException.class);
+        assertThatThrownBy(() -> loggingOperation("x").dependsOn(nullString()))
+                .isInstanceOf(NullPointerException.class);
         assertThatThrownBy(() -> loggingOperation("")).isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -281,7 +291,8 @@ class QueueAdmissionTests {
         occupy(new OperationExecutorBuilder().queueCapacity(2 * count));
         List<Operation<?>> chain = new ArrayList<>();
         IntStream.range(0, count)
-                .forEach(i -> chain.add(loggingOperation("link").withId("c" + i).dependsOn(i == 0 ? "occupies" : "c" + (i - 1))));
+                .forEach(i -> chain.add(
+                        loggingOperation("link").withId("c" + i).dependsOn(i == 0 ? "occupies" : "c" + (i - 1))));
         List<OperationHandle<?>> handles = executor.submitAll(chain);
         executor.find("occupies").orElseThrow().cancel("the first link breaks");
         OperationHandle<?> last = handles.get(count - 1);
@@ -306,7 +317,8 @@ class QueueAdmissionTests {
         inside.await();
         OperationHandle<?> sameKey =
                 executor.submit(loggingOperation("same key").withKey("a").withPriority(Priority.HIGH));
-        assertThat(executor.submit(loggingOperation("other key").withKey("b")).await()).isTrue();
+        assertThat(executor.submit(loggingOperation("other key").withKey("b")).await())
+                .isTrue();
         assertThat(sameKey.state()).isEqualTo(OperationState.QUEUED);
     }
 

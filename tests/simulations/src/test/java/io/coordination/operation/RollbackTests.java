@@ -30,7 +30,8 @@ class RollbackTests {
 
     private Operation<Boolean> undoable(String name) {
         return ops.logging(name)
-                .withRollback(rollbackContext -> ops.log.add("undo " + name + " " + rollbackContext.reason() + " " + rollbackContext.body()));
+                .withRollback(rollbackContext ->
+                        ops.log.add("undo " + name + " " + rollbackContext.reason() + " " + rollbackContext.body()));
     }
 
     /** Waits for the result while firing zero-length pauses, without advancing the time. */
@@ -71,7 +72,8 @@ class RollbackTests {
                 })
                 .withTimeout(null)
                 .withOptions(options -> options.withRetries(1, Duration.ZERO))
-                .withRollback(rollbackContext -> ops.log.add("undo " + rollbackContext.cause().getMessage())));
+                .withRollback(rollbackContext ->
+                        ops.log.add("undo " + rollbackContext.cause().getMessage())));
         runPausesUntilDone(handle);
         assertThatThrownBy(handle::await).hasMessage("attempt 2");
         assertThat(ops.log).containsExactly("undo attempt 2");

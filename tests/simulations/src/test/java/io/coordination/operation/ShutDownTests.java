@@ -96,8 +96,8 @@ class ShutDownTests {
         OperationHandle<String> running = ops.submitAndAwaitEntry(Operation.<String>of("running", context -> {
                     throw new IllegalStateException("broken");
                 })
-                .withRollback(
-                        rollbackContext -> ops.executor.execute(Operation.of("undoes", context -> ops.blockUntilReleased()))));
+                .withRollback(rollbackContext ->
+                        ops.executor.execute(Operation.of("undoes", context -> ops.blockUntilReleased()))));
         CompletableFuture<?> terminated = ops.executor.shutDown();
         ops.time.advance(SECOND);
         ops.release();

@@ -98,11 +98,14 @@ final class TurnMutations {
                         "a nested success is visible before the outer operation has finished",
                         ".* began before .*|.*did not succeed",
                         Mutant.of(
-                                TurnScheduler.class, "turn.leave(); if (isAdopted(turn, ending))", "turn.leave(); if (false)")),
+                                TurnScheduler.class,
+                                "turn.leave(); if (isAdopted(turn, ending))",
+                                "turn.leave(); if (false)")),
                 new Mutation(
                         "an operation waits for itself",
                         ".*never finished",
-                        Mutant.of(WaitGraph.class, "new WaitResolution.Deadlock(path())", "new WaitResolution.Await()")),
+                        Mutant.of(
+                                WaitGraph.class, "new WaitResolution.Deadlock(path())", "new WaitResolution.Await()")),
                 new Mutation(
                         "no turn is lent",
                         ".*never finished",

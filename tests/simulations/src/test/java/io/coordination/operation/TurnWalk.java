@@ -202,7 +202,10 @@ final class TurnWalk implements Effects {
                             ? "o" + (idSequence + random.nextInt(3))
                             : operations.isEmpty()
                                     ? "unknown"
-                                    : operations.get(operations.size() - 1 - random.nextInt(Math.min(8, operations.size()))).id;
+                                    : operations.get(operations.size()
+                                                    - 1
+                                                    - random.nextInt(Math.min(8, operations.size())))
+                                            .id;
             dependencies.add(
                     random.nextInt(3) == 0 ? Dependency.onEndOf(dependencyId) : Dependency.onSuccessOf(dependencyId));
         }
@@ -246,7 +249,8 @@ final class TurnWalk implements Effects {
             } else if (kind == 3 && random.nextInt(8) == 0) {
                 randomActions.add(new Action.AwaitSelf());
             } else if (kind == 2 && !operations.isEmpty()) {
-                randomActions.add(new Action.Await(operations.get(operations.size() - 1 - random.nextInt(Math.min(6, operations.size())))));
+                randomActions.add(new Action.Await(
+                        operations.get(operations.size() - 1 - random.nextInt(Math.min(6, operations.size())))));
             } else {
                 randomActions.add(new Action.Work(random.nextInt(30) * MILLISECOND));
             }
@@ -262,7 +266,8 @@ final class TurnWalk implements Effects {
         if (operations.isEmpty()) {
             return;
         }
-        WalkOperation operation = operations.get(operations.size() - 1 - random.nextInt(Math.min(10, operations.size())));
+        WalkOperation operation =
+                operations.get(operations.size() - 1 - random.nextInt(Math.min(10, operations.size())));
         log("cancel %s", operation.id);
         if (operation.settled == 0) {
             boolean isQueued = operation.isPending();
@@ -459,7 +464,8 @@ final class TurnWalk implements Effects {
             int roll = random.nextInt(10);
             boolean hasNoRollback = undo.target().operation.rollback() == null;
             if (roll > 0 || healed || hasNoRollback) {
-                schedule(random.nextInt(6) * MILLISECOND, operation, () -> undone(operation, roll > 3 || hasNoRollback));
+                schedule(
+                        random.nextInt(6) * MILLISECOND, operation, () -> undone(operation, roll > 3 || hasNoRollback));
             } else {
                 count("hanging rollbacks");
             }

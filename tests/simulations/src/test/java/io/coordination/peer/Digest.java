@@ -44,7 +44,8 @@ final class Digest {
      * Fields that are omitted while no attempt awaits a response or the lease is held: when the attempt would be
      * abandoned, and which request blocks it.
      */
-    private static final Set<String> ATTEMPT_FIELDS = Set.of("PendingReplies.calledAt", "Vote.queued", "Vote.behindEarlier");
+    private static final Set<String> ATTEMPT_FIELDS =
+            Set.of("PendingReplies.calledAt", "Vote.queued", "Vote.behindEarlier");
 
     private static final int NULL = 1;
     private static final int SEEN = 2;

@@ -54,7 +54,8 @@ final class LiveNode {
                         self, to, incarnation, envelopes.fingerprint(), Envelopes.withoutIrrelevantFields(message)));
             }
         });
-        return new PeerNode(membership, clock, recoveryMode, Ceiling.none(), resource -> isWoken = true, ExploreBounds.at(tick));
+        return new PeerNode(
+                membership, clock, recoveryMode, Ceiling.none(), resource -> isWoken = true, ExploreBounds.at(tick));
     }
 
     private ProcessId process() {

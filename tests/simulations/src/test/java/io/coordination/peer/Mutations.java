@@ -206,7 +206,11 @@ final class Mutations {
                         EITHER,
                         CHANGING,
                         Mutant.of(Recovery.class, "return Mode.WAIT;", "return Mode.READ_OR_WAIT;")),
-                rare("C3 the next change begins too soon", EITHER, CHANGING.with(Feature.OVERLAPPING_ROLLOUTS), Mutant.NONE),
+                rare(
+                        "C3 the next change begins too soon",
+                        EITHER,
+                        CHANGING.with(Feature.OVERLAPPING_ROLLOUTS),
+                        Mutant.NONE),
                 rare(
                         "S1 a restarted voter votes immediately",
                         EITHER,

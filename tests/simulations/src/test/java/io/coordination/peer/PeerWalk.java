@@ -204,7 +204,8 @@ final class PeerWalk {
     private boolean isRolloutComplete() {
         return members.stream()
                 .allMatch(member -> member.isRolledOut()
-                        && (setting.has(Feature.OVERLAPPING_ROLLOUTS) || member.node != null && member.node.isRecovered()));
+                        && (setting.has(Feature.OVERLAPPING_ROLLOUTS)
+                                || member.node != null && member.node.isRecovered()));
     }
 
     private void deliverRandomMessage() {
@@ -440,7 +441,8 @@ final class PeerWalk {
             }
             count("snapshots");
             List<Input> replayed = inputs.subList(0, 1 + random.nextInt(kept));
-            ticksSetBack += (now().nanos() - replayed.get(replayed.size() - 1).at.nanos()) / TICK;
+            ticksSetBack +=
+                    (now().nanos() - replayed.get(replayed.size() - 1).at.nanos()) / TICK;
             log("%s is set back by %s ticks", this, ticksSetBack);
             inputs = new ArrayList<>();
             isMuted = true;

@@ -122,25 +122,26 @@ class WitnessTests {
 
     @Test
     void floorIsLostWithItsRecord() {
-        assertTokenDecreasesWithout("V12 floors are forgotten with their records", WAITING.withClockTicks(20), peers -> {
-            peers.setClockAhead("p", 20);
-            peers.recoverAllVoters();
-            peers.acquire("p");
-            peers.exchange("p", "a");
-            peers.exchange("p", "b");
-            peers.release("p");
-            peers.exchange("p", "a");
-            peers.exchange("p", "b");
-            for (int i = 0; i < 3; i++) {
-                peers.advance(5);
-                peers.tick("a");
-                peers.tick("b");
-            }
-            peers.loseAll();
-            peers.acquire("q");
-            peers.exchange("q", "a");
-            peers.exchange("q", "b");
-        });
+        assertTokenDecreasesWithout(
+                "V12 floors are forgotten with their records", WAITING.withClockTicks(20), peers -> {
+                    peers.setClockAhead("p", 20);
+                    peers.recoverAllVoters();
+                    peers.acquire("p");
+                    peers.exchange("p", "a");
+                    peers.exchange("p", "b");
+                    peers.release("p");
+                    peers.exchange("p", "a");
+                    peers.exchange("p", "b");
+                    for (int i = 0; i < 3; i++) {
+                        peers.advance(5);
+                        peers.tick("a");
+                        peers.tick("b");
+                    }
+                    peers.loseAll();
+                    peers.acquire("q");
+                    peers.exchange("q", "a");
+                    peers.exchange("q", "b");
+                });
     }
 
     @Test

@@ -64,7 +64,9 @@ class PeerJobStoreTests {
         cluster.time.advance(Duration.ofSeconds(1));
 
         assertThat(proposals).allMatch(claim -> claim.result.isDone());
-        assertThat(proposals.stream().filter(claim -> claim.result.join().isWritten()).map(claim -> claim.name))
+        assertThat(proposals.stream()
+                        .filter(claim -> claim.result.join().isWritten())
+                        .map(claim -> claim.name))
                 .containsExactlyInAnyOrderElementsOf(names(500));
     }
 

@@ -112,7 +112,8 @@ class PeerHealingTests {
             if (request.isServed()) {
                 cluster.schedule(
                         HOLD - 5 * MILLIS,
-                        () -> request.process.machine.execute(() -> request.lease().close()));
+                        () -> request.process.machine.execute(
+                                () -> request.lease().close()));
             } else if (!request.isRefused()) {
                 holdAndClose(cluster, request);
             }

@@ -209,7 +209,8 @@ class MigrationToolsTests {
         Database database = server.emptyDatabase();
         for (int minor = 1; minor <= 3; minor++) {
             Files.writeString(
-                    folder.resolve("V" + minor + "__coordination.sql"), Database.read(server.releaseScript("0." + minor)));
+                    folder.resolve("V" + minor + "__coordination.sql"),
+                    Database.read(server.releaseScript("0." + minor)));
         }
 
         Flyway.configure()

@@ -52,7 +52,8 @@ class ScriptsTests {
     @ParameterizedTest
     @EnumSource
     void tablesOfRelease01GetNoApplicationColumn(Server server) throws IOException {
-        Database database = createdBy("0.1", server).run(server.releaseScript("0.2")).run(server.releaseScript("0.3"));
+        Database database =
+                createdBy("0.1", server).run(server.releaseScript("0.2")).run(server.releaseScript("0.3"));
         List<String> expected = Database.automaticSchema(server).stream()
                 .filter(line -> !line.matches("coordination_(lock|fence|state) application .*"))
                 .toList();

@@ -71,7 +71,9 @@ final class Cluster implements AutoCloseable {
                 count,
                 store,
                 product,
-                IntStream.range(0, count).mapToObj(number -> "instance-" + number).toList(),
+                IntStream.range(0, count)
+                        .mapToObj(number -> "instance-" + number)
+                        .toList(),
                 extraArguments);
     }
 

@@ -203,7 +203,8 @@ final class RollingUpdate {
         for (String node : cluster.nodes) {
             for (Kind kind : WORK_DESCRIPTIONS.keySet()) {
                 cluster.await(
-                        "a " + WORK_DESCRIPTIONS.get(kind) + " at " + node + " after " + replaced + " started with " + next.name(),
+                        "a " + WORK_DESCRIPTIONS.get(kind) + " at " + node + " after " + replaced + " started with "
+                                + next.name(),
                         () -> progress.hasReported(node, kind, ready));
                 pauses.add(new Pause(
                         node, kind, progress.longestPause(node, kind), replaced, Duration.ofNanos(ready - began)));

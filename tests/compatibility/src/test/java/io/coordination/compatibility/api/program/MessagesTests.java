@@ -139,10 +139,11 @@ class MessagesTests {
     @Test
     void publishedMessagesAreHandledByOtherInstances() {
         Board board = new Board();
-        CrossInstanceSynchronizer.Subscription subscription = receiver.subscribe(Subscriber.of("seats", String.class, board)
-                .withName("board")
-                .withOptions(SubscriberOptions.defaults().withInbox(new InMemoryInbox()))
-                .withTransfer(String.class, board));
+        CrossInstanceSynchronizer.Subscription subscription =
+                receiver.subscribe(Subscriber.of("seats", String.class, board)
+                        .withName("board")
+                        .withOptions(SubscriberOptions.defaults().withInbox(new InMemoryInbox()))
+                        .withTransfer(String.class, board));
         start();
 
         CompletionStage<MessageId> handled = sender.publish("seats", "A-12", NO_WAIT.withGuarantee(Guarantee.HANDLED));

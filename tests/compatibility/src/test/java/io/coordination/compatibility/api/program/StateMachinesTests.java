@@ -109,7 +109,11 @@ class StateMachinesTests {
                         paid.status(), paid.from(), paid.to(), paid.version(), paid.cause(), paid.rollbackFailures()));
         assertThat(log)
                 .containsExactly(
-                        "began order", "RESERVED to PAID by PAY", "notified", "ended order: COMMITTED", "RESERVED became PAID");
+                        "began order",
+                        "RESERVED to PAID by PAY",
+                        "notified",
+                        "ended order: COMMITTED",
+                        "RESERVED became PAID");
         assertThat(order.fireAsync(Event.REMIND).join().status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
         assertThat(order.transitionTo(Order.ISSUED).status()).isEqualTo(TransitionStatus.COMMITTED);
         assertThat(order.transitionToAsync(Order.CANCELLED).join().isDone()).isFalse();

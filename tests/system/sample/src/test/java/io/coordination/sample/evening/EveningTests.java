@@ -162,13 +162,18 @@ class EveningTests {
 
     private void awaitSales(String phase) {
         int target = buyers.sold() + SALES_PER_PHASE;
-        Awaitility.await("seats are sold " + phase).atMost(Duration.ofMinutes(2)).until(() -> buyers.sold() >= target);
+        Awaitility.await("seats are sold " + phase)
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> buyers.sold() >= target);
     }
 
     /** Checks that every instance receives the reservation and then the sale of each seat. */
     private void assertNewsReachAllInstances(List<Long> finalSeats) throws InterruptedException {
         for (int i = 0; i < finalSeats.size(); i++) {
-            assertThat(buyers.buy(BoxOfficeProcesses.NODE_IDS.get(i % BoxOfficeProcesses.NODE_IDS.size()), finalSeats.get(i), "NONE"))
+            assertThat(buyers.buy(
+                            BoxOfficeProcesses.NODE_IDS.get(i % BoxOfficeProcesses.NODE_IDS.size()),
+                            finalSeats.get(i),
+                            "NONE"))
                     .isTrue();
         }
         for (String box : BoxOfficeProcesses.NODE_IDS) {

@@ -2,8 +2,8 @@ package io.coordination.sample.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.BoxOfficeCluster;
+import io.coordination.sample.BoxOfficeTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Resource;
-import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.BoxOfficeCluster;
+import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.show.Show;
 import io.coordination.sample.show.Shows;
 import java.time.Duration;

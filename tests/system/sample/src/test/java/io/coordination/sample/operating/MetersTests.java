@@ -3,8 +3,8 @@ package io.coordination.sample.operating;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.BoxOfficeCluster;
+import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.show.Shows;
 import io.coordination.shop.Shop;
 import io.coordination.shop.Tickets;
@@ -50,7 +50,8 @@ class MetersTests {
     @Test
     void allQueriedMetersExist() {
         List<Query> queries = Stream.concat(
-                        DeploymentFiles.alerts().map(MetersTests::alertQuery), panels().flatMap(MetersTests::panelQueries))
+                        DeploymentFiles.alerts().map(MetersTests::alertQuery),
+                        panels().flatMap(MetersTests::panelQueries))
                 .toList();
 
         assertThat(queries).hasSizeGreaterThan(40);

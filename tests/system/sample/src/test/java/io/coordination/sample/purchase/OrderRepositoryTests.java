@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Resource;
-import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.BoxOfficeCluster;
+import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.show.Shows;
 import java.util.ArrayList;
 import java.util.List;

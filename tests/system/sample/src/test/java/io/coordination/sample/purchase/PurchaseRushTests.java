@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coordination.operation.AtomicOperationExecutor;
-import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.BoxOfficeCluster;
+import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.show.Seat;
 import io.coordination.sample.show.SeatStatus;
 import io.coordination.sample.show.Shows;

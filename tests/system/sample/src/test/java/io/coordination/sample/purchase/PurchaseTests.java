@@ -7,8 +7,8 @@ import static io.coordination.sample.purchase.Fault.OUT_OF_PAPER;
 import static io.coordination.sample.purchase.Fault.SLOW_PAYMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.BoxOfficeCluster;
+import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.show.Seat;
 import io.coordination.sample.show.SeatStatus;
 import io.coordination.sample.show.Show;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coordination.election.InstanceCoordinator;
-import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.BoxOfficeCluster;
+import io.coordination.sample.BoxOfficeTest;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Resource;
-import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.BoxOfficeCluster;
+import io.coordination.sample.BoxOfficeTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -37,7 +37,8 @@ class SingleStackTests {
         Stream<Path> jackson3 =
                 Stack.NEWEST.runtime().stream().filter(jar -> isNamed(jar, "jackson-(core|databind)-3"));
 
-        try (Instance instance = startSmallApplication("both", Stream.concat(Stack.OLDEST.runtime().stream(), jackson3))) {
+        try (Instance instance =
+                startSmallApplication("both", Stream.concat(Stack.OLDEST.runtime().stream(), jackson3))) {
             instance.awaitStart();
 
             assertThat(instance.get("/payload")).isEqualTo("{\"row_number\":7}");

@@ -110,7 +110,8 @@ class ApplicationTests {
                                 jdbc.outboxTable(),
                                 jdbc.mailboxTable()),
                         properties.redis(),
-                        new CoordinationProperties.Websocket(properties.websocket().spanInstances()),
+                        new CoordinationProperties.Websocket(
+                                properties.websocket().spanInstances()),
                         properties.sideBySide(),
                         new PageSettings(page.actions(), page.hideData(), page.slow())));
         assertThat(jdbc.application()).isEqualTo("shop");

@@ -95,7 +95,8 @@ class LocksTests {
     @Test
     void sideBySideProviderAcquiresBothLocks() {
         LockProvider former = configuration -> Optional.of(() -> {});
-        var sideBySide = (LockProvider) new SideBySide(() -> locks).postProcessAfterInitialization(former, "lockProvider");
+        var sideBySide =
+                (LockProvider) new SideBySide(() -> locks).postProcessAfterInitialization(former, "lockProvider");
 
         SimpleLock lock = sideBySide.lock(job()).orElseThrow();
 

@@ -165,8 +165,8 @@ class StoresTests {
             });
 
             awaitWithTimeout()
-                    .untilAsserted(
-                            () -> assertThat(log).containsExactlyInAnyOrder("charge 17", "changed to paid", "committed true"));
+                    .untilAsserted(() -> assertThat(log)
+                            .containsExactlyInAnyOrder("charge 17", "changed to paid", "committed true"));
         }
     }
 

@@ -133,7 +133,8 @@ class TransactionsTests {
                 spring.of("17", Operation.of("ship", context -> "")).transactions();
 
         transaction.executeWithoutResult(status -> {
-            transactions.join(committed -> log.add("joined " + committed + ", spare connection " + transactions.hasRoom()));
+            transactions.join(
+                    committed -> log.add("joined " + committed + ", spare connection " + transactions.hasRoom()));
             transactions.afterCompletion(committed -> log.add("completed " + committed));
             transactions.leaveEnded().run();
         });

@@ -37,7 +37,11 @@ record BoxOfficeApi(RestTestClient http) {
 
     /** The id of a seat of this evening's show, by its zero-based position. */
     long eveningSeatId(int seatIndex) {
-        return get("/api/shows/evening").path("seats").path(seatIndex).path("id").asLong();
+        return get("/api/shows/evening")
+                .path("seats")
+                .path(seatIndex)
+                .path("id")
+                .asLong();
     }
 
     /** The number of acquisitions of the seat lock. */

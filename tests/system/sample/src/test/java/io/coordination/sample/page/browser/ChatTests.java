@@ -77,8 +77,8 @@ class ChatTests {
     @AfterEach
     void closeWindows() {
         browser.executeScript("return Promise.all(windows.map((each) => each.deactivate()))");
-        RUNNING.forEach(
-                instance -> eventually().until(() -> instance.getBean(SimpUserRegistry.class).getUserCount() == 0));
+        RUNNING.forEach(instance -> eventually()
+                .until(() -> instance.getBean(SimpUserRegistry.class).getUserCount() == 0));
         // Discard the errors of connections that this test broke, so that they do not fail the next test
         browser.get("about:blank");
         new BrowserLog(browser).drainErrors();
@@ -104,10 +104,12 @@ class ChatTests {
                   return client;
                 });
                 """, "ws://127.0.0.1:" + proxy.port() + "/stomp", destination, headers);
-        RUNNING.forEach(instance -> eventually().until(() -> instance.getBean(SimpUserRegistry.class)
-                        .findSubscriptions(subscription -> subscription.getDestination().equals("/topic/marks"))
-                        .size()
-                == 3));
+        RUNNING.forEach(instance -> eventually()
+                .until(() -> instance.getBean(SimpUserRegistry.class)
+                                .findSubscriptions(subscription ->
+                                        subscription.getDestination().equals("/topic/marks"))
+                                .size()
+                        == 3));
         awaitDelivery();
     }
 

@@ -105,7 +105,8 @@ final class Page {
      * move it.
      */
     void whenUsable(String css, Runnable action) {
-        eventually().alias(css + " can be used")
+        eventually()
+                .alias(css + " can be used")
                 .until(() -> this.<Boolean>run("freeze.js", "return freezeIfUsable(arguments[0])", css));
         try {
             action.run();
