@@ -80,7 +80,7 @@ internal class CoroutineAdvice(
             try {
                 CoroutineLease.acquire(lock.locks().get(), lock.locksOf(call), context)
             } catch (refused: LockNotAcquiredException) {
-                if (lock.skips(refused, call)) {
+                if (lock.shouldSkip(refused, call)) {
                     return lock.result().skipped()
                 }
                 lock.proceedOrThrow(refused)
