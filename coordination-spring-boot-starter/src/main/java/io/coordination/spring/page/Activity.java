@@ -1,5 +1,7 @@
 package io.coordination.spring.page;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,10 +79,33 @@ record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
         }
     }
 
-    /** One point of the charts. */
+    /** One point of the charts. Its JSON is an array of integers, as one view of 50 instances parses 3,000 steps. */
     record Step(double locksPerSecond, Counts counts, Gauges peak) {
 
         static final Step EMPTY = new Step(0, Counts.ZERO, Gauges.ZERO);
+
+        /** The rate is in thousandths, and a stored backlog of -1 stands for null. */
+        @JsonValue
+        long[] toJson() {
+            return new long[] {
+                Math.round(locksPerSecond * 1_000),
+                counts.acquisitions,
+                counts.waitMicros,
+                counts.failures,
+                peak.waiters,
+                peak.queued,
+                peak.backlog,
+                peak.storedBacklog == null ? -1 : peak.storedBacklog
+            };
+        }
+
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        static Step fromJson(long[] values) {
+            return new Step(
+                    values[0] / 1_000.0,
+                    new Counts(values[1], values[2], values[3]),
+                    new Gauges(values[4], values[5], values[6], values[7] < 0 ? null : values[7]));
+        }
 
         /** Adds another instance. */
         Step plus(Step other) {

@@ -3,10 +3,12 @@ package io.coordination.spring.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.coordination.causal.PayloadCodec;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.LockNotAcquiredException.Reason;
 import io.coordination.lock.Permit;
 import io.coordination.lock.Resource;
+import io.coordination.spring.message.JsonLibrary;
 import io.coordination.spring.page.Activity.Contention;
 import io.coordination.spring.page.Activity.Counts;
 import io.coordination.spring.page.Activity.Gauges;
@@ -20,6 +22,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ActivityTests {
 
@@ -114,6 +118,16 @@ class ActivityTests {
         assertThat(section.contendedLocks(new PageSettings(false, true, Duration.ZERO)))
                 .containsExactly(
                         new ContendedLock("report", 2, 0, 6, 3), new ContendedLock("seat (hidden)", 2, 0, 4, 2));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JACKSON_2", "JACKSON_3"})
+    void stepsSurviveTheirCompactJson(JsonLibrary library) throws Exception {
+        List<Step> steps = List.of(new Step(0.125, new Counts(1, 2, 3), new Gauges(4, 5, 6, 7L)), Step.EMPTY);
+        Activity activity = new Activity(steps, Gauges.ZERO, List.of());
+        PayloadCodec codec = library.internalCodec();
+
+        assertThat(codec.read(codec.write(activity), Activity.class)).isEqualTo(activity);
     }
 
     private void waitFor(Resource resource, int millis) {
