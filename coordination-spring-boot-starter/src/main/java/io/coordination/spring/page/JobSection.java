@@ -34,7 +34,7 @@ final class JobSection {
     /** The row of a job in the report of one group. */
     private record Reported(JobRow job, boolean isStale, List<Snapshot> snapshots) {
 
-        static final Comparator<Reported> MAX_RELEVANT_FIRST =
+        static final Comparator<Reported> MOST_RELEVANT_FIRST =
                 Comparator.comparing(Reported::isStale).thenComparing(Reported::job, JobRow.PROBLEMS_FIRST);
     }
 
@@ -59,7 +59,7 @@ final class JobSection {
     }
 
     private static Row row(List<Reported> all) {
-        JobRow job = all.stream().min(Reported.MAX_RELEVANT_FIRST).orElseThrow().job();
+        JobRow job = all.stream().min(Reported.MOST_RELEVANT_FIRST).orElseThrow().job();
         List<Snapshot> owners =
                 all.stream().flatMap(each -> each.snapshots().stream()).toList();
         return new Row(
