@@ -49,7 +49,7 @@ class PeerSettingsTests {
                 .contains("coordination.node-id", "[box-a, box-b, box-c]", "coordination.peers.role=worker")
                 .contains("coordination.peers.members[box-a]", "http://a:8090", "ws://host:port")
                 .contains("coordination.peers.members[box-b]", "coordination.peers.members[box-c]")
-                .contains("coordination.peers.port", "0 to 65535")
+                .contains("coordination.peers.port", "between 0 and 65535")
                 .contains("coordination.peers.secret", "openssl rand")
                 .contains("coordination.peers.grant", "coordination.peers.max-clock-difference");
     }

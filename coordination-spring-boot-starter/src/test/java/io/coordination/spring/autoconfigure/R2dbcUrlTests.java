@@ -32,12 +32,12 @@ class R2dbcUrlTests {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            driver=postgresql sslMode=tunnel                 | no translation: sslMode.
-            driver=postgresql sslCert=a.pem sslKey=a.key     | no translation: sslCert, sslKey.
-            driver=postgresql ssl=true sslRootCert=in-a-jar  | no translation: sslRootCert.
-            driver=postgresql protocol=failover              | no translation: protocol.
-            driver=mysql sslCa=ca.pem                        | no translation: sslCa.
-            driver=mariadb schema=books                      | no translation: schema.
+            driver=postgresql sslMode=tunnel                 | cannot be translated: sslMode.
+            driver=postgresql sslCert=a.pem sslKey=a.key     | cannot be translated: sslCert, sslKey.
+            driver=postgresql ssl=true sslRootCert=in-a-jar  | cannot be translated: sslRootCert.
+            driver=postgresql protocol=failover              | cannot be translated: protocol.
+            driver=mysql sslCa=ca.pem                        | cannot be translated: sslCa.
+            driver=mariadb schema=books                      | cannot be translated: schema.
             driver=oracle                                    | "oracle" is unknown
             """)
     void unsupportedOptionsAreRejected(String options, String reason) {
@@ -50,7 +50,7 @@ class R2dbcUrlTests {
         Map<String, Object> options = parse("driver=postgresql");
         options.put("password", (Supplier<String>) () -> "secret");
 
-        assertThatThrownBy(() -> R2dbcUrl.translate(options)).hasMessageContaining("no translation: password.");
+        assertThatThrownBy(() -> R2dbcUrl.translate(options)).hasMessageContaining("cannot be translated: password.");
     }
 
     private static Map<String, Object> parse(String text) {

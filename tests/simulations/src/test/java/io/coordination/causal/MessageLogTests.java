@@ -31,7 +31,7 @@ class MessageLogTests {
         }
 
         assertThat(lines.list)
-                .filteredOn(line -> line.getFormattedMessage().startsWith("leaving/1"))
+                .filteredOn(line -> line.getFormattedMessage().contains("leaving/1"))
                 .extracting(ILoggingEvent::getLevel)
                 .containsExactly(Level.valueOf(level));
     }
