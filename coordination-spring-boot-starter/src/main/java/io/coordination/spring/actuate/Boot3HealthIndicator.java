@@ -11,8 +11,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * The counterpart of {@link CoordinationHealthIndicator} for Spring Boot 3. The health types of both generations come in one Maven artifact, so the
- * compiler can see only those of 4. This class reaches those of 3 by reflection.
+ * The counterpart of {@link CoordinationHealthIndicator} for Spring Boot 3. The health types of both generations come
+ * in one Maven artifact, so only the Spring Boot 4 types are available at compile time. This class uses the Spring Boot
+ * 3 types through reflection.
  */
 public final class Boot3HealthIndicator implements InvocationHandler {
 
