@@ -17,12 +17,12 @@ import org.springframework.util.ClassUtils;
  */
 public final class Boot3HealthIndicator implements InvocationHandler {
 
-    /** The interface that the indicator implements. */
+    /** The name of the interface that the indicator implements. */
     public static final String TYPE = "org.springframework.boot.actuate.health.HealthIndicator";
 
     private static final String BUILDER = "org.springframework.boot.actuate.health.Health$Builder";
 
-    /** The types whose methods are called by reflection. */
+    /** The names of the types whose methods are called through reflection. */
     public static final List<String> REFLECTED = List.of(TYPE, BUILDER);
 
     private static final Logger log = LoggerFactory.getLogger(Boot3HealthIndicator.class);

@@ -3,7 +3,7 @@ package io.coordination.spring.actuate;
 import io.coordination.connection.ConnectionStatus;
 import java.time.Duration;
 
-/** A connection of an instance, in {@link CoordinationReport}. */
+/** A connection of an instance, as listed in {@link CoordinationReport}. */
 public record ConnectionRow(
         String process,
         String name,

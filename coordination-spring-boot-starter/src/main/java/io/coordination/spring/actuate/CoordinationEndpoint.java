@@ -17,7 +17,10 @@ import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
-/** Shows locks, operations, messages, states, elections and jobs of this instance, and the durable listeners and operations of the application. Read-only. */
+/**
+ * A read-only endpoint that shows the locks, operations, messages, states, elections and jobs of this instance, and the
+ * durable listeners and durable operations of the application.
+ */
 @Endpoint(id = "coordination", defaultAccess = Access.READ_ONLY)
 public final class CoordinationEndpoint {
 
@@ -36,7 +39,7 @@ public final class CoordinationEndpoint {
     private final @Nullable JournalView journal;
     private final @Nullable JobsView jobs;
 
-    /** An endpoint without durable listeners, durable operations and jobs. */
+    /** Creates an endpoint that does not report durable listeners, durable operations or jobs. */
     public CoordinationEndpoint(
             CoordinationNode node,
             DistributedLockManager locks,
@@ -75,8 +78,10 @@ public final class CoordinationEndpoint {
     }
 
     /**
-     * @param name only locks, operations, topics, subscribers, groups, states, connections and jobs of this name; null for all
-     * @param limit the maximum number of rows of each kind, 1 to {@value #MAX_LIMIT}; null for {@value #DEFAULT_LIMIT}
+     * @param name restricts the report to locks, operations, topics, subscribers, groups, states, connections and jobs
+     *     with this name; null for all
+     * @param limit the maximum number of rows of each kind, from 1 to {@value #MAX_LIMIT}; null for
+     *     {@value #DEFAULT_LIMIT}
      */
     @ReadOperation
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
@@ -106,11 +111,11 @@ public final class CoordinationEndpoint {
                 jobs == null ? null : jobs.report(name, maximum));
     }
 
-    /** Checks the parameter {@code limit} of a request. */
+    /** Validates the {@code limit} parameter of a request and returns the maximum number of rows. */
     static int rows(@Nullable Integer limit) {
         int maximum = limit == null ? DEFAULT_LIMIT : limit;
         if (maximum < 1 || maximum > MAX_LIMIT) {
-            String reason = "limit must be from 1 to " + MAX_LIMIT + ", but was " + maximum + ".";
+            String reason = "The limit must be between 1 and " + MAX_LIMIT + ", but was " + maximum + ".";
             throw new InvalidEndpointRequestException(reason, reason);
         }
         return maximum;

@@ -9,9 +9,10 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Reports {@code DOWN} if no lock can be acquired: a majority of the voters is unreachable, or the database or Redis does not answer. Reports
- * {@code OUT_OF_SERVICE} while this instance does not vote yet, and while abandoned operations block all others. Problems with messages, elections and
- * unreachable instances do not change the status. The detail {@code problems} explains each problem.
+ * Reports {@code DOWN} if no lock can be acquired because a majority of the voters is unreachable, or the database or
+ * Redis does not respond. Reports {@code OUT_OF_SERVICE} while this instance is not yet voting, and while abandoned
+ * operations block all others. Problems with messages, elections and unreachable instances do not change the status.
+ * The {@code problems} detail explains each problem.
  */
 public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
 

@@ -1,8 +1,8 @@
 package io.coordination.spring.actuate;
 
 /**
- * This instance, as Actuator shows it.
+ * Describes this instance for Actuator.
  *
- * @param scope which instances share the locks
+ * @param scope describes which instances share the locks
  */
 public record CoordinationNode(String id, String store, String scope) {}

@@ -12,24 +12,25 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response of the endpoint. Its JSON is API: fields are added, but never removed or renamed. A process is written as its node id and incarnation. Tokens, terms
- * and election numbers are strings, as JavaScript numbers lack the precision. The key of a lock is empty if it has none. A failure is a class and a message,
- * shortened.
+ * The response of the endpoint. Its JSON is public API: fields may be added, but are never removed or renamed. A
+ * process is written as its node id and incarnation. Tokens, terms and election numbers are strings, because JavaScript
+ * numbers lack the precision. The key of a lock without a key is empty. A failure is written as the exception class and
+ * message, truncated if necessary.
  *
- * @param scope which instances share the locks
- * @param totals over all locks, even if the limit omits rows
- * @param waiting locks that this instance waits for and does not hold
- * @param history ended leases, latest first
+ * @param scope describes which instances share the locks
+ * @param totals the counts over all locks, including rows that the limit omits
+ * @param waiting the locks that this instance is waiting for and does not hold
+ * @param history the leases that have ended, newest first
  * @param peers absent if no other instances are listed
- * @param operations absent without an executor, or with several
- * @param messages absent without a synchronizer, or with several
- * @param states of the state managers that are beans
- * @param connections of all instances, those of this one first
- * @param elections absent without a coordinator, or with several
- * @param permits locks with several permits that this instance holds or waits for; absent if there is none
- * @param durable the listeners of durable topics in the whole application; absent without a durable topic
+ * @param operations absent unless there is exactly one executor
+ * @param messages absent unless there is exactly one synchronizer
+ * @param states the states of the state manager beans
+ * @param connections the connections of all instances, starting with those of this instance
+ * @param elections absent unless there is exactly one coordinator
+ * @param permits the locks with several permits that this instance holds or is waiting for; absent if there are none
+ * @param durable the listeners of durable topics in the whole application; absent if there is no durable topic
  * @param durableOperations absent until a durable operation is registered
- * @param scheduledJobs absent if this instance has none
+ * @param scheduledJobs absent if this instance has no jobs
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CoordinationReport(
@@ -51,7 +52,7 @@ public record CoordinationReport(
         @Nullable JournalReport durableOperations,
         @Nullable JobsReport scheduledJobs) {
 
-    /** A report without permits, durable listeners, durable operations and jobs. */
+    /** Creates a report without permits, durable listeners, durable operations or jobs. */
     public CoordinationReport(
             String node,
             String scope,
@@ -89,8 +90,8 @@ public record CoordinationReport(
     /**
      * Counts over all locks of this instance.
      *
-     * @param atRisk leases held now whose last renewal failed
-     * @param ended since the start, lost leases included
+     * @param atRisk the number of currently held leases whose last renewal failed
+     * @param ended the number of leases that have ended since startup, including lost leases
      */
     public record Totals(int held, int waiting, int atRisk, long ended, long lost) {}
 
@@ -103,9 +104,9 @@ public record CoordinationReport(
     }
 
     /**
-     * A lease held now.
+     * A currently held lease.
      *
-     * @param remaining until it expires, unless it is renewed
+     * @param remaining the time until the lease expires unless it is renewed
      */
     public record HeldRow(
             String name,
@@ -150,8 +151,8 @@ public record CoordinationReport(
     /**
      * A lock with several permits. Each held permit also has a {@link HeldRow}.
      *
-     * @param permits of all instances together
-     * @param held by this instance
+     * @param permits the number of permits shared by all instances
+     * @param held the number of permits held by this instance
      */
     public record PermitsRow(String name, String key, int permits, int held, int waiting) {
 
@@ -162,9 +163,9 @@ public record CoordinationReport(
     }
 
     /**
-     * A lease that ended.
+     * A lease that has ended.
      *
-     * @param end {@code released}, or why it was lost
+     * @param end {@code released}, or the reason why the lease was lost
      */
     public record EndedRow(
             String name,

@@ -12,12 +12,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Calls the database for operators. A caller waits for 8 s at most, and the call then continues in the background. If the call fails or times out,
- * {@code fallback} builds the result from the reason. Safe for any thread.
+ * Calls the database on behalf of operators. A caller waits for at most 8 s, after which the call continues in the
+ * background. If the call fails or times out, {@code fallback} builds the result from the reason. Thread-safe.
  */
 final class DatabaseCalls {
 
-    /** Shorter than the page's timeout for an action. */
+    /** Must be shorter than the page's action timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     private final boolean hideData;
@@ -33,7 +33,7 @@ final class DatabaseCalls {
         return withTimeout(query, fallback, ReportText.timedOut("database", TIMEOUT));
     }
 
-    /** The action must log its outcome. */
+    /** Runs an action that changes data. The action must log its own outcome, because it may outlast the timeout. */
     <T> T change(Supplier<T> action, Function<String, T> fallback) {
         return withTimeout(action, fallback, "The action is still running. Its outcome will be logged.");
     }

@@ -20,8 +20,9 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Lets an operator redeliver dead letters to their subscriber. Any instance lists, redelivers and discards the stored dead letters of durable topics.
- * Other dead letters are only in the memory of the instance that failed. Each action is logged and published as an audit event of type {@value #AUDIT_TYPE} or
+ * Lets an operator redeliver dead letters to their subscriber. Any instance can list, redeliver and discard the stored
+ * dead letters of durable topics. Other dead letters exist only in the memory of the instance on which the subscriber
+ * failed. Each action is logged and published as an audit event of type {@value #AUDIT_TYPE} or
  * {@code DEAD_LETTERS_DISCARDED}.
  */
 @Endpoint(id = "deadletters", defaultAccess = Access.NONE)
@@ -38,12 +39,12 @@ public final class DeadLettersEndpoint {
     private final ApplicationEventPublisher events;
     private final @Nullable DurableActions stored;
 
-    /** An endpoint that neither lists nor discards dead letters. */
+    /** Creates an endpoint that can neither list nor discard dead letters. */
     public DeadLettersEndpoint(KeptDeadLetters letters, ApplicationEventPublisher events) {
         this(letters, events, null);
     }
 
-    /** @param stored null without a durable topic */
+    /** @param stored the actions on stored dead letters; null if there is no durable topic */
     public DeadLettersEndpoint(
             KeptDeadLetters letters, ApplicationEventPublisher events, @Nullable DurableActions stored) {
         this.stored = stored;
@@ -51,17 +52,17 @@ public final class DeadLettersEndpoint {
         this.events = events;
     }
 
-    /** The result of the action. */
+    /** The result of redelivering dead letters. */
     public record GivenAgain(int given, String outcome) {}
 
-    /** The result of the action. */
+    /** The result of discarding dead letters. */
     public record Discarded(int discarded, String outcome) {}
 
     /**
      * Lists the stored dead letters.
      *
-     * @param subscriber null for all
-     * @param limit 1 to 1,000; null for 100
+     * @param subscriber the name of a subscriber; null for all subscribers
+     * @param limit the maximum number of rows, from 1 to 1,000; null for 100
      */
     @ReadOperation
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
@@ -73,10 +74,11 @@ public final class DeadLettersEndpoint {
     }
 
     /**
-     * Deletes stored dead letters. A request must ask for all of them explicitly, so that a mistyped parameter deletes none.
+     * Deletes stored dead letters. Deleting all of them must be requested explicitly, so that a mistyped parameter
+     * deletes nothing.
      *
-     * @param id of a stored dead letter
-     * @param all true instead of an id, for all dead letters of the subscriber
+     * @param id the id of a stored dead letter
+     * @param all true to delete all dead letters of the subscriber, in which case the id must be omitted
      */
     @DeleteOperation
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
@@ -95,8 +97,9 @@ public final class DeadLettersEndpoint {
     }
 
     /**
-     * @param message the id of a message, or of a stored dead letter; null for all dead letters of the subscriber
-     * @return how many dead letters were redelivered. The section "messages" of the coordination endpoint shows whether they are handled.
+     * @param message the id of a message or of a stored dead letter; null for all dead letters of the subscriber
+     * @return the number of redelivered dead letters. The "messages" section of the coordination endpoint shows whether
+     *     they have been handled.
      */
     @WriteOperation
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
 /**
- * Finds the current problems of this instance, for both the health indicator and the page. It reads only memory, so it also works while the store is
- * unavailable. Safe for any thread.
+ * Finds the current problems of this instance, for both the health indicator and the page. It reads only in-memory
+ * state, so it also works while the store is unavailable. Thread-safe.
  *
- * @param leaderTimeout how long a group may be without a leader
+ * @param leaderTimeout how long a group may have no leader before this is reported as a problem
  */
 public record Diagnosis(
         CoordinationNode node,
@@ -30,7 +30,7 @@ public record Diagnosis(
         @Nullable PermitLimits permits,
         Duration leaderTimeout) {
 
-    /** The health status that a problem causes, from the mildest to the worst. */
+    /** The health status that a problem causes, from least to most severe. */
     public enum Status {
         UP,
         OUT_OF_SERVICE,
@@ -38,10 +38,10 @@ public record Diagnosis(
     }
 
     /**
-     * A problem, and what an operator can do about it.
+     * A problem and its remedy.
      *
-     * @param id equal on all instances that find the same problem
-     * @param cause an error text, which may contain data of the application
+     * @param id the same on all instances that detect the same problem
+     * @param cause an error message, which may contain application data
      */
     public record Finding(
             String id,
@@ -55,7 +55,7 @@ public record Diagnosis(
         }
     }
 
-    /** {@return a diagnosis of the parts that the application has} */
+    /** {@return a diagnosis of the components that are present in the application} */
     public static Diagnosis of(BeanFactory beans, Duration leaderTimeout) {
         return new Diagnosis(
                 beans.getBean(CoordinationNode.class),
@@ -75,9 +75,9 @@ public record Diagnosis(
     }
 
     /**
-     * {@return the problems, those that affect locks first}
+     * {@return the problems, starting with those that affect locks}
      *
-     * @param totals of the locks of this instance, which the caller has already listed
+     * @param totals the lock counts of this instance, which the caller has already computed
      */
     public List<Finding> findings(LockTotals totals) {
         return Stream.of(
@@ -200,7 +200,10 @@ public record Diagnosis(
                                 + " has the exception. If the last attempt fails, the message becomes a dead letter."));
     }
 
-    /** The status stays up. All instances report one that is cut off, so a probe would otherwise restart or drain them all. */
+    /**
+     * The status stays {@code UP}: every instance reports an unreachable instance, so a probe would otherwise restart
+     * or drain all of them.
+     */
     private Stream<Finding> unreachableInstances() {
         return Stream.ofNullable(peers)
                 .flatMap(status -> status.unreachable().stream())

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Runs operator actions on durable listeners. A caller waits for 8 s at most, and the action then continues in the background.
- * Each change is logged and audited when it has ended. A failure of the database becomes the outcome. Safe for any thread.
+ * Runs operator actions on durable listeners. A caller waits for at most 8 s, after which the action continues in the
+ * background. Each change is logged and audited when it completes. A database failure is reported as the outcome.
+ * Thread-safe.
  */
 public final class DurableActions {
 
@@ -36,7 +37,7 @@ public final class DurableActions {
     private final boolean hideData;
     private final DatabaseCalls calls;
 
-    /** @param hideData whether payloads and the messages of exceptions are left out */
+    /** @param hideData whether to omit payloads and exception messages */
     public DurableActions(DurableListeners listeners, ApplicationEventPublisher events, boolean hideData) {
         this.listeners = listeners;
         this.events = events;
@@ -47,21 +48,21 @@ public final class DurableActions {
     /**
      * The result of an action.
      *
-     * @param count how many dead letters or listeners it has changed so far
+     * @param count the number of dead letters or listeners that the action has changed so far
      */
     public record Result(int count, String outcome) {}
 
     /**
-     * Stored dead letters, or the reason why they cannot be listed.
+     * The stored dead letters, or the reason why they cannot be listed.
      *
-     * @param deadLetters the oldest first; absent if there is a problem
+     * @param deadLetters the dead letters, oldest first; absent if there is a problem
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record StoredLetters(
             @Nullable List<StoredLetterRow> deadLetters,
             @Nullable String problem) {}
 
-    /** @param listener null for all */
+    /** @param listener the name of a listener; null for all listeners */
     StoredLetters list(@Nullable String listener, int maximum) {
         return calls.read(
                 () -> new StoredLetters(
@@ -72,21 +73,21 @@ public final class DurableActions {
                 problem -> new StoredLetters(null, problem));
     }
 
-    /** @param id of a dead letter or of its message; null for all dead letters of the listener */
+    /** @param id the id of a dead letter or of its message; null for all dead letters of the listener */
     public Result redeliver(String listener, @Nullable String id, Operator operator) {
         LetterAction action = new LetterAction(listener, id, listeners::redeliver, "redelivered");
         String outcome = action.run(operator, REDELIVER_AUDIT_TYPE, "given");
         return new Result(action.count.get(), outcome);
     }
 
-    /** @param id of a dead letter or of its message; null for all dead letters of the listener */
+    /** @param id the id of a dead letter or of its message; null for all dead letters of the listener */
     public Result discard(String listener, @Nullable String id, Operator operator) {
         LetterAction action = new LetterAction(listener, id, listeners::discard, "discarded");
         String outcome = action.run(operator, DISCARD_AUDIT_TYPE, "discarded");
         return new Result(action.count.get(), outcome);
     }
 
-    /** Refuses while a running instance has the listener. */
+    /** Retires a listener. The request is refused while a running instance has the listener. */
     public Result retire(String topic, String listener, Operator operator) {
         return calls.change(() -> retireNow(topic, listener, operator), problem -> new Result(0, problem));
     }
@@ -114,7 +115,7 @@ public final class DurableActions {
         private final AtomicInteger count = new AtomicInteger();
         private @Nullable String problem;
 
-        /** @param change takes the id of a dead letter, and returns false if that is gone */
+        /** @param change receives the id of a dead letter, and returns false if that dead letter no longer exists */
         LetterAction(String listener, @Nullable String id, Predicate<String> change, String verb) {
             this.listener = listener;
             this.id = id;
@@ -122,7 +123,7 @@ public final class DurableActions {
             this.verb = verb;
         }
 
-        /** Returns the outcome. */
+        /** Runs the action and returns its outcome. */
         String run(Operator operator, String auditType, String countName) {
             return calls.change(() -> runNow(operator, auditType, countName), Function.identity());
         }
@@ -155,7 +156,10 @@ public final class DurableActions {
             return outcome;
         }
 
-        /** Takes only as many as are stored now, because a redelivered message may become a dead letter again at once. */
+        /**
+         * Processes only as many dead letters as are currently stored, because a redelivered message may immediately
+         * become a dead letter again.
+         */
         private void changeAll() {
             Map<String, Long> remainingByTopic = new HashMap<>();
             for (ListenerBacklog backlog : listeners.backlogs()) {
@@ -169,7 +173,7 @@ public final class DurableActions {
                 before = count.get();
                 batch = listeners.deadLetters(listener, MAX_LETTERS);
                 for (StoredDeadLetter letter : batch) {
-                    // A retired listener has no count, and gets no new dead letters
+                    // A retired listener has no count, but it cannot receive new dead letters either
                     Long remaining = remainingByTopic.computeIfPresent(letter.topic(), (topic, left) -> left - 1);
                     if (remaining == null || remaining >= 0) {
                         change(letter);

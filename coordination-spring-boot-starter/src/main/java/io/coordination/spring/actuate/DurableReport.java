@@ -10,11 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The listeners of durable topics in the whole application, in {@link CoordinationReport}.
+ * The section of {@link CoordinationReport} on the listeners of durable topics in the whole application.
  *
- * @param deadLetters the oldest stored dead letters of each listener, the oldest first
- * @param readAt when the database returned the lists; absent if it never has, so that the lists are empty
- * @param problem why the lists are not current; absent if they are
+ * @param deadLetters the oldest stored dead letters of each listener, oldest first
+ * @param readAt when the lists were read from the database; absent if no read has succeeded yet, in which case the
+ *     lists are empty
+ * @param problem the reason why the lists are stale; absent if they are current
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DurableReport(
@@ -26,7 +27,7 @@ public record DurableReport(
     /**
      * The backlog of a registered listener.
      *
-     * @param listener empty for the messages of a topic that has no listener
+     * @param listener the name of the listener; empty for the messages of a topic that has no listener
      * @param oldest the age of the oldest message; zero if there is none
      * @param instances the node ids of the running instances that have the listener
      */
@@ -54,11 +55,11 @@ public record DurableReport(
     /**
      * A stored dead letter.
      *
-     * @param id of the dead letter; a message that failed on several instances has one for each
+     * @param id the id of the dead letter; a message that failed on several instances has one dead letter per instance
      * @param node the instance on which the last attempt failed
-     * @param attempts 0 if the payload or its key could not be read
-     * @param failure only the class of the exception if data is hidden
-     * @param payload absent if data is hidden, and in the endpoint {@code coordination}
+     * @param attempts the number of attempts; 0 if the payload or its key could not be read
+     * @param failure the exception, reduced to its class if data is hidden
+     * @param payload absent if data is hidden, and always absent in the {@code coordination} endpoint
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record StoredLetterRow(

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the listeners of durable topics. Safe for any thread. */
+/** Reports the listeners of durable topics. Thread-safe. */
 public final class DurableView {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
@@ -27,21 +27,21 @@ public final class DurableView {
 
     private record Rows(List<ListenerRow> listeners, List<StoredLetterRow> letters) {}
 
-    /** @param hideData whether payloads and the messages of exceptions are left out */
+    /** @param hideData whether to omit payloads and exception messages */
     public DurableView(DurableListeners listeners, TimeSource time, boolean hideData) {
         this.listeners = listeners;
         this.hideData = hideData;
         this.rows = new SharedQuery<>("database", this::query, new Rows(List.of(), List.of()), time, hideData, log);
     }
 
-    /** {@return all listeners, and their oldest dead letters} Blocks for 2 s at most. */
+    /** {@return all listeners and their oldest dead letters} Blocks for at most 2 s. */
     public DurableReport report() {
         SharedQuery.Reading<Rows> reading = rows.read();
         return new DurableReport(
                 reading.value().listeners(), reading.value().letters(), reading.readAt(), reading.problem());
     }
 
-    /** @param name of a topic or listener; null for all */
+    /** @param name the name of a topic or listener; null for all */
     DurableReport report(@Nullable String name, int maximum) {
         DurableReport all = report();
         return new DurableReport(
@@ -58,13 +58,16 @@ public final class DurableView {
                 all.problem());
     }
 
-    /** Reads the dead letters by listener, so that many of one listener do not hide those of another. */
+    /**
+     * Reads the dead letters separately for each listener, so that a listener with many of them does not crowd out the
+     * others.
+     */
     private Rows query() {
         List<ListenerRow> backlogs =
                 listeners.backlogs().stream().map(ListenerRow::of).toList();
         Stream<String> registered =
                 backlogs.stream().filter(row -> row.deadLetters() > 0).map(ListenerRow::listener);
-        // A retired listener has no backlog, so only its dead letters name it
+        // A retired listener has no backlog, so it can only be found through its dead letters
         Stream<String> ofOldestLetters = listeners.deadLetters(null, LETTERS_SEARCHED_FOR_RETIRED).stream()
                 .map(StoredDeadLetter::listener);
         List<StoredLetterRow> letters = Stream.concat(ofOldestLetters, registered)

@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader of a group and its last election, in {@link CoordinationReport}.
+ * The leader of a group and its last election, as listed in {@link CoordinationReport}.
  *
- * @param leader absent if there is none
+ * @param leader absent if the group has no leader
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ElectionRow(
@@ -29,15 +29,15 @@ public record ElectionRow(
     /**
      * The result of an election.
      *
-     * @param candidates the instances that responded in time, the winner first
+     * @param candidates the instances that responded in time, starting with the winner
      */
     public record Last(String number, String decidedBy, String winner, String reason, List<CandidateRow> candidates) {}
 
     /**
-     * A candidate of an election.
+     * A candidate in an election.
      *
-     * @param knowledge the number of messages that it had received
-     * @param load of its machine in percent; -1 if not known
+     * @param knowledge the number of messages that the candidate had received
+     * @param load the load of the candidate's machine in percent; -1 if unknown
      */
     public record CandidateRow(
             String process,

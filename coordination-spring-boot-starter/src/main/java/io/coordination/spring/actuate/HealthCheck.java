@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a {@link Diagnosis} into a health status with details. It uses no type of Spring Boot, as those differ between 3 and 4. */
+/**
+ * Converts a {@link Diagnosis} into a health status with details. It uses no Spring Boot types, because they differ
+ * between Spring Boot 3 and 4.
+ */
 final class HealthCheck {
 
     static final String FAILED = "The coordination health check failed";
@@ -26,7 +29,7 @@ final class HealthCheck {
     private static final Resource PROBE = Resource.named("coordination-health");
     private static final int MAX_FINDINGS_PER_REMEDY = 3;
 
-    /** @param status the code of one of Spring Boot's statuses */
+    /** @param status the code of a Spring Boot health status */
     record Result(String status, Map<String, Object> details) {}
 
     private final Diagnosis diagnosis;
@@ -45,7 +48,7 @@ final class HealthCheck {
         details.put("waiting", totals.waiting());
         details.put("atRisk", totals.atRisk());
         List<String> problems = new ArrayList<>();
-        // This call can be the first one that fails, so it comes before the diagnosis
+        // This call may be the first to detect a store failure, so it must precede the diagnosis
         checkStoreSettings(diagnosis.store(), problems);
         List<Finding> findings = diagnosis.findings(totals);
         problems.addAll(describe(findings));
@@ -64,7 +67,7 @@ final class HealthCheck {
         return new Result(worst.name(), details);
     }
 
-    /** Findings with the same remedy share one text. */
+    /** Combines findings with the same remedy into one message. */
     private static List<String> describe(List<Finding> findings) {
         Map<String, List<Finding>> byRemedy = findings.stream()
                 .collect(Collectors.groupingBy(Finding::remedy, LinkedHashMap::new, Collectors.toList()));
@@ -76,7 +79,7 @@ final class HealthCheck {
                 .toList();
     }
 
-    /** Queries the store, which the diagnosis must not do. */
+    /** Queries the store. This check is not part of {@link Diagnosis}, which must read only in-memory state. */
     private static void checkStoreSettings(@Nullable ThreadedLeaseStore store, List<String> problems) {
         String warning = store == null ? null : store.warning();
         if (warning != null) {
@@ -88,7 +91,7 @@ final class HealthCheck {
         Throwable problem = store == null ? null : store.problem();
         if (problem != null) {
             details.put("storeProblem", problem.toString());
-            // Without this call, an idle instance would not notice that the store answers again
+            // Without this probe, an idle instance would not notice that the store is available again
             var unused = diagnosis
                     .locks()
                     .acquireAsync(PROBE, LockOptions.defaults().withWaitAtMost(Duration.ZERO))
@@ -96,7 +99,7 @@ final class HealthCheck {
         }
     }
 
-    /** Failed rollbacks are a total that never returns to zero, so they are not a finding. */
+    /** Failed rollbacks are not reported as a finding, because their count never returns to zero. */
     private static void addOperations(
             @Nullable OperationsView operations, Map<String, Object> details, List<String> problems) {
         if (operations == null) {

@@ -9,8 +9,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks each {@code Instant} and {@code Duration} in the response of an endpoint. Jackson 3 writes them as ISO text. By default, Jackson 2 writes a number, or fails if it
- * lacks the module for {@code java.time}.
+ * Serializes an {@code Instant} or {@code Duration} as ISO text, and must be present on each such value in an endpoint
+ * response. Jackson 3 does this by default, whereas Jackson 2 writes a number, or fails if the {@code java.time} module
+ * is missing.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

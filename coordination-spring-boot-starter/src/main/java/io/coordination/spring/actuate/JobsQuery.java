@@ -14,14 +14,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads all jobs from the store. A history has up to 5 KB, so it is cached until the status of its job changes. One call at a time, on any thread.
+ * Reads all jobs from the store. A history can be up to 5 KB, so it is cached until the status of its job changes. May
+ * be called from any thread, but not concurrently.
  */
 final class JobsQuery {
 
-    /** A skipped run may leave the status as it was. So each call also refreshes this many of the oldest cached histories. */
+    /**
+     * A skipped run may leave the status unchanged, so each call also refreshes this many of the oldest cached
+     * histories.
+     */
     private static final int REREAD = 16;
 
-    /** @param readIn the number of the call that has read the history */
+    /** @param readIn the sequence number of the call that read the history */
     record Job(JobStatus status, List<RunRow> history, long readIn) {}
 
     private final ScheduledJobs jobs;
@@ -32,7 +36,7 @@ final class JobsQuery {
         this.jobs = jobs;
     }
 
-    /** Returns the jobs by name. Blocks, and throws if the store does not answer. */
+    /** Returns the jobs by name. Blocks, and throws an exception if the store does not respond. */
     Map<String, Job> read() {
         List<JobStatus> statuses = jobs.statuses();
         Map<String, List<JobRun>> histories = jobs.histories(toRead(statuses));
@@ -63,7 +67,10 @@ final class JobsQuery {
                 .collect(Collectors.toSet());
     }
 
-    /** While a job is running, its next run moves with the time. */
+    /**
+     * Returns whether the job may have run since it was cached. The next run of a running job is ignored, because it
+     * advances with the clock.
+     */
     private boolean mayHaveRun(JobStatus now) {
         Job before = cache.get(now.name());
         return before == null

@@ -10,13 +10,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scheduled jobs of one instance with their runs on all instances, in {@link CoordinationReport}. Times are by the clock of the store.
+ * The section of {@link CoordinationReport} on the scheduled jobs of one instance, with their runs on all instances.
+ * Times are based on the store's clock.
  *
- * @param total the number of jobs of this instance, even if the limit omits rows
- * @param jobs sorted by name, after those that are overdue or keep failing
- * @param warning why the instances do not share ticks and histories; absent if they are shared
- * @param readAt when the store last returned the jobs for a report; absent if it never has
- * @param problem why the rows are not current; absent if they are
+ * @param total the number of jobs of this instance, including rows that the limit omits
+ * @param jobs the jobs that are overdue or keep failing, followed by the others, each sorted by name
+ * @param warning the reason why the instances do not share ticks and histories; absent if they do
+ * @param readAt when the jobs were last read from the store for a report; absent if no read has succeeded yet
+ * @param problem the reason why the rows are stale; absent if they are current
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record JobsReport(
@@ -27,14 +28,14 @@ public record JobsReport(
         @Nullable String problem) {
 
     /**
-     * A job.
+     * A scheduled job.
      *
      * @param running the current run; absent if there is none
      * @param lastRun the first entry of the history; absent if there is none
-     * @param nextRun absent if no further tick follows
+     * @param nextRun absent if there are no further ticks
      * @param lastSuccess the end of the last successful run; absent if there was none
-     * @param failures the number of runs that have failed or crashed since then
-     * @param history the last runs that have ended, the latest first; absent if it was not requested
+     * @param failures the number of runs that have failed or crashed since the last success
+     * @param history the most recent finished runs, newest first; absent if the history was not requested
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record JobRow(
@@ -49,7 +50,10 @@ public record JobsReport(
             boolean keepsFailing,
             @Nullable List<RunRow> history) {
 
-        /** Jobs that are overdue or keep failing come first, so that no limit hides them. Then by name. */
+        /**
+         * Sorts jobs that are overdue or keep failing first, so that a limit does not hide them, and then sorts by
+         * name.
+         */
         public static final Comparator<JobRow> PROBLEMS_FIRST = Comparator.comparing(
                         (JobRow row) -> !row.overdue && !row.keepsFailing)
                 .thenComparing(JobRow::name);
@@ -78,11 +82,11 @@ public record JobsReport(
     /**
      * One run of a job.
      *
-     * @param tick when it was due
+     * @param tick the time at which the run was due
      * @param cause {@code schedule}, {@code catch-up} or {@code manual}
-     * @param attempt 1, and one more for each retry after a crash
+     * @param attempt starts at 1 and increases with each retry after a crash
      * @param outcome {@code running}, {@code succeeded}, {@code failed}, {@code crashed} or {@code skipped}
-     * @param failure the class of the exception; absent unless it has failed
+     * @param failure the exception class; absent unless the run failed
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record RunRow(

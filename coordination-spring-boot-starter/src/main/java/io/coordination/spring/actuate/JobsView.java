@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports scheduled jobs. A call blocks for 2 s at most, and then reports what this instance knows. Safe for any thread. */
+/**
+ * Reports scheduled jobs. A call blocks for at most 2 s, and then falls back to the local state of this instance.
+ * Thread-safe.
+ */
 public final class JobsView {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.job");
@@ -21,18 +24,18 @@ public final class JobsView {
     private final ScheduledJobs jobs;
     private final SharedQuery<Map<String, JobsQuery.Job>> stored;
 
-    /** @param hideData whether the messages of exceptions are left out */
+    /** @param hideData whether to omit exception messages */
     public JobsView(ScheduledJobs jobs, TimeSource time, boolean hideData) {
         this.jobs = jobs;
         this.stored = new SharedQuery<>("store", new JobsQuery(jobs)::read, Map.of(), time, hideData, log);
     }
 
-    /** {@return the jobs, with the history only of the named one; null if this instance has no job} */
+    /** {@return the jobs, including the history of the named job only; null if this instance has no jobs} */
     public @Nullable JobsReport summary(String withHistory, int maximum) {
         return report(row -> Stream.of(row.name().equals(withHistory) ? row : row.withoutHistory()), maximum);
     }
 
-    /** @param name of a job or of its lock; null for all */
+    /** @param name the name of a job or of its lock; null for all */
     @Nullable
     JobsReport report(@Nullable String name, int maximum) {
         return report(row -> name == null || isNamed(row.name(), name) ? Stream.of(row) : Stream.empty(), maximum);
@@ -61,7 +64,10 @@ public final class JobsView {
                 reading.problem());
     }
 
-    /** An earlier reading would not show that the job has become overdue during an outage. */
+    /**
+     * Uses the local status during a store outage, because an earlier reading would not show that the job has become
+     * overdue.
+     */
     private Optional<JobRow> row(String name, SharedQuery.Reading<Map<String, JobsQuery.Job>> reading) {
         JobsQuery.Job job = reading.value().get(name);
         Optional<JobStatus> status =

@@ -8,12 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Durable operations, in {@link CoordinationReport}. It never has their arguments or results.
+ * The section of {@link CoordinationReport} on durable operations. It never contains their arguments or results.
  *
- * @param now absent while this instance has no current numbers
- * @param stuck the oldest stuck operations of all instances, the oldest first
- * @param readAt when the database returned that list; absent if it never has, so that the list is empty
- * @param problem why the list is not current; absent if it is
+ * @param now absent while this instance has no current counts
+ * @param stuck the oldest stuck operations of all instances, oldest first
+ * @param readAt when the list was read from the database; absent if no read has succeeded yet, in which case the list
+ *     is empty
+ * @param problem the reason why the list is stale; absent if it is current
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record JournalReport(
@@ -24,32 +25,32 @@ public record JournalReport(
         @Nullable String problem) {
 
     /**
-     * Current numbers of all instances.
+     * The current counts across all instances.
      *
-     * @param open running, or waiting for their rollback
-     * @param stuck including the unknown ones
+     * @param open the number of operations that are running or waiting for their rollback
+     * @param stuck the number of stuck operations, including unknown ones
      */
     public record Now(long open, long stuck, long unknown) {}
 
     /**
-     * Numbers of this instance since its start.
+     * The counts of this instance since startup.
      *
-     * @param recovered operations that it has undone from the journal
-     * @param storedResults calls that got the result of an earlier one
-     * @param refused calls and lock acquisitions that the journal refused
+     * @param recovered the number of operations that it has rolled back from the journal
+     * @param storedResults the number of calls that received the stored result of an earlier call
+     * @param refused the number of calls and lock acquisitions that the journal refused
      */
     public record Totals(long recovered, long storedResults, long refused) {}
 
     /**
-     * A durable operation that could not be undone yet.
+     * A durable operation that could not be rolled back yet.
      *
-     * @param id identifies it in actions, and differs between two calls with the same operation id
+     * @param id identifies the operation in actions, and differs between two calls with the same operation id
      * @param operationId {@code (hidden)} if data is hidden
-     * @param steps the names of the first {@value #MAX_STEPS} steps that are still to be undone, in that order
-     * @param node the instance that started it
-     * @param nextTryIn zero if an attempt is due or running; absent if only an operator starts one
-     * @param problem without the message of an exception if data is hidden
-     * @param unknown whether it waits for an instance that knows its name and can read its arguments
+     * @param steps the names of the first {@value #MAX_STEPS} steps that remain to be undone, in rollback order
+     * @param node the instance that started the operation
+     * @param nextTryIn zero if an attempt is due or running; absent if only an operator can start the next attempt
+     * @param problem the reason why the operation is stuck, without the exception message if data is hidden
+     * @param unknown whether the operation is waiting for an instance that knows its name and can read its arguments
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record StuckRow(
@@ -80,7 +81,7 @@ public record JournalReport(
                     operation.isUnknown());
         }
 
-        /** The journal appends an exception after a colon. */
+        /** Removes the message of the exception that the journal appends after a colon. */
         private static String withoutMessage(String problem) {
             String[] parts = problem.split(": ", 2);
             return parts.length == 1 ? problem : parts[0] + ": " + ReportText.exceptionClass(parts[1]);

@@ -9,18 +9,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports durable operations. Safe for any thread. */
+/** Reports durable operations. Thread-safe. */
 public final class JournalView {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
-    /** Each one costs a query. */
+    /** The maximum number of stuck operations to read. Each one requires a query. */
     private static final int MAX_STUCK = 50;
 
     private final DurableOperations operations;
     private final SharedQuery<List<StuckRow>> stuck;
 
-    /** @param hideData whether the ids of operations and the messages of exceptions are left out */
+    /** @param hideData whether to omit operation ids and exception messages */
     public JournalView(DurableOperations operations, TimeSource time, boolean hideData) {
         this.operations = operations;
         this.stuck = new SharedQuery<>(
@@ -34,12 +34,15 @@ public final class JournalView {
                 log);
     }
 
-    /** {@return the numbers, and the oldest stuck operations; null if no durable operation is registered} Blocks for 2 s at most. */
+    /**
+     * {@return the counts and the oldest stuck operations; null if no durable operation is registered} Blocks for at
+     * most 2 s.
+     */
     public @Nullable JournalReport report() {
         return report(null, MAX_STUCK);
     }
 
-    /** @param name of an operation or of one of its steps; null for all */
+    /** @param name the name of an operation or of one of its steps; null for all */
     @Nullable
     JournalReport report(@Nullable String name, int maximum) {
         if (!operations.isInUse()) {

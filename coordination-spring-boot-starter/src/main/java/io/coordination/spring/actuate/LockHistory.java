@@ -5,11 +5,7 @@ import io.coordination.lock.LockObserver;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * The leases that ended last, and how many ended in all.
- *
- * <p>Threads: any. Blocking: never.
- */
+/** Keeps the most recently ended leases and counts all ended leases. Thread-safe and non-blocking. */
 public final class LockHistory implements LockObserver {
 
     private static final int DEFAULT_CAPACITY = 256;
@@ -17,7 +13,7 @@ public final class LockHistory implements LockObserver {
     private final RingBuffer<EndedLease> leases;
     private final LongAdder lost = new LongAdder();
 
-    /** A history of {@value #DEFAULT_CAPACITY} leases. */
+    /** Creates a history that keeps {@value #DEFAULT_CAPACITY} leases. */
     public LockHistory() {
         this(DEFAULT_CAPACITY);
     }
@@ -38,7 +34,7 @@ public final class LockHistory implements LockObserver {
         return leases.newestFirst();
     }
 
-    /** {@return the number of all ended leases, lost ones included} */
+    /** {@return the total number of ended leases, including lost leases} */
     public long ended() {
         return leases.added();
     }

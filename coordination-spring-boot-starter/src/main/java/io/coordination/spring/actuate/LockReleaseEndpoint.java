@@ -21,8 +21,8 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Lets an operator revoke the lock of a holder that hangs. Only the instance that holds the lock can do so. Each release is logged and published as an
- * audit event of type {@value #AUDIT_TYPE}.
+ * Lets an operator revoke a lock whose holder hangs. Only the instance that holds the lock can do so. Each release is
+ * logged and published as an audit event of type {@value #AUDIT_TYPE}.
  */
 @Endpoint(id = "lockrelease", defaultAccess = Access.NONE)
 public final class LockReleaseEndpoint {
@@ -42,7 +42,7 @@ public final class LockReleaseEndpoint {
     }
 
     /**
-     * The result of the action.
+     * The result of a release request.
      *
      * @param holder absent if this instance did not hold the lock
      */

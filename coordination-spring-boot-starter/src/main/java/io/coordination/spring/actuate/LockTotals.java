@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Counts over all locks of this instance.
  *
- * @param atRisk held leases whose last renewal failed
+ * @param atRisk the number of held leases whose last renewal failed
  */
 public record LockTotals(int held, int waiting, int atRisk) {
 

@@ -10,8 +10,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * The last dead letters, and the last messages that subscribers of this instance have missed. Keeps no payloads, and only a short text of each failure. Safe for any thread;
- * never blocks.
+ * Keeps the most recent dead letters, and the most recent messages that subscribers of this instance have missed. It
+ * stores no payloads, and only a short description of each failure. Thread-safe and non-blocking.
  */
 public final class MessageHistory implements MessageObserver {
 
@@ -21,7 +21,7 @@ public final class MessageHistory implements MessageObserver {
     private final RingBuffer<DeadLetterRow> deadLetters;
     private final RingBuffer<SkippedRow> skipped;
 
-    /** A history of {@value #DEFAULT_CAPACITY} of each. */
+    /** Creates a history that keeps {@value #DEFAULT_CAPACITY} entries of each kind. */
     public MessageHistory(TimeSource time) {
         this(time, DEFAULT_CAPACITY);
     }
@@ -42,12 +42,12 @@ public final class MessageHistory implements MessageObserver {
         skipped.add(SkippedRow.of(messages, now()));
     }
 
-    /** {@return the latest first} */
+    /** {@return the dead letters, newest first} */
     public List<DeadLetterRow> deadLetters() {
         return deadLetters.newestFirst();
     }
 
-    /** {@return messages that subscribers have missed, the latest first} */
+    /** {@return the messages that subscribers have missed, newest first} */
     public List<SkippedRow> skipped() {
         return skipped.newestFirst();
     }

@@ -14,12 +14,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages between instances, in {@link CoordinationReport}. The id of a message is its process, a number sign, and its number.
+ * The section of {@link CoordinationReport} on messages between instances. A message id consists of the sending
+ * process, {@code #} and a sequence number.
  *
  * @param clock the number of messages that subscribers have received from each process
- * @param heldBack messages that wait for earlier ones
- * @param deadLetters latest first
- * @param skipped messages that subscribers of this instance have missed, latest first
+ * @param heldBack the messages that are waiting for earlier messages
+ * @param deadLetters the dead letters, newest first
+ * @param skipped the messages that subscribers of this instance have missed, newest first
  */
 public record MessagesReport(
         String process,
@@ -33,9 +34,9 @@ public record MessagesReport(
         List<SkippedRow> skipped) {
 
     /**
-     * Current numbers.
+     * The current counts.
      *
-     * @param unhandled own messages that not all instances have handled
+     * @param unhandled the number of messages from this process that some instance has not handled yet
      */
     public record Now(int unhandled, int heldBack, long bufferedBytes, long keptBytes) {
 
@@ -46,10 +47,12 @@ public record MessagesReport(
     }
 
     /**
-     * Another process.
+     * The progress of another process.
      *
-     * @param waitedFor whether messages are kept for it: false if it was unreachable or behind for too long
-     * @param undelivered messages of this process that its subscribers have not received yet
+     * @param waitedFor whether messages are retained for that process; false if it was unreachable or lagged behind for
+     *     too long
+     * @param undelivered the number of messages from this process that the subscribers of the other process have not
+     *     received yet
      */
     public record MemberRow(String process, boolean linked, boolean waitedFor, long undelivered, long unhandled) {
 
@@ -64,10 +67,10 @@ public record MessagesReport(
     }
 
     /**
-     * A subscriber.
+     * The progress of a subscriber.
      *
-     * @param running messages that it is handling or will retry
-     * @param attempt the highest attempt of the running messages
+     * @param running the number of messages that it is handling or will retry
+     * @param attempt the highest attempt number among the running messages
      */
     public record SubscriberRow(String name, String topic, int waiting, int running, int attempt) {
 
@@ -82,9 +85,9 @@ public record MessagesReport(
     }
 
     /**
-     * A message that waits for an earlier one.
+     * A message that is waiting for an earlier message.
      *
-     * @param since how long messages of its sender have waited
+     * @param since how long messages from its sender have been waiting
      */
     public record HeldBackRow(
             String message, String waitsFor, @IsoText Duration since) {
@@ -97,7 +100,7 @@ public record MessagesReport(
     /**
      * A message that a subscriber could not handle.
      *
-     * @param attempts 0 if the payload could not be read
+     * @param attempts the number of attempts; 0 if the payload could not be read
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record DeadLetterRow(
@@ -120,9 +123,9 @@ public record MessagesReport(
     }
 
     /**
-     * Messages of one process that subscribers of this instance have missed.
+     * A range of messages from one process that subscribers of this instance have missed.
      *
-     * @param handledByOthers if false, the messages are lost
+     * @param handledByOthers whether other instances handled the messages; if not, they are lost
      */
     public record SkippedRow(
             String sender,

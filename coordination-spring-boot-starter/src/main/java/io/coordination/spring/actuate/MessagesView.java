@@ -13,19 +13,19 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the messages of this instance. Safe for any thread; sends no requests. */
+/** Reports the messages of this instance. It is thread-safe and sends no requests. */
 public final class MessagesView {
 
     private final CrossInstanceSynchronizer synchronizer;
     private final @Nullable MessageHistory history;
 
-    /** @param history null if the endpoint, which shows it, is disabled */
+    /** @param history null if the endpoint that shows the history is disabled */
     public MessagesView(CrossInstanceSynchronizer synchronizer, @Nullable MessageHistory history) {
         this.synchronizer = synchronizer;
         this.history = history;
     }
 
-    /** @param name of a topic or subscriber; null for all */
+    /** @param name the name of a topic or subscriber; null for all */
     MessagesReport report(@Nullable String name, int maximum) {
         MessagesStatus status = synchronizer.status();
         List<DeadLetterRow> deadLetters = history == null ? List.of() : history.deadLetters();
@@ -53,7 +53,7 @@ public final class MessagesView {
         return synchronizer.status().subscribers();
     }
 
-    /** The state, with an explanation. */
+    /** Returns the state together with an explanation. */
     String describeState() {
         MessagesStatus status = synchronizer.status();
         String state = ReportText.of(status.state());

@@ -5,14 +5,17 @@ import io.coordination.operation.OperationReport;
 import io.coordination.spring.actuate.OperationsReport.EndedRow;
 import java.util.List;
 
-/** The operations that ended last. Keeps a short text of each failure, and no results. Safe for any thread; never blocks. */
+/**
+ * Keeps the most recently ended operations. It stores no results, and only a short description of each failure.
+ * Thread-safe and non-blocking.
+ */
 public final class OperationHistory implements OperationObserver {
 
     private static final int DEFAULT_CAPACITY = 256;
 
     private final RingBuffer<EndedRow> operations;
 
-    /** A history of {@value #DEFAULT_CAPACITY} operations. */
+    /** Creates a history that keeps {@value #DEFAULT_CAPACITY} operations. */
     public OperationHistory() {
         this(DEFAULT_CAPACITY);
     }

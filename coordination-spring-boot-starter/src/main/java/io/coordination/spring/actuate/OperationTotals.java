@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts how operations ended since the start. Safe for any thread; never blocks. */
+/** Counts the outcomes of operations since startup. Thread-safe and non-blocking. */
 public final class OperationTotals implements OperationObserver {
 
     private final ConcurrentHashMap<OperationOutcome, LongAdder> ended = new ConcurrentHashMap<>();
@@ -52,7 +52,7 @@ public final class OperationTotals implements OperationObserver {
         return rejected.sum();
     }
 
-    /** {@return ended rollbacks, failed ones included} */
+    /** {@return the number of finished rollbacks, including failed ones} */
     public long rollbacks() {
         return rollbacks.sum();
     }

@@ -18,19 +18,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Operations, in {@link CoordinationReport}.
+ * The section of {@link CoordinationReport} on operations.
  *
- * @param current running operations first, then in the order in which they will run
- * @param times by name, over the whole history
+ * @param current the running operations, followed by the others in the order in which they will run
+ * @param times the timing statistics for each name, computed over the whole history
  */
 public record OperationsReport(
         Now now, Totals totals, List<CurrentRow> current, List<EndedRow> history, List<TimesRow> times) {
 
     /**
-     * Current numbers.
+     * The current counts.
      *
-     * @param waiting for other operations that have to end first
-     * @param abandoned operations that keep running after a timeout or cancellation
+     * @param waiting the number of operations that are waiting for other operations to end
+     * @param abandoned the number of operations that are still running after a timeout or cancellation
      */
     public record Now(Map<String, Integer> queued, int waiting, int running, int abandoned, int queueRemaining) {
 
@@ -43,7 +43,7 @@ public record OperationsReport(
         }
     }
 
-    /** Numbers since the start. */
+    /** The counts since startup. */
     public record Totals(Map<String, Long> ended, long rejected, long rollbacks, long failedRollbacks, long stalls) {
 
         static Totals of(OperationTotals totals) {
@@ -56,12 +56,12 @@ public record OperationsReport(
     }
 
     /**
-     * A current operation.
+     * An operation that has not ended yet.
      *
-     * @param priority the effective one
-     * @param waited from the submission to the start, or until now
-     * @param ran since the start
-     * @param thread of the body; absent if it does not run
+     * @param priority the effective priority
+     * @param waited the time from submission to the start, or until now if the operation has not started
+     * @param ran the time since the start
+     * @param thread the thread that runs the body; absent if the body is not running
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record CurrentRow(
@@ -92,13 +92,13 @@ public record OperationsReport(
     }
 
     /**
-     * An ended operation.
+     * An operation that has ended.
      *
-     * @param waited from the submission to the start, or to the end if it never started
-     * @param ran from the start to the end of its body
-     * @param failure absent if it succeeded
-     * @param rollbacks the first {@value #MAX_ROLLBACKS}
-     * @param within id of the enclosing operation; absent if it was not nested
+     * @param waited the time from submission to the start, or to the end if the operation never started
+     * @param ran the time from the start to the end of the body
+     * @param failure absent if the operation succeeded
+     * @param rollbacks the first {@value #MAX_ROLLBACKS} rollbacks
+     * @param within the id of the enclosing operation; absent if the operation was not nested
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record EndedRow(
@@ -139,9 +139,9 @@ public record OperationsReport(
     }
 
     /**
-     * An ended rollback.
+     * A finished rollback.
      *
-     * @param failure absent if it succeeded
+     * @param failure absent if the rollback succeeded
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record RollbackRow(
@@ -164,9 +164,9 @@ public record OperationsReport(
     }
 
     /**
-     * Statistics over the operations of one name in the history.
+     * Timing statistics for the operations in the history that have the same name.
      *
-     * @param meanWaited mean time from the submission to the start
+     * @param meanWaited the mean time from submission to the start
      */
     public record TimesRow(
             String name,
@@ -177,7 +177,7 @@ public record OperationsReport(
             @IsoText Duration p95,
             @IsoText Duration max) {
 
-        /** Operations that never started do not count. */
+        /** Ignores operations that never started. */
         static List<TimesRow> of(List<EndedRow> operations) {
             Map<String, List<EndedRow>> byName = operations.stream()
                     .filter(operation -> operation.attempts() > 0)

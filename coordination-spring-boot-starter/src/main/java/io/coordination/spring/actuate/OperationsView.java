@@ -7,14 +7,14 @@ import io.coordination.spring.actuate.OperationsReport.EndedRow;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the operations of this instance. Safe for any thread. */
+/** Reports the operations of this instance. Thread-safe. */
 public final class OperationsView {
 
     private final AtomicOperationExecutor executor;
     private final OperationTotals totals;
     private final @Nullable OperationHistory history;
 
-    /** @param history null if the endpoint, which shows it, is disabled */
+    /** @param history null if the endpoint that shows the history is disabled */
     public OperationsView(
             AtomicOperationExecutor executor, OperationTotals totals, @Nullable OperationHistory history) {
         this.executor = executor;

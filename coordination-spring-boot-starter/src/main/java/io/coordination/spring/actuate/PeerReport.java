@@ -9,11 +9,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other instances, in {@link CoordinationReport}.
+ * The section of {@link CoordinationReport} on the other instances.
  *
- * @param state {@code ready}; {@code recovering}: it does not vote yet; {@code superseded}: a newer process has its node id; absent if locks are in
- *     another store
- * @param refusals why voters refuse the requests of this instance, by node id
+ * @param state {@code ready}, {@code recovering} if this instance is not yet voting, or {@code superseded} if a newer
+ *     process has taken its node id; absent if locks are kept in another store
+ * @param refusals the reasons why voters refuse the requests of this instance, by node id
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PeerReport(
@@ -24,15 +24,15 @@ public record PeerReport(
         Map<String, String> refusals) {
 
     /**
-     * Another instance.
+     * A remote instance.
      *
-     * @param process the last linked process; absent if there was none
-     * @param address absent if it opens the link itself
-     * @param clockDifference how far its clock is ahead, with an error of half a round trip
-     * @param sameGroup whether it has the same voters and timing settings; absent while unknown
-     * @param problem why it is not linked
-     * @param way {@code direct} or {@code store}; absent while it is not linked
-     * @param detour why the link goes through the store
+     * @param process the most recently linked process; absent if there was none
+     * @param address absent if the remote instance opens the link
+     * @param clockDifference how far the remote clock is ahead, accurate to half a round trip
+     * @param sameGroup whether the remote instance has the same voters and timing settings; absent while unknown
+     * @param problem the reason why the instance is not linked
+     * @param way the route of the link, {@code direct} or {@code store}; absent while the instance is not linked
+     * @param detour the reason why the link is routed through the store
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record MemberRow(
@@ -47,7 +47,7 @@ public record PeerReport(
             @Nullable String way,
             @Nullable String detour) {
 
-        /** A row without {@code way} and {@code detour}. */
+        /** Creates a row without {@code way} and {@code detour}. */
         public MemberRow(
                 String node,
                 @Nullable String process,

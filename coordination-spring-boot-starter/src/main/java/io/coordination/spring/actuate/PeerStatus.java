@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the links to other instances and the state of voting. Safe for any thread; sends no requests. */
+/** Reports the links to other instances and the voting state. It is thread-safe and sends no requests. */
 public final class PeerStatus {
 
     private final String node;
@@ -24,7 +24,7 @@ public final class PeerStatus {
     private final @Nullable PeerLeaseStore store;
     private final boolean keepsTokens;
 
-    /** @param keepsTokens whether the highest token is on disk, and survives a restart */
+    /** @param keepsTokens whether the highest token is stored on disk and therefore survives a restart */
     public PeerStatus(
             String node,
             String cluster,
@@ -42,7 +42,7 @@ public final class PeerStatus {
         this.keepsTokens = keepsTokens;
     }
 
-    /** For instances that find each other in the store, and do not vote. */
+    /** Creates the status for instances that discover each other through the store and do not vote. */
     public PeerStatus(String node, String cluster, Discovery discovery) {
         this.node = node;
         this.cluster = cluster;
@@ -54,13 +54,13 @@ public final class PeerStatus {
         this.keepsTokens = false;
     }
 
-    /** Why discovery through the store fails; null if it works, or if the instances are listed. */
+    /** Returns the reason why discovery through the store is failing, or null if it works or a member list is used. */
     @Nullable
     String problem() {
         return discovery == null ? null : discovery.problem();
     }
 
-    /** The registered instances that cannot be reached; empty if the instances are listed. */
+    /** Returns the registered instances that cannot be reached, or an empty list if a member list is used. */
     List<Member> unreachable() {
         return discovery == null ? List.of() : discovery.unreachable();
     }
@@ -74,22 +74,22 @@ public final class PeerStatus {
                 store == null ? Map.of() : store.refusals());
     }
 
-    /** Whether locks are granted by a majority of the voters. */
+    /** Returns whether locks are granted by a majority of the voters. */
     boolean isLockStore() {
         return store != null;
     }
 
-    /** {@return ready if locks are in another store} */
+    /** {@return the voting state of this instance; always {@code READY} if locks are kept in another store} */
     public PeerState state() {
         return store == null ? PeerState.READY : store.state();
     }
 
-    /** Includes this instance if it is a voter. */
+    /** Returns the number of reachable voters, including this instance if it is a voter. */
     private int votersUp() {
         return voters.size() - unreachableVoters().size();
     }
 
-    /** Voters without a link. */
+    /** Returns the voters that have no working link, or whose group settings differ. */
     private List<String> unreachableVoters() {
         List<String> up = channel.members().stream()
                 .filter(member -> member.state() == MemberState.UP && !Boolean.FALSE.equals(member.sameGroup()))
@@ -100,7 +100,7 @@ public final class PeerStatus {
                 .toList();
     }
 
-    /** Names the unreachable voters, with the known reasons. */
+    /** Returns a message that names the unreachable voters and any known reasons. */
     String describeMissingQuorum() {
         List<String> missing = unreachableVoters();
         String reasons = channel.members().stream()
@@ -112,7 +112,7 @@ public final class PeerStatus {
                 + String.join(", ", missing) + "." + reasons;
     }
 
-    /** {@return whether there are links to a majority of the voters; true if locks are in another store} */
+    /** {@return whether there are links to a majority of the voters; always true if locks are kept in another store} */
     public boolean hasQuorum() {
         return store == null || votersUp() >= quorum;
     }
@@ -121,7 +121,7 @@ public final class PeerStatus {
         return votersUp() + " of " + voters.size();
     }
 
-    /** What keeps tokens increasing after a restart of all voters. */
+    /** Names the mechanism that keeps tokens increasing after all voters have restarted. */
     String tokensRiseBy() {
         return keepsTokens ? "data directory" : "wall clocks";
     }

@@ -16,7 +16,7 @@ final class ReportText {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The class and the message, shortened so that a history of failures stays small. */
+    /** Returns the exception class and message, truncated so that a history of failures stays small. */
     static @Nullable String of(@Nullable Throwable failure) {
         if (failure == null) {
             return null;
@@ -30,7 +30,10 @@ final class ReportText {
         return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
     }
 
-    /** Leaves out the message of an exception that was stored as text. An exception may override {@code toString}, and then begin with data. */
+    /**
+     * Extracts the class name from an exception that was stored as text. Text that does not start with a class name is
+     * hidden, because an overridden {@code toString} may start with application data.
+     */
     static String exceptionClass(String error) {
         String start = error.split(":", 2)[0];
         return start.matches("[\\w$]+\\.[\\w$.]+") ? start : HIDDEN;

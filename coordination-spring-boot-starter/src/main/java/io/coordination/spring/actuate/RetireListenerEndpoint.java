@@ -18,10 +18,10 @@ public final class RetireListenerEndpoint {
         this.actions = actions;
     }
 
-    /** The result of the action. */
+    /** The result of retiring a listener. */
     public record Retired(boolean retired, String outcome) {}
 
-    /** Refuses while a running instance has the listener. */
+    /** Retires a listener. The request is refused while a running instance has the listener. */
     @WriteOperation
     public Retired retire(String topic, String listener, SecurityContext security) {
         DurableActions.Result result = actions.retire(topic, listener, Operator.of(security));

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/** A ring buffer that also counts what was added. Safe for any thread; never blocks. */
+/** A ring buffer that also counts all elements ever added. Thread-safe and non-blocking. */
 public final class RingBuffer<T> {
 
     private final AtomicReferenceArray<Entry<T>> slots;
     private final AtomicLong next = new AtomicLong();
 
-    /** @param element the name of an element, for an error message */
+    /** @param element what an element is called in error messages */
     public RingBuffer(int capacity, String element) {
         if (capacity < 1) {
             throw new IllegalArgumentException(
@@ -35,7 +35,7 @@ public final class RingBuffer<T> {
         List<T> values = new ArrayList<>((int) (end - begin));
         for (long number = end - 1; number >= begin; number--) {
             Entry<T> entry = slots.get(slot(number));
-            // While other threads add, a slot may not be written yet, or be overwritten already
+            // During concurrent adds, a slot may not have been written yet, or may already have been overwritten
             if (entry != null && entry.number() == number) {
                 values.add(entry.value());
             }

@@ -11,8 +11,8 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Lets an operator run a scheduled job on this instance. Each accepted request is logged and published as an audit event of type
- * {@value #AUDIT_TYPE}. Safe for any thread.
+ * Lets an operator run a scheduled job on this instance. Each accepted request is logged and published as an audit
+ * event of type {@value #AUDIT_TYPE}. Thread-safe.
  */
 @Endpoint(id = "runjob", defaultAccess = Access.NONE)
 public final class RunJobEndpoint {
@@ -32,7 +32,7 @@ public final class RunJobEndpoint {
     /** The result of the request. */
     public record Requested(boolean requested, String outcome) {}
 
-    /** Requests one run outside of the schedules, and does not wait for it. */
+    /** Requests a single unscheduled run, without waiting for it. */
     @WriteOperation
     public Requested run(String name, SecurityContext security) {
         try {

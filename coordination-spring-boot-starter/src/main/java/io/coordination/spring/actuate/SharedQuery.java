@@ -13,16 +13,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Reads the database or the store for a report. One query runs at a time, and concurrent callers share it. If it fails or takes more than 2 s, they get the
- * previous result with a problem. Safe for any thread.
+ * Queries the database or the store for a report. Only one query runs at a time, and concurrent callers share it. If
+ * the query fails or takes more than 2 s, the callers receive the previous result and a description of the problem.
+ * Thread-safe.
  */
 final class SharedQuery<T> {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /**
-     * @param readAt when the source returned the value; null if it never has
-     * @param problem why the value is not current; null if it is
+     * @param readAt when the value was read from the source; null if no read has succeeded yet
+     * @param problem the reason why the value is stale; null if it is current
      */
     record Reading<T>(
             T value, @Nullable Instant readAt, @Nullable String problem) {
@@ -40,12 +41,12 @@ final class SharedQuery<T> {
     private final Executor thread = Workers.onDemand("coordination-report");
     private volatile Reading<T> latest;
 
-    /** Completes with true if the running query ends in time. Null while no query runs. */
+    /** Completes with true if the running query finishes in time. Null while no query is running. */
     private @Nullable CompletableFuture<Boolean> running;
 
     /**
-     * @param source "database" or "store", for the problem
-     * @param empty the value until the source has answered
+     * @param source "database" or "store", as used in problem descriptions
+     * @param empty the value to report until the first query succeeds
      */
     SharedQuery(String source, Supplier<T> query, T empty, TimeSource time, boolean hideData, Logger log) {
         this.source = source;
@@ -56,7 +57,7 @@ final class SharedQuery<T> {
         this.latest = new Reading<>(empty, null, null);
     }
 
-    /** Blocks for 2 s at most. */
+    /** Returns the latest reading. Blocks for at most 2 s. */
     Reading<T> read() {
         return runningQuery().join() ? latest : latest.withProblem(ReportText.timedOut(source, TIMEOUT));
     }

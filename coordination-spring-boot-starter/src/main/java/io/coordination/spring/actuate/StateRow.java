@@ -10,17 +10,17 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a state manager that is a bean, in {@link CoordinationReport}. */
+/** The state of a state manager bean, as listed in {@link CoordinationReport}. */
 public record StateRow(
         String name, String machine, String state, long version, List<RequestRow> history, String diagram) {
 
     /**
-     * A request for another state.
+     * A transition request.
      *
      * @param from the state at the time of the request
      * @param to the requested state; absent if unknown
-     * @param event absent if the request named a state
-     * @param version of the state after the request
+     * @param event absent if the request named a state instead of an event
+     * @param version the version of the state after the request
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record RequestRow(

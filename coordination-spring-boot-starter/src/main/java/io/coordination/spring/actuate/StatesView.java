@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the state managers that are beans, and the connections of all instances. Safe for any thread. */
+/** Reports the state manager beans and the connections of all instances. Thread-safe. */
 public final class StatesView {
 
     private final Supplier<List<AtomicStateManager<?, ?>>> managers;
@@ -18,7 +18,7 @@ public final class StatesView {
         this.connections = connections;
     }
 
-    /** @param name of a state manager or its definition; null for all */
+    /** @param name the name of a state manager or of its definition; null for all */
     List<StateRow> states(@Nullable String name, int maximum) {
         return managers.get().stream()
                 .filter(each -> name == null
