@@ -18,9 +18,10 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Lets an operator list, retry and resolve the stuck durable operations of all instances. A caller waits for 8 s at most, and the action then
- * continues in the background. Each change is logged and published as an audit event of type {@value #RETRY_AUDIT_TYPE} or
- * {@value #RESOLVE_AUDIT_TYPE}. A failure of the database becomes the outcome. Safe for any thread.
+ * Lets an operator list, retry and resolve the stuck durable operations of all instances. A caller waits for at most 8
+ * s, after which the action continues in the background. Each change is logged and published as an audit event of type
+ * {@value #RETRY_AUDIT_TYPE} or {@value #RESOLVE_AUDIT_TYPE}. A database failure is reported as the outcome.
+ * Thread-safe.
  */
 @Endpoint(id = "stuckoperations", defaultAccess = Access.NONE)
 public final class StuckOperationsEndpoint {
@@ -38,7 +39,7 @@ public final class StuckOperationsEndpoint {
     private final boolean hideData;
     private final DatabaseCalls calls;
 
-    /** @param hideData whether the ids of operations and the messages of exceptions are left out */
+    /** @param hideData whether to omit operation ids and exception messages */
     public StuckOperationsEndpoint(DurableOperations operations, ApplicationEventPublisher events, boolean hideData) {
         this.operations = operations;
         this.events = events;
@@ -47,9 +48,9 @@ public final class StuckOperationsEndpoint {
     }
 
     /**
-     * Stuck operations, or the reason why they cannot be listed.
+     * The stuck operations, or the reason why they cannot be listed.
      *
-     * @param stuck the oldest first; absent if there is a problem
+     * @param stuck the stuck operations, oldest first; absent if there is a problem
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record StuckOperations(
@@ -58,11 +59,11 @@ public final class StuckOperationsEndpoint {
     /**
      * The result of an action.
      *
-     * @param done false also if the action is still running
+     * @param done whether the action succeeded; false while it is still running
      */
     public record Result(boolean done, String outcome) {}
 
-    /** @param limit 1 to 1,000; null for 100 */
+    /** @param limit the maximum number of rows, from 1 to 1,000; null for 100 */
     @ReadOperation
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
     public StuckOperations list(@org.springframework.lang.Nullable @Nullable Integer limit) {
@@ -80,9 +81,9 @@ public final class StuckOperationsEndpoint {
     }
 
     /**
-     * Makes the next attempt of the rollback due, and does not wait for it.
+     * Schedules the next rollback attempt to run immediately, without waiting for it.
      *
-     * @param id of a row of the list
+     * @param id the id of a row returned by {@link #list}
      */
     @WriteOperation
     public Result retry(String id, SecurityContext security) {
@@ -98,9 +99,9 @@ public final class StuckOperationsEndpoint {
     }
 
     /**
-     * Closes an operation without its rollback.
+     * Closes an operation without running its rollback.
      *
-     * @param id of a row of the list
+     * @param id the id of a row returned by {@link #list}
      */
     @DeleteOperation
     public Result resolve(String id, SecurityContext security) {

@@ -1,4 +1,4 @@
-/** The endpoints and the health indicator of Actuator. */
+/** The Actuator endpoints and the health indicator. */
 @NullMarked
 package io.coordination.spring.actuate;
 

@@ -24,7 +24,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
-/** The page about all instances, if the application exposes it. */
+/**
+ * Auto-configuration for the page that shows all instances. It applies only if the application exposes the page's
+ * endpoint.
+ */
 @AutoConfiguration(after = {CoordinationAutoConfiguration.class, CoordinationEndpointAutoConfiguration.class})
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnSingleCandidate(DistributedLockManager.class)
@@ -42,7 +45,7 @@ public final class CoordinationPageAutoConfiguration {
         return new Timeline(properties.page(), time);
     }
 
-    /** The page shares this history with the endpoint {@code coordination}, which may be off. */
+    /** The page shares this history with the {@code coordination} endpoint, which may be disabled. */
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})

@@ -27,10 +27,11 @@ import org.slf4j.Logger;
 import org.springframework.context.ApplicationContext;
 
 /**
- * Runs the actions of operators on this instance.
+ * Runs operator actions on this instance.
  *
- * @param token only readers of the page know it, so another site cannot forge a request; null if actions are off
- * @param durable null without a durable topic
+ * @param token a secret known only to users who can read the page, so that another site cannot forge a request; null if
+ *     actions are disabled
+ * @param durable null if there is no durable topic
  * @param stuck null if the application has excluded durable operations
  * @param jobs null if the application has excluded jobs
  */
@@ -50,7 +51,7 @@ record Actions(
     private static final Logger log = SanitizingLogger.named("io.coordination.page");
     private static final String UNKNOWN = "Refused: there is no such action.";
 
-    /** Returns the outcome as a text for the operator. */
+    /** Runs the action and returns its outcome as a message for the operator. */
     String run(Action action, String user) {
         if (token == null) {
             return "Refused: actions are off on this instance. " + HOW_TO_ENABLE;
@@ -102,7 +103,7 @@ record Actions(
         };
     }
 
-    /** Finds the lease by its token, because a page that is a few seconds old must not end the lease of the next holder. */
+    /** Finds the lease by its token, so that a request from a stale page cannot revoke the lease of the next holder. */
     private String release(String nameAndToken, Operator operator) {
         List<Resource> found = locks.locks().stream()
                 .filter(lock -> lock.held() != null

@@ -10,26 +10,30 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last 15 minutes of one instance. Its steps count back from the moment of the request, so those of different instances line up without comparing
- * clocks.
+ * The activity of one instance over the last 15 minutes. The steps are counted back from the time of the request, so
+ * that the steps of different instances line up without comparing clocks.
  *
- * @param steps the latest first; fewer than {@value #STEPS} if the instance is younger
- * @param contended only waits that have ended
+ * @param steps the steps, newest first; fewer than {@value #STEPS} if the instance started recently
+ * @param contended the contended locks, counting only waits that have ended
  */
 record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
 
     static final int STEPS = 60;
     static final Duration STEP = Duration.ofSeconds(15);
 
-    /** A shorter time would turn the first few acquisitions into a spike. */
+    /**
+     * The minimum interval over which a rate is computed. A shorter interval would show the first few acquisitions as a
+     * spike.
+     */
     private static final long MIN_NANOS_FOR_A_RATE = Duration.ofSeconds(5).toNanos();
 
     /**
-     * Values at one moment.
+     * The gauge values at one point in time.
      *
-     * @param queued operations that have not started yet
-     * @param backlog messages that wait in the memory of the instance
-     * @param storedBacklog durable messages of the whole application; null if the instance has not read them
+     * @param queued the number of operations that have not started yet
+     * @param backlog the number of messages waiting in the memory of the instance
+     * @param storedBacklog the number of stored durable messages in the whole application; null if the instance has not
+     *     read it
      */
     record Gauges(
             long waiters,
@@ -39,7 +43,10 @@ record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
 
         static final Gauges ZERO = new Gauges(0, 0, 0, null);
 
-        /** Adds another instance. All instances see the same stored backlog, so only the first one counts. */
+        /**
+         * Adds the values of another instance. All instances see the same stored backlog, so only the first known value
+         * is used.
+         */
         Gauges plus(Gauges other) {
             return new Gauges(
                     waiters + other.waiters,
@@ -63,7 +70,7 @@ record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
         }
     }
 
-    /** @param waitMicros the sum over all acquisitions */
+    /** @param waitMicros the total wait time of all acquisitions */
     record Counts(long acquisitions, long waitMicros, long failures) {
 
         static final Counts ZERO = new Counts(0, 0, 0);
@@ -79,12 +86,15 @@ record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
         }
     }
 
-    /** One point of the charts. Its JSON is an array of integers, as one view of 50 instances parses 3,000 steps. */
+    /**
+     * One data point of the charts. It is serialized as an array of integers, because a page view with 50 instances
+     * parses 3,000 steps.
+     */
     record Step(double locksPerSecond, Counts counts, Gauges peak) {
 
         static final Step EMPTY = new Step(0, Counts.ZERO, Gauges.ZERO);
 
-        /** The rate is in thousandths, and a stored backlog of -1 stands for null. */
+        /** Encodes the rate in thousandths, and a null stored backlog as -1. */
         @JsonValue
         long[] toJson() {
             return new long[] {
@@ -107,24 +117,24 @@ record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
                     new Gauges(values[4], values[5], values[6], values[7] < 0 ? null : values[7]));
         }
 
-        /** Adds another instance. */
+        /** Adds the values of another instance. */
         Step plus(Step other) {
             return new Step(locksPerSecond + other.locksPerSecond, counts.plus(other.counts), peak.plus(other.peak));
         }
     }
 
-    /** @param totals since the start of the instance */
+    /** @param totals the counts since the instance started */
     record Sample(long nanos, Counts totals, Gauges gauges) {}
 
     /**
-     * The waits for one lock.
+     * The wait statistics of one lock.
      *
-     * @param key null for the keys of this name that were not counted separately
-     * @param failed waits that ended without the lock
+     * @param key null for the combined entry of all keys of this name that were not counted separately
+     * @param failed the number of waits that ended without acquiring the lock
      */
     record Contention(String name, @Nullable String key, long waits, long failed, long totalMicros, long maxMicros) {
 
-        /** A single wait. */
+        /** Creates the entry for a single wait. */
         static Contention of(String name, @Nullable String key, long micros, boolean failed) {
             return new Contention(name, key, 1, failed ? 1 : 0, micros, micros);
         }
@@ -151,7 +161,7 @@ record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
         }
     }
 
-    /** @param samples the latest first, beginning with one that was taken now */
+    /** @param samples the samples, newest first; the first one must be current */
     static List<Step> steps(List<Sample> samples) {
         long now = samples.get(0).nanos;
         List<Step> steps = new ArrayList<>();

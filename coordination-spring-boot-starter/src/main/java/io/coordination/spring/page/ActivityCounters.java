@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** Counts events for the charts of the page. An acquisition that does not wait costs two additions. Safe for any thread; never blocks. */
+/**
+ * Counts events for the page's charts. An uncontended acquisition costs only two additions. Thread-safe and
+ * non-blocking.
+ */
 public final class ActivityCounters implements LockObserver, OperationObserver, MessageObserver {
 
     final ContendedLocks contended = new ContendedLocks();
@@ -25,14 +28,16 @@ public final class ActivityCounters implements LockObserver, OperationObserver, 
     private final LongAdder waiters = new LongAdder();
     private final LongAdder failures = new LongAdder();
 
-    /** Register it as an observer of locks, operations and messages. */
+    /** Creates the counters, which must be registered as an observer of locks, operations and messages. */
     public ActivityCounters() {}
 
     Activity.Counts totals() {
         return new Activity.Counts(acquisitions.sum(), waitMicros.sum(), failures.sum());
     }
 
-    /** The sum is not atomic, and can be negative for a moment. */
+    /**
+     * Returns the number of waiters. It is clamped to zero, because the sum is not atomic and can briefly be negative.
+     */
     long waiters() {
         return Math.max(0, waiters.sum());
     }

@@ -25,7 +25,10 @@ import org.slf4j.Logger;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.SmartLifecycle;
 
-/** Samples this instance every 5 s and keeps 15 minutes, so that the charts are full when the page is first opened. Safe for any thread. */
+/**
+ * Samples this instance every 5 s and retains 15 minutes of samples, so that the charts are already filled when the
+ * page is first opened. Thread-safe.
+ */
 public final class ActivitySampler implements SmartLifecycle {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.page");
@@ -45,13 +48,13 @@ public final class ActivitySampler implements SmartLifecycle {
     private final RingBuffer<Sample> samples =
             new RingBuffer<>((int) Activity.STEP.multipliedBy(Activity.STEPS).dividedBy(INTERVAL) + 1, "sample");
 
-    /** By topic; null until the database has answered. */
+    /** The stored backlog of each topic; null until it has been read from the database. */
     private volatile @Nullable Map<String, Long> storedBacklogs;
 
-    /** Identifies the time from one start to the next stop, so that a restart does not leave two timers. */
+    /** Identifies the current start/stop cycle, so that a restart does not leave two timers running. */
     private volatile @Nullable Object run;
 
-    /** @param beans has the executors, synchronizers and durable listeners to sample */
+    /** @param beans provides the executors, synchronizers and durable listeners to sample */
     public ActivitySampler(ActivityCounters counters, BeanFactory beans, TimeSource time, Scheduler scheduler) {
         this.counters = counters;
         this.time = time;
@@ -81,7 +84,7 @@ public final class ActivitySampler implements SmartLifecycle {
         return run != null;
     }
 
-    /** Reads only memory. */
+    /** Returns the recent activity, reading only in-memory state. */
     Activity read(int maxContended) {
         List<Sample> all = new ArrayList<>(samples.newestFirst());
         Sample now = sample();
@@ -89,12 +92,15 @@ public final class ActivitySampler implements SmartLifecycle {
         return new Activity(Activity.steps(all), now.gauges(), counters.contended.top(maxContended));
     }
 
-    /** @param byTopic the numbers of durable messages that wait, as just read from the database */
+    /** @param byTopic the number of pending durable messages for each topic, freshly read from the database */
     void updateStoredBacklogs(Map<String, Long> byTopic) {
         storedBacklogs = byTopic;
     }
 
-    /** Does not run on the timer itself, which renews leases and must not wait for the lock of another part. */
+    /**
+     * Schedules the next sample. It is taken off the timer thread, which renews leases and must not block on another
+     * component's lock.
+     */
     private void schedule(Object started, long number, Duration delay) {
         Scheduler.Scheduled unused =
                 scheduler.at(time.nanos() + delay.toNanos(), () -> threads.execute(() -> tick(started, number)));
@@ -148,7 +154,7 @@ public final class ActivitySampler implements SmartLifecycle {
                         .sum();
     }
 
-    /** Leaves out durable topics, as the stored backlog already includes their messages. */
+    /** Excludes durable topics, because the stored backlog already includes their messages. */
     private static long backlog(MessagesStatus status, @Nullable Map<String, Long> stored) {
         return status.heldBackMessages()
                 + status.subscribers().stream()

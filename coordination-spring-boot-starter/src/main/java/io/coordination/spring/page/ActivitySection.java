@@ -9,18 +9,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Sums the {@link Activity} of all instances, for the charts and the table of contended locks. */
+/** Aggregates the {@link Activity} of all instances for the charts and the table of contended locks. */
 final class ActivitySection {
 
     private static final int MAX_CONTENDED = 10;
 
     /**
-     * @param points the oldest first; the last one ends now
-     * @param withoutData instances of release 0.2, which send no activity
+     * @param points the data points, oldest first; the last one ends at the current time
+     * @param withoutData the instances that run release 0.2 and therefore report no activity
      */
     record Charts(long stepMillis, List<Point> points, Now now, List<String> withoutData) {}
 
-    /** @param waitMillis the mean over the acquisitions */
+    /** @param waitMillis the mean wait time per acquisition */
     record Point(
             double locksPerSecond,
             long acquisitions,
@@ -32,14 +32,17 @@ final class ActivitySection {
 
     record Now(long waiters, long queued, long backlog) {}
 
-    /** @param failed waits that ended without the lock */
+    /** @param failed the number of waits that ended without acquiring the lock */
     record ContendedLock(String lock, long waits, long failed, double totalMillis, double maxMillis) {}
 
     private final List<Activity> activities;
     private final List<Contention> ongoingWaits;
     private final List<String> withoutData;
 
-    /** @param self comes first, because it has just read the stored backlog */
+    /**
+     * @param self the node id of this instance, whose activity is sorted first because it has just read the stored
+     *     backlog
+     */
     ActivitySection(Collection<Snapshot> all, String self) {
         activities = all.stream()
                 .sorted(Comparator.comparing(snapshot -> !snapshot.node().equals(self)))
@@ -87,7 +90,7 @@ final class ActivitySection {
                 counts.failures());
     }
 
-    /** Includes the ongoing waits, or a lock whose holder hangs would be missing. */
+    /** Includes ongoing waits, because a lock whose holder hangs would otherwise be missing. */
     List<ContendedLock> contendedLocks(PageSettings settings) {
         List<Contention> all = Stream.concat(
                         activities.stream().flatMap(it -> it.contended().stream()), ongoingWaits.stream())

@@ -10,10 +10,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Counts the waits for each lock in the last 15 minutes, in bounded memory. Safe for any thread. */
+/** Counts the waits for each lock over the last 15 minutes, using bounded memory. Thread-safe. */
 final class ContendedLocks {
 
-    /** For each minute. Further keys are counted under the name of their lock, and further names are dropped. */
+    /**
+     * The maximum number of keys, and of names, tracked per minute. Further keys are counted under the name of their
+     * lock, and further names are dropped.
+     */
     static final int MAX_KEYS = 64;
 
     private static final int MINUTES = 15;
@@ -54,7 +57,7 @@ final class ContendedLocks {
                 : Resource.of(resource.name(), resource.key().substring(0, separator));
     }
 
-    /** Forgets the oldest minute. */
+    /** Starts a new minute and discards the oldest one. */
     void startNextMinute() {
         Minute next = new Minute();
         minutes.add(next);

@@ -43,7 +43,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.context.ApplicationContext;
 
-/** Shows all instances: HTML for browsers, JSON for programs. */
+/** Shows the state of all instances, as HTML for browsers and as JSON for other clients. */
 @WebEndpoint(id = CoordinationPageEndpoint.ID)
 @RegisterReflectionForBinding({Overview.class, Request.class, Response.class})
 public final class CoordinationPageEndpoint {
@@ -62,7 +62,7 @@ public final class CoordinationPageEndpoint {
     private final @Nullable DurableView durable;
     private final @Nullable JournalView journal;
 
-    /** Responds to other instances from now on, as far as the access to this endpoint permits. */
+    /** Creates the endpoint and starts responding to other instances, to the extent that its access level permits. */
     public CoordinationPageEndpoint(
             String node,
             PageSettings settings,
@@ -120,19 +120,24 @@ public final class CoordinationPageEndpoint {
         }
     }
 
-    /** Actuator checks only requests over HTTP. Those of other instances come over the links. */
+    /**
+     * Resolves the access level of this endpoint. Actuator enforces it only for HTTP requests, but requests from other
+     * instances arrive over the links.
+     */
     private static Access access(ApplicationContext beans) {
         return beans.getBeanProvider(EndpointAccessResolver.class)
                 .getIfAvailable(() -> new PropertiesEndpointAccessResolver(beans.getEnvironment()))
                 .accessFor(EndpointId.of(ID), Access.UNRESTRICTED);
     }
 
-    /** {@return the state of all instances, to be written as JSON} The search narrows the locks by their name and key. */
+    /**
+     * {@return the state of all instances, to be serialized as JSON} The search text filters the locks by name and key.
+     */
     public Object overview(@Nullable String search) {
         return overview(search, null);
     }
 
-    /** {@return the {@linkplain #overview(String) overview}, with the history of the job of this name} */
+    /** {@return the {@linkplain #overview(String) overview}, including the history of the named job} */
     @ReadOperation
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
     public Object overview(
@@ -155,7 +160,7 @@ public final class CoordinationPageEndpoint {
         return Overview.of(node, nodes, snapshots, graph, listeners, operations, jobs, settings);
     }
 
-    /** Passes the backlogs on to the sampler, so that the chart agrees with the table. */
+    /** Also passes the backlogs to the sampler, so that the chart matches the table. */
     private DurableSection durableSection() {
         if (durable == null) {
             return DurableSection.EMPTY;
@@ -179,13 +184,17 @@ public final class CoordinationPageEndpoint {
         return snapshots;
     }
 
-    /** {@return the page, which loads the overview from its own address} */
+    /** {@return the HTML page, which loads the overview from its own URL} */
     @ReadOperation(produces = "text/html;charset=UTF-8")
     public String page() {
         return PageHtml.forThisRequest();
     }
 
-    /** {@return the outcome of an action that the overview has offered} */
+    /**
+     * Runs an action that the overview offered.
+     *
+     * @return the outcome of the action
+     */
     @WriteOperation
     public Map<String, String> act(String action, String node, String target, String token, SecurityContext security) {
         if (this.token == null) {

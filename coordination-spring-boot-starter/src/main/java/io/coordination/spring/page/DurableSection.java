@@ -16,15 +16,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows and problems of durable listeners. They are the same on all instances, so only the instance that shows the page reads them.
+ * The rows and problems of durable listeners. They are the same on all instances, so only the instance that serves the
+ * page reads them.
  *
- * @param node this instance, which also runs the actions
- * @param token null if actions are off
+ * @param node the node id of this instance, which also runs the actions
+ * @param token the action token; null if actions are disabled
  */
 record DurableSection(
         DurableReport report, String node, @Nullable String token) {
 
-    /** Without a durable topic. */
+    /** The section for an application that has no durable topic. */
     static final DurableSection EMPTY =
             new DurableSection(new DurableReport(List.of(), List.of(), null, null), "", null);
 
@@ -33,7 +34,7 @@ record DurableSection(
     private static final Duration OLD_BACKLOG = Duration.ofMinutes(5);
 
     /**
-     * @param listener empty for the messages of a topic that has no listener
+     * @param listener the name of the listener; empty for the messages of a topic that has no listener
      * @param millis the age of the oldest message
      */
     record Listener(
@@ -56,7 +57,7 @@ record DurableSection(
             String at,
             List<Action> actions) {}
 
-    /** Listeners with dead letters first, then those with the oldest backlog. */
+    /** Returns the listeners, starting with those that have dead letters, followed by those with the oldest backlog. */
     Stream<Listener> listeners() {
         return report.listeners().stream()
                 .sorted(Comparator.comparing((ListenerRow row) -> row.deadLetters() > 0)

@@ -35,7 +35,10 @@ import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Sends requests to other instances over the links, and handles theirs. A body is a number, an octet that is 1 for a response, and deflated JSON. */
+/**
+ * Sends requests to other instances over the links, and handles their requests. A message body consists of a request
+ * number, an octet that is 1 for a response, and deflated JSON.
+ */
 final class InstanceRequests {
     private static final Logger log = SanitizingLogger.named("io.coordination.page");
     private static final Destination DESTINATION = new Destination("page");
@@ -50,10 +53,10 @@ final class InstanceRequests {
     private final Actions actions;
     private final Executor snapshotThreads = Workers.atMost(2, 512, "coordination-page");
 
-    /** Actions have their own threads, as they may block. */
+    /** Actions have their own threads because they may block. */
     private final Executor actionThreads = Workers.atMost(2, 8, "coordination-page-action");
 
-    /** Reports of jobs wait for the store, and must delay neither snapshots nor actions. */
+    /** Job reports have their own threads because they wait for the store and must not delay snapshots or actions. */
     private final Executor jobThreads = Workers.atMost(2, 64, "coordination-page-jobs");
 
     private final AtomicLong numbers = new AtomicLong();
@@ -73,14 +76,14 @@ final class InstanceRequests {
         if (channel != null) {
             channel.receive(DESTINATION, this::received);
         }
-        // Warms up Jackson, as the first view must also finish within a second
+        // Warm up Jackson, because even the first page view must finish within a second
         snapshotThreads.execute(() -> {
             read(write(Request.forJobs("")), Request.class);
             read(write(new Response(null, null, null)), Response.class);
         });
     }
 
-    /** The node ids of the instances to query, this one included. */
+    /** Returns the node ids of the instances to query, including this instance. */
     List<String> nodes() {
         return Stream.concat(
                         channel == null
@@ -92,7 +95,7 @@ final class InstanceRequests {
                 .toList();
     }
 
-    /** Returns the responses that arrive in time. */
+    /** Sends the request to the given instances and returns the responses that arrive in time. */
     Map<String, Response> send(Collection<String> nodes, Request request, Duration timeout) {
         Map<String, CompletableFuture<Optional<Response>>> futures = new HashMap<>();
         byte[] bytes = write(request);

@@ -12,16 +12,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Instances with the same jobs. They read the same rows of the store, so only the first one is queried.
+ * A group of instances with the same jobs. They all read the same rows from the store, so only the first instance is
+ * queried.
  *
- * @param report null if it has not responded
+ * @param report null if the queried instance did not respond
  */
 record JobGroup(List<Snapshot> snapshots, @Nullable JobsReport report) {
 
-    /** The first instance waits for the store for 2 s. */
+    /** Longer than the 2 s for which the queried instance may wait for the store. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    /** Blocks for 3 s at most. The instance {@code self} comes first. */
+    /** Queries one instance of each group, preferring {@code self}. Blocks for at most 3 s. */
     static List<JobGroup> query(InstanceRequests instances, Collection<Snapshot> all, String self, String withHistory) {
         Collection<List<Snapshot>> groups = all.stream()
                 .filter(snapshot -> snapshot.jobGroup() != null)
@@ -43,7 +44,7 @@ record JobGroup(List<Snapshot> snapshots, @Nullable JobsReport report) {
                 .toList();
     }
 
-    /** The instance that was queried. */
+    /** Returns the node id of the queried instance. */
     String node() {
         return snapshots.get(0).node();
     }

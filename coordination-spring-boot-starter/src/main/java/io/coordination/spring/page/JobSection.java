@@ -22,16 +22,16 @@ final class JobSection {
 
     private static final int MAX_PROBLEMS = 16;
 
-    /** @param complete false if there are further jobs */
+    /** @param complete false if some jobs are not listed */
     record Rows(List<Row> jobs, boolean complete) {}
 
-    /** @param instances the instances that have the job, as text */
+    /** @param instances the instances that have the job, formatted for display */
     record Row(
             @JsonUnwrapped JobRow job,
             String instances,
             @Nullable Action action) {}
 
-    /** The row of a job in the report of one group. */
+    /** A job as reported by one group of instances. */
     private record Reported(JobRow job, boolean isStale, List<Snapshot> snapshots) {
 
         static final Comparator<Reported> MOST_RELEVANT_FIRST =
@@ -68,7 +68,10 @@ final class JobSection {
                 run(job, owners));
     }
 
-    /** Prefers the instance of the last run, because a job with {@code @LeaderOnly} runs nowhere else. */
+    /**
+     * Creates the action that runs the job. It prefers the instance of the last run, because a {@code @LeaderOnly} job
+     * runs only on the leader.
+     */
     private static @Nullable Action run(JobRow job, List<Snapshot> owners) {
         RunRow last = job.running() == null ? job.lastRun() : job.running();
         return owners.stream()
@@ -133,7 +136,7 @@ final class JobSection {
                         Map.of()));
     }
 
-    /** Without this, the list of problems would hide how many there are. */
+    /** Reports the total number of failing jobs when the list of problems is truncated. */
     private static Stream<Problem> total(int failing) {
         return failing <= MAX_PROBLEMS
                 ? Stream.empty()

@@ -12,23 +12,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows and problems of durable operations. They are the same on all instances, so only the instance that shows the page reads them.
+ * The rows and problems of durable operations. They are the same on all instances, so only the instance that serves the
+ * page reads them.
  *
- * @param node this instance, which also runs the actions
- * @param token null if actions are off
+ * @param node the node id of this instance, which also runs the actions
+ * @param token the action token; null if actions are disabled
  */
 record JournalSection(
         JournalReport report, String node, @Nullable String token) {
 
     private static final int MAX_PROBLEMS = 16;
 
-    /** @param now null while this instance has no current numbers */
+    /** @param now null while this instance has no current counts */
     record Rows(JournalReport.@Nullable Now now, List<Stuck> stuck) {}
 
     /**
-     * @param operation its name and its id
+     * @param operation the name and id of the operation
      * @param node the instance that started the operation
-     * @param nextTry as text
+     * @param nextTry the time of the next attempt, formatted for display
      */
     record Stuck(
             String id,
@@ -67,7 +68,7 @@ record JournalSection(
                 .flatMap(problems -> problems);
     }
 
-    /** Without this, the list of problems would hide how many there are. */
+    /** Reports the total number of stuck operations when the list of problems is truncated. */
     private Stream<Problem> total() {
         int listed = report.stuck().size();
         if (listed <= MAX_PROBLEMS) {
@@ -111,7 +112,7 @@ record JournalSection(
         return pause.isZero() ? "now" : "in " + PageText.time(pause.toMillis());
     }
 
-    /** All instances keep reading an unknown operation, so a retry would change nothing. */
+    /** Offers no retry for an unknown operation. All instances already poll it, so a retry would have no effect. */
     private @Nullable Action retry(StuckRow row) {
         return row.unknown() ? null : Action.of(Action.RETRY_ROLLBACK, node, row.id(), token);
     }

@@ -26,7 +26,7 @@ record LockReader(
     private static final int MAX_PARTIES = 6;
     private static final int MAX_FORMER_HOLDERS = 5;
 
-    /** Returns the locks with waiters, here or elsewhere, and then those that are held longest. */
+    /** Selects the locks that have waiters on any instance, followed by the locks that have been held longest. */
     List<Lock> read(List<LockStatus> all, Request request, int maximum) {
         Predicate<LockStatus> isAwaited = lock -> lock.waiting() > 0
                 || !request.awaited().isEmpty()
@@ -69,12 +69,15 @@ record LockReader(
                 : settings.shown(resource).contains(search);
     }
 
-    /** Whether the starter takes the locks of this name for itself. Candidates wait for the lock of a leader all the time, which is no contention. */
+    /**
+     * Returns whether the starter uses locks with this name internally. Candidates wait for the leader lock
+     * permanently, which does not count as contention.
+     */
     static boolean isInternal(String name) {
         return name.equals("leader") || name.equals("election") || name.startsWith("coordination-");
     }
 
-    /** @param inDetail whether to read its stack and history, which is costly */
+    /** @param inDetail whether to read the holder's stack trace and the lock's history, which is expensive */
     private Lock read(LockStatus lock, boolean inDetail) {
         Resource resource = lock.resource();
         List<Acquisition> all = locks.acquisitions(resource, MAX_PARTIES);

@@ -8,16 +8,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * An event, with all instances that have reported it.
+ * An event, together with all instances that reported it.
  *
- * @param millis the age of its latest report
+ * @param millis the age of the most recent report
  */
 record MergedEvent(SortedSet<String> nodes, long millis, String text) {
 
     /** Instances notice an event at slightly different times, for example when their heartbeats time out. */
     private static final long MAX_MILLIS_APART = Duration.ofSeconds(10).toMillis();
 
-    /** @param events of all instances, the latest first */
+    /** @param events the events of all instances, newest first */
     static List<MergedEvent> merge(List<Event> events, int maximum) {
         List<MergedEvent> merged = new ArrayList<>();
         for (Event event : events) {
@@ -32,7 +32,10 @@ record MergedEvent(SortedSet<String> nodes, long millis, String text) {
         return merged;
     }
 
-    /** A second report of the same instance is a second event. */
+    /**
+     * Returns whether the report belongs to this event. A second report from the same instance counts as a separate
+     * event.
+     */
     private boolean matches(Event event) {
         return event.millis() - millis <= MAX_MILLIS_APART
                 && text.equals(event.text())

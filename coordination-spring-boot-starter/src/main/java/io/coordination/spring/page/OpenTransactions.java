@@ -10,14 +10,14 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.util.ClassUtils;
 
-/** Tracks the outermost transaction of each thread, which Spring shows to that thread only. */
+/** Tracks the outermost transaction of each thread, because Spring exposes a transaction only to its own thread. */
 public final class OpenTransactions implements BeanPostProcessor {
     private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
             "org.springframework.transaction.TransactionExecution", OpenTransactions.class.getClassLoader());
 
     private final Map<Thread, Object> open = new ConcurrentHashMap<>();
 
-    /** Listens to the transaction managers that are created after it. */
+    /** Creates a post-processor that listens to all transaction managers created after it. */
     public OpenTransactions() {}
 
     @Override
@@ -34,7 +34,7 @@ public final class OpenTransactions implements BeanPostProcessor {
         return transaction == null ? null : Listener.name(transaction);
     }
 
-    /** A class of its own, as transactions are optional. */
+    /** A separate class, because Spring's transaction support is an optional dependency. */
     private record Listener(Map<Thread, Object> open) implements TransactionExecutionListener {
         static void addTo(Object bean, Map<Thread, Object> open) {
             if (bean instanceof PlatformTransactionManager && bean instanceof ConfigurableTransactionManager manager) {

@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * The JSON of the page: all instances together.
+ * The JSON model of the page, combining the state of all instances.
  *
- * @param timeline the events as each instance reports them
- * @param events the same events, each only once
- * @param durableOperations absent if the instance that shows the page has none
- * @param scheduledJobs absent if no instance has one
+ * @param timeline the events as reported by each instance
+ * @param events the same events, with duplicates merged
+ * @param durableOperations absent if the instance that serves the page has no durable operations
+ * @param scheduledJobs absent if no instance has a job
  */
 record Overview(
         String askedAt,
@@ -52,8 +52,8 @@ record Overview(
     private static final int MAX_ROWS = 50;
 
     /**
-     * @param links only those that are down, or go through the store
-     * @param recovered absent if it has no durable operation
+     * @param links only the links that are down or routed through the store
+     * @param recovered absent if the instance has no durable operations
      */
     record Instance(
             String node,
@@ -148,7 +148,10 @@ record Overview(
                         snapshot.recovered());
     }
 
-    /** Joins what all instances report about one that is unreachable. It replaces their own findings, which have the same id. */
+    /**
+     * Merges the reports of all instances about an unreachable instance. The merged problem replaces their individual
+     * findings, which have the same id.
+     */
     private static Stream<Problem> unreachable(String node, Map<String, Snapshot> snapshots) {
         String id = Diagnosis.unreachableId(node);
         Map<String, String> reasons = new TreeMap<>();

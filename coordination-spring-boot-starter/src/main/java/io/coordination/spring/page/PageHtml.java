@@ -14,17 +14,20 @@ import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.util.HtmlUtils;
 
-/** The page as one document, so that it works under any path. Its policy allows only this script and this style. */
+/**
+ * Builds the page as a single document, so that it works under any path. Its content security policy allows only the
+ * inlined script and style sheet.
+ */
 final class PageHtml {
 
-    /** They become one module, in this order. */
+    /** The scripts are concatenated into one module in this order. */
     private static final String[] SCRIPTS = {"dom.js", "actions.js", "charts.js", "sections.js", "js"};
 
     private static final String TEXT = inline(inline(read("html"), "css", read("css")), "js", read(SCRIPTS));
 
     private PageHtml() {}
 
-    /** With the CSRF token of Spring Security, if the request has one. */
+    /** Returns the page, including Spring Security's CSRF token if the request has one. */
     static String forThisRequest() {
         RequestAttributes request = RequestContextHolder.getRequestAttributes();
         Object csrf = request == null

@@ -6,24 +6,25 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The page about all instances.
+ * Settings of the page that shows all instances.
  *
- * @param actions Whether the page may release locks, end a leadership, repeat rollbacks, resolve stuck operations, redeliver or discard dead letters, retire listeners, and run jobs at this instance.
- * @param hideData Whether the page hides keys, payloads and the messages of exceptions.
- * @param slow Time from which a held lock with waiters is a problem.
+ * @param actions Whether the page may release locks, make a leader step down, retry rollbacks, resolve stuck
+ *     operations, redeliver or discard dead letters, retire listeners, and run jobs on this instance.
+ * @param hideData Whether the page hides keys, payloads and exception messages.
+ * @param slow Hold time after which a lock with waiters is reported as a problem.
  */
 public record PageSettings(
         @DefaultValue("false") boolean actions,
         @DefaultValue("false") boolean hideData,
         @DefaultValue("5s") Duration slow) {
-    /** The defaults. */
+    /** The default settings. */
     public static final PageSettings DEFAULTS = new PageSettings(false, false, Duration.ofSeconds(5));
 
     static final String HIDDEN = "(hidden)";
 
     private static final int MAX_LENGTH = 512;
 
-    /** Hides or shortens data of the application. */
+    /** Hides or truncates application data. */
     String shown(@Nullable String data) {
         if (data == null || data.isEmpty()) {
             return "";

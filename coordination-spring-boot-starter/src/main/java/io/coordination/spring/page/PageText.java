@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Formats parts of the texts on the page. */
+/** Formats text fragments for the page. */
 final class PageText {
     private static final int MAX_FRAMES = 40;
     private static final Pattern LIBRARY = Pattern.compile(
@@ -29,7 +29,7 @@ final class PageText {
         return nodes.size() > 3 ? nodes.size() + " instances" : String.join(", ", nodes);
     }
 
-    /** Ends a sentence that tells an operator how to act without the page. */
+    /** Returns the end of a sentence that explains how to perform an action without the page. */
     static String callEndpoint(String id) {
         return "enable and call the Actuator endpoint " + id + ".";
     }
@@ -38,12 +38,18 @@ final class PageText {
         return callEndpoint(id + " on " + node);
     }
 
-    /** The id of an annotated operation begins with its name. */
+    /**
+     * Formats the name and id of an operation. The name is omitted if the id starts with it, as it does for annotated
+     * operations.
+     */
     static String operation(String name, String id) {
         return id.startsWith(name + ":") || id.startsWith(name + "#") ? id : name + " " + id;
     }
 
-    /** Begins where the thread entered the JDK: its inner frames would push those of the application out of view. */
+    /**
+     * Formats a stack trace, starting where the thread entered the JDK. The JDK's inner frames would otherwise push the
+     * application's frames out of view.
+     */
     static List<String> stack(StackTraceElement[] frames) {
         long inJdk = Arrays.stream(frames)
                 .takeWhile(frame -> "java.base".equals(frame.getModuleName()))
@@ -56,7 +62,7 @@ final class PageText {
                 .toList();
     }
 
-    /** The innermost method that is not of a well-known library. */
+    /** Returns the innermost method that does not belong to a well-known library. */
     static @Nullable String method(StackTraceElement[] frames) {
         return Arrays.stream(frames)
                 .filter(frame -> !LIBRARY.matcher(frame.getClassName()).matches())

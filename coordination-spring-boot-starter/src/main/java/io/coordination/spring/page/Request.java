@@ -6,13 +6,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to an instance: for its {@link Snapshot}, for its jobs, or for an action. Its JSON is also read by release 0.2.
+ * A request for an instance to return its {@link Snapshot}, report its jobs, or run an action. Release 0.2 also reads
+ * this JSON.
  *
- * @param search a part of the name and key of locks; empty for all
- * @param awaited ids of locks for which other instances wait
- * @param action null unless it requests an action
- * @param user who has requested the action
- * @param job null unless it requests the jobs; the name of the one whose history is wanted, or empty
+ * @param search the text to find in the name and key of a lock; empty for all locks
+ * @param awaited the ids of the locks that other instances are waiting for
+ * @param action the action to run; null for other requests
+ * @param user the user who requested the action
+ * @param job the name of the job whose history is requested, or empty for no history; null unless jobs are requested
  */
 record Request(
         String search,
@@ -21,7 +22,7 @@ record Request(
         String user,
         @Nullable String job) {
 
-    /** The maximum number of jobs in a response, and on the page. */
+    /** The maximum number of jobs in a response and on the page. */
     static final int MAX_JOBS = 1_000;
 
     static Request forSnapshot(String search, Set<String> awaited) {
@@ -36,7 +37,7 @@ record Request(
         return new Request("", Set.of(), action, user, null);
     }
 
-    /** Only the requested part is not null. */
+    /** The response to a request. All parts except the requested one are null. */
     record Response(
             @Nullable Snapshot snapshot,
             @Nullable String outcome,

@@ -10,16 +10,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one instance, as it sends it to the one that shows the page. Times are ages in milliseconds, as clocks may differ.
- * Release 0.2 reads and writes the same JSON, so fields are never renamed.
+ * The state of one instance, as sent to the instance that serves the page. Times are ages in milliseconds, because
+ * clocks may differ. Release 0.2 reads and writes the same JSON, so fields must never be renamed.
  *
- * @param actionToken must be sent with each action; null if actions are off
- * @param links only those that are down, or go through the store
- * @param permits null from release 0.2
- * @param problems those that the instance finds on its own
- * @param recovered how many operations it has undone from the journal; null if it has no durable operation
- * @param jobGroup equal for instances with the same jobs; null if it has none
- * @param activity null from release 0.2
+ * @param actionToken the token that must be sent with each action; null if actions are disabled
+ * @param links only the links that are down or routed through the store
+ * @param permits null if the instance runs release 0.2
+ * @param problems the problems that the instance detects locally
+ * @param recovered the number of operations that the instance has rolled back from the journal; null if it has no
+ *     durable operations
+ * @param jobGroup the same for instances with the same jobs; null if the instance has no jobs
+ * @param activity null if the instance runs release 0.2
  */
 record Snapshot(
         String node,
@@ -40,7 +41,9 @@ record Snapshot(
         @Nullable String jobGroup,
         @Nullable Activity activity) {
 
-    /** For a page without actions. It must not pass on the tokens of other instances. */
+    /**
+     * Returns a copy for a page whose actions are disabled. Such a page must not expose the tokens of other instances.
+     */
     Snapshot withoutActions() {
         return new Snapshot(
                 node,
@@ -72,7 +75,7 @@ record Snapshot(
             @Nullable String problem,
             @Nullable String detour) {}
 
-    /** @param heldBy the node id of the holder, or else the holder that the store has named */
+    /** @param heldBy the node id of the holder if known, otherwise the holder as reported by the store */
     record Lock(
             String name,
             String key,
@@ -90,8 +93,8 @@ record Snapshot(
     /**
      * A holder or a waiter.
      *
-     * @param threadId 0 if no thread blocks for it
-     * @param method the innermost method of the application on the stack
+     * @param threadId 0 if no thread is blocked on its behalf
+     * @param method the innermost application method on the stack
      */
     record Party(
             String node,
@@ -140,9 +143,9 @@ record Snapshot(
     record Event(String node, long millis, String text) {}
 
     /**
-     * @param id stays the same while the problem lasts
-     * @param remedy must make sense without the action
-     * @param alternative how to act without the page; shown where the page does not offer the action
+     * @param id an id that stays the same while the problem lasts
+     * @param remedy the advice for the operator, which must make sense without the action
+     * @param alternative how to perform the action without the page; shown if the page does not offer the action
      */
     record Problem(
             String id,
@@ -152,12 +155,12 @@ record Snapshot(
             @Nullable Action action,
             @Nullable String alternative) {
 
-        /** A problem for which there is no action. */
+        /** Creates a problem that has no action. */
         static Problem of(String id, String sentence, String remedy, Map<String, String> details) {
             return new Problem(id, sentence, remedy, details, null, null);
         }
 
-        /** An instance cannot read a section from its source, which is the database or the store. */
+        /** Creates the problem that an instance cannot read a section from the database or the store. */
         static Problem unreadable(
                 String section, String node, String subject, String source, String failure, @Nullable Instant readAt) {
             return of(
@@ -184,7 +187,7 @@ record Snapshot(
         static final String RESOLVE = "resolve";
         static final String RUN_JOB = "run-job";
 
-        /** In a target, it separates the id of a dead letter, or a topic, from the listener. */
+        /** Separates the dead letter id or the topic from the listener in a target. */
         static final String SEPARATOR = "\n";
 
         static @Nullable Action of(String action, String node, String target, @Nullable String token) {

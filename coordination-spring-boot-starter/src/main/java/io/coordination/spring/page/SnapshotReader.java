@@ -35,7 +35,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
-/** Takes the {@link Snapshot} of this instance. It reads memory only, so that it also works while the store is unavailable. */
+/**
+ * Takes the {@link Snapshot} of this instance. It reads only in-memory state, so it also works while the store is
+ * unavailable.
+ */
 record SnapshotReader(
         String node,
         String version,
@@ -98,7 +101,9 @@ record SnapshotReader(
                 sampler.read(maximum));
     }
 
-    /** An instance that shares no history is a group of its own. */
+    /**
+     * Returns the id of this instance's job group. An instance that does not share job histories forms its own group.
+     */
     private @Nullable String jobGroup(ScheduledJobs jobs) {
         List<String> names = jobs.names();
         if (names.isEmpty()) {
@@ -112,7 +117,7 @@ record SnapshotReader(
         return beans.getBeanProvider(type).stream();
     }
 
-    /** A new instance is left out until it has linked, or has become unreachable. */
+    /** Returns the links to show. A new instance is omitted until it has been linked or has become unreachable. */
     private List<Link> links() {
         Set<String> unreachable = each(Discovery.class)
                 .flatMap(discovery -> discovery.unreachable().stream())
@@ -126,7 +131,7 @@ record SnapshotReader(
                 .toList();
     }
 
-    /** Whether the instance was discovered, but has never been linked. */
+    /** Returns whether the instance has been discovered but never linked. */
     static boolean isNewInstance(Member member, Channel channel) {
         return channel.discovers() && member.process() == null;
     }
@@ -150,7 +155,9 @@ record SnapshotReader(
         return Problem.of(finding.id(), finding.sentence(), finding.remedy(), details);
     }
 
-    /** Waiters for permits wait for no single holder, so the wait graph must not show them. */
+    /**
+     * Removes the waiters for permits. They do not wait for a specific holder, so the wait graph must not show them.
+     */
     private static List<LockStatus> withoutWaitersForPermits(List<LockStatus> all, List<PermitStatus> permits) {
         Set<Resource> shared = permits.stream().map(PermitStatus::lock).collect(Collectors.toSet());
         return all.stream()

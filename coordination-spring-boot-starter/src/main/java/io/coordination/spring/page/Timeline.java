@@ -23,14 +23,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers the notable events of the last minutes, and the rollbacks that have failed. Safe for any thread. */
+/** Records recent notable events and failed rollbacks. Thread-safe. */
 public final class Timeline implements LockObserver, ElectionObserver, MessageObserver, OperationObserver {
     private static final int CAPACITY = 100;
     private static final long MAX_AGE = Duration.ofMinutes(15).toNanos();
 
     private record Entry(long at, String text) {}
 
-    /** Keyed by a sequence number, as ids of operations may repeat, and may be hidden. */
+    /** Keyed by a sequence number, because operation ids may repeat and may be hidden. */
     final ConcurrentNavigableMap<Long, RollbackReport> failedRollbacks = new ConcurrentSkipListMap<>();
 
     private final AtomicLong rollbacks = new AtomicLong();
@@ -38,7 +38,7 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
     private final PageSettings settings;
     private final TimeSource time;
 
-    /** Register it as an observer of locks, elections, messages and operations. */
+    /** Creates a timeline, which must be registered as an observer of locks, elections, messages and operations. */
     public Timeline(PageSettings settings, TimeSource time) {
         this.settings = settings;
         this.time = time;
@@ -107,7 +107,7 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
             return;
         }
         add("A rollback of " + report.name() + " failed.");
-        // The journal retries a durable rollback, and lists it only until it has succeeded
+        // Durable rollbacks are not kept here, because the journal retries them and lists them until they succeed
         if (!report.isDurable()) {
             long number = rollbacks.incrementAndGet();
             failedRollbacks.put(number, report);

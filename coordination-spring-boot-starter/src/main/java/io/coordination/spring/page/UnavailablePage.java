@@ -7,7 +7,10 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.util.MimeTypeUtils;
 
-/** Replaces the page in an application without Jackson. The start does not fail, as the application may just expose all endpoints. */
+/**
+ * Replaces the page in an application without Jackson. Startup does not fail, because the application may simply be
+ * exposing all endpoints.
+ */
 @WebEndpoint(id = CoordinationPageEndpoint.ID)
 public final class UnavailablePage {
 
@@ -15,7 +18,7 @@ public final class UnavailablePage {
     private static final String REASON = "The endpoint \"" + CoordinationPageEndpoint.ID
             + "\" is exposed, but cannot show the page without Jackson. " + JsonLibrary.HOW_TO_ADD;
 
-    /** Logs the reason. */
+    /** Creates the endpoint and logs why the page is unavailable. */
     public UnavailablePage() {
         LoggerFactory.getLogger("io.coordination.page").warn(REASON);
     }
