@@ -115,7 +115,7 @@ public final class CoordinationEndpoint {
     static int rows(@Nullable Integer limit) {
         int maximum = limit == null ? DEFAULT_LIMIT : limit;
         if (maximum < 1 || maximum > MAX_LIMIT) {
-            String reason = "The limit must be between 1 and " + MAX_LIMIT + ", but was " + maximum + ".";
+            String reason = "limit must be from 1 to " + MAX_LIMIT + ", but was " + maximum + ".";
             throw new InvalidEndpointRequestException(reason, reason);
         }
         return maximum;

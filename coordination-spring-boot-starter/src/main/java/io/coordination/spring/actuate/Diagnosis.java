@@ -190,12 +190,11 @@ public record Diagnosis(
     private Stream<Finding> failingListeners() {
         return Stream.ofNullable(messages)
                 .flatMap(view -> view.subscribers().stream())
-                .filter(it -> it.attempt() > 1)
-                .map(it -> new Finding(
-                        "retry " + node.id() + it.name(),
+                .filter(subscriber -> subscriber.attempt() > 1)
+                .map(subscriber -> new Finding("retry " + node.id() + subscriber.name(),
                         Status.UP,
-                        it.name() + " on " + node.id() + " is retrying a message of " + it.topic() + " (attempt "
-                                + it.attempt() + ", " + it.waiting() + " more waiting).",
+                        subscriber.name() + " on " + node.id() + " is retrying a message of " + subscriber.topic() + " (attempt "
+                                + subscriber.attempt() + ", " + subscriber.waiting() + " more waiting).",
                         "The log of " + node.id()
                                 + " has the exception. If the last attempt fails, the message becomes a dead letter."));
     }

@@ -33,7 +33,7 @@ public final class StatesView {
         return connections == null
                 ? List.of()
                 : connections.connections().stream()
-                        .filter(each -> name == null || each.name().equals(name))
+                        .filter(connection -> name == null || connection.name().equals(name))
                         .limit(maximum)
                         .map(ConnectionRow::of)
                         .toList();
