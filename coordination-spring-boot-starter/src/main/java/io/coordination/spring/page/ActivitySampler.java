@@ -139,9 +139,9 @@ public final class ActivitySampler implements SmartLifecycle {
         Map<String, Long> stored = storedBacklogs;
         Gauges gauges = new Gauges(
                 counters.waiters(),
-                executors.stream().mapToLong(it -> queued(it.counts())).sum(),
+                executors.stream().mapToLong(operations -> queued(operations.counts())).sum(),
                 synchronizers.stream()
-                        .mapToLong(it -> backlog(it.status(), stored))
+                        .mapToLong(synchronizer -> backlog(synchronizer.status(), stored))
                         .sum(),
                 stored == null ? null : stored.values().stream().reduce(0L, Long::sum));
         return new Sample(time.nanos(), counters.totals(), gauges);

@@ -61,7 +61,7 @@ final class ActivitySection {
     }
 
     Charts charts() {
-        int length = activities.stream().mapToInt(it -> it.steps().size()).max().orElse(0);
+        int length = activities.stream().mapToInt(activity -> activity.steps().size()).max().orElse(0);
         List<Point> points = new ArrayList<>();
         for (int age = Math.min(length, Activity.STEPS) - 1; age >= 0; age--) {
             points.add(point(age));
@@ -76,8 +76,8 @@ final class ActivitySection {
 
     private Point point(int age) {
         Step sum = activities.stream()
-                .filter(it -> age < it.steps().size())
-                .map(it -> it.steps().get(age))
+                .filter(activity -> age < activity.steps().size())
+                .map(activity -> activity.steps().get(age))
                 .reduce(Step.EMPTY, Step::plus);
         Activity.Counts counts = sum.counts();
         return new Point(
@@ -92,10 +92,10 @@ final class ActivitySection {
 
     /** Includes ongoing waits, because a lock whose holder hangs would otherwise be missing. */
     List<ContendedLock> contendedLocks(PageSettings settings) {
-        List<Contention> all = Stream.concat(
-                        activities.stream().flatMap(it -> it.contended().stream()), ongoingWaits.stream())
+        List<Contention> waits = Stream.concat(
+                        activities.stream().flatMap(activity -> activity.contended().stream()), ongoingWaits.stream())
                 .toList();
-        return Contention.top(all, MAX_CONTENDED).stream()
+        return Contention.top(waits, MAX_CONTENDED).stream()
                 .map(it -> new ContendedLock(
                         (it.name() + " " + (it.key() == null ? "(other keys)" : settings.shown(it.key()))).strip(),
                         it.waits(),

@@ -177,11 +177,11 @@ final class JobSection {
                 job.keepsFailing() ? "To run it before its next tick, " + PageText.callEndpoint("runjob") : null);
     }
 
-    private static String describe(@Nullable RunRow run) {
-        return run == null
+    private static String describe(@Nullable RunRow row) {
+        return row == null
                 ? "none"
-                : run.startedAt() + " on " + run.instance() + ", "
-                        + PageText.time(run.duration().toMillis()) + ", " + run.outcome()
-                        + (run.failure() == null ? "" : ": " + run.failure());
+                : row.startedAt() + " on " + row.instance() + ", "
+                        + PageText.time(row.duration().toMillis()) + ", " + row.outcome()
+                        + (row.failure() == null ? "" : ": " + row.failure());
     }
 }

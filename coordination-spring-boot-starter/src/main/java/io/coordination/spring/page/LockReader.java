@@ -80,10 +80,10 @@ record LockReader(
     /** @param inDetail whether to read the holder's stack trace and the lock's history, which is expensive */
     private Lock read(LockStatus lock, boolean inDetail) {
         Resource resource = lock.resource();
-        List<Acquisition> all = locks.acquisitions(resource, MAX_PARTIES);
-        Party holder = all.stream()
+        List<Acquisition> acquisitions = locks.acquisitions(resource, MAX_PARTIES);
+        Party holder = acquisitions.stream()
                 .filter(Acquisition::holds)
-                .map(each -> party(each, inDetail ? each.thread() : null))
+                .map(acquisition -> party(acquisition, inDetail ? acquisition.thread() : null))
                 .findFirst()
                 .orElse(null);
         return new Lock(
@@ -93,10 +93,9 @@ record LockReader(
                 lock.held() == null ? null : lock.held().token().toString(),
                 lock.held() != null ? node : lock.heldElsewhere(),
                 lock.waiting(),
-                all.stream()
-                        .filter(each -> !each.holds())
+                acquisitions.stream().filter(acquisition -> !acquisition.holds())
                         .limit(lock.waiting())
-                        .map(each -> party(each, null))
+                        .map(acquisition -> party(acquisition, null))
                         .toList(),
                 inDetail ? formerHolders(resource) : List.of());
     }

@@ -77,11 +77,11 @@ record Overview(
             PageSettings settings) {
         Collection<Snapshot> all = snapshots.values();
         Set<String> known = new TreeSet<>(nodes);
-        all(all, Snapshot::links).forEach(link -> known.add(link.node()));
+        flatten(all, Snapshot::links).forEach(link -> known.add(link.node()));
         List<Problem> unreachable =
                 known.stream().flatMap(node -> unreachable(node, snapshots)).toList();
         Set<String> reported = unreachable.stream().map(Problem::id).collect(Collectors.toCollection(HashSet::new));
-        List<Event> events = all(all, Snapshot::timeline)
+        List<Event> events = flatten(all, Snapshot::timeline)
                 .sorted(Comparator.comparingLong(Event::millis))
                 .toList();
         ActivitySection activity = new ActivitySection(all, self);
@@ -92,7 +92,7 @@ record Overview(
                                 graph.problems().stream(),
                                 Stream.ofNullable(journal).flatMap(JournalSection::problems),
                                 durable.problems(),
-                                all(all, Snapshot::problems).filter(problem -> reported.add(problem.id())),
+                                flatten(all, Snapshot::problems).filter(problem -> reported.add(problem.id())),
                                 jobs.problems())
                         .flatMap(problems -> problems)
                         .limit(MAX_ROWS)
@@ -100,14 +100,14 @@ record Overview(
                 known.stream().map(node -> instance(node, snapshots.get(node))).toList(),
                 graph.rows(MAX_ROWS),
                 permits(all, settings),
-                all(all, Snapshot::leaders).toList(),
-                all(all, Snapshot::operations)
+                flatten(all, Snapshot::leaders).toList(),
+                flatten(all, Snapshot::operations)
                         .sorted(Comparator.comparingLong(Snapshot.Operation::millis)
                                 .reversed())
                         .limit(MAX_ROWS)
                         .toList(),
-                all(all, Snapshot::states).limit(MAX_ROWS).toList(),
-                all(all, Snapshot::deadLetters).limit(MAX_ROWS).toList(),
+                flatten(all, Snapshot::states).limit(MAX_ROWS).toList(),
+                flatten(all, Snapshot::deadLetters).limit(MAX_ROWS).toList(),
                 events.stream().limit(MAX_ROWS).toList(),
                 MergedEvent.merge(events, MAX_ROWS),
                 activity.charts(),
@@ -119,7 +119,7 @@ record Overview(
     }
 
     private static List<Snapshot.Permits> permits(Collection<Snapshot> all, PageSettings settings) {
-        return all(all, each -> Objects.requireNonNullElse(each.permits(), List.<Snapshot.Permits>of()))
+        return flatten(all, snapshot -> Objects.requireNonNullElse(snapshot.permits(), List.<Snapshot.Permits>of()))
                 .collect(Collectors.toMap(
                         each -> List.of(each.name(), each.key()), each -> each, Snapshot.Permits::plus))
                 .values()
@@ -131,8 +131,8 @@ record Overview(
                 .toList();
     }
 
-    private static <T> Stream<T> all(Collection<Snapshot> all, Function<Snapshot, List<T>> part) {
-        return all.stream().flatMap(each -> part.apply(each).stream());
+    private static <T> Stream<T> flatten(Collection<Snapshot> all, Function<Snapshot, List<T>> part) {
+        return all.stream().flatMap(snapshot -> part.apply(snapshot).stream());
     }
 
     private static Instance instance(String node, @Nullable Snapshot snapshot) {
@@ -162,7 +162,7 @@ record Overview(
                         .forEach(link ->
                                 reasons.put(from.node(), Objects.toString(link.problem(), "It does not respond."))));
         if (!reasons.isEmpty()) {
-            Optional<Problem> finding = all(snapshots.values(), Snapshot::problems)
+            Optional<Problem> finding = flatten(snapshots.values(), Snapshot::problems)
                     .filter(problem -> problem.id().equals(id))
                     .findFirst();
             return Stream.of(Problem.of(

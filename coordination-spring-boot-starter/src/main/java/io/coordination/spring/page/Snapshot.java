@@ -55,7 +55,7 @@ record Snapshot(
                 locks,
                 permits,
                 leaders.stream()
-                        .map(it -> new Leader(it.node, it.group, it.term, it.millis, null))
+                        .map(leader -> new Leader(leader.node, leader.group, leader.term, leader.millis, null))
                         .toList(),
                 operations,
                 states,

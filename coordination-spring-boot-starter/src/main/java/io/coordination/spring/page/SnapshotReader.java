@@ -80,12 +80,12 @@ record SnapshotReader(
                         .toList(),
                 each(AtomicStateManager.class)
                         .limit(maximum)
-                        .map(it -> new Snapshot.State(node, it.name(), String.valueOf(it.state()), it.version()))
+                        .map(manager -> new Snapshot.State(node, manager.name(), String.valueOf(manager.state()), manager.version()))
                         .toList(),
                 letters.stream()
                         .skip(Math.max(0, letters.size() - maximum))
-                        .map(it -> new Letter(
-                                node, it.subscriber(), it.topic(), it.id().toString(), settings.shown(it.cause())))
+                        .map(letter -> new Letter(
+                                node, letter.subscriber(), letter.topic(), letter.id().toString(), settings.shown(letter.cause())))
                         .toList(),
                 timeline.latest(node, maximum),
                 Stream.of(diagnosis.findings(totals).stream().map(this::problem), deadLetters(letters), rollbacks())
@@ -109,8 +109,8 @@ record SnapshotReader(
         if (names.isEmpty()) {
             return null;
         }
-        byte[] all = String.join("\n", names).getBytes(StandardCharsets.UTF_8);
-        return UUID.nameUUIDFromBytes(all) + (jobs.warning().isPresent() ? " " + node : "");
+        byte[] joinedNames = String.join("\n", names).getBytes(StandardCharsets.UTF_8);
+        return UUID.nameUUIDFromBytes(joinedNames) + (jobs.warning().isPresent() ? " " + node : "");
     }
 
     private <T> Stream<T> each(Class<T> type) {
@@ -167,8 +167,7 @@ record SnapshotReader(
                 .toList();
     }
 
-    private Stream<Problem> deadLetters(List<DeadLetter> all) {
-        return all.stream()
+    private Stream<Problem> deadLetters(List<DeadLetter> allLetters) { return allLetters.stream()
                 .collect(Collectors.groupingBy(DeadLetter::subscriber, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
