@@ -1,4 +1,4 @@
-/** Measures the page about all instances. */
+/** Benchmarks of the page that shows all instances. */
 @NullMarked
 package io.coordination.benchmarks.page;
 

@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Joins the locks of all instances, and finds slow holders and deadlocks. It has no side effects. */
+/** Merges the locks of all instances and detects slow holders and deadlocks. It has no side effects. */
 final class WaitGraph {
     private static final int MAX_WAITERS = 8;
 
-    /** The threads of Spring Integration's leaders hold their lock as long as they lead. */
+    /** Identifies Spring Integration's leader threads, which hold their lock for as long as they are the leader. */
     private static final String LEADER_THREAD = "lock-leadership-";
 
     /** One lock, with its holder and its waiters on all instances. */
@@ -40,14 +40,14 @@ final class WaitGraph {
     private final PageSettings settings;
     private final List<Lock> locks;
 
-    /** The lock for which each thread waits. */
+    /** The lock that each thread is waiting for. */
     private final Map<String, Lock> awaited = new HashMap<>();
 
     WaitGraph(Map<String, Snapshot> instances, PageSettings settings) {
         this.instances = instances;
         this.settings = settings;
         locks = instances.values().stream()
-                .flatMap(each -> each.locks().stream())
+                .flatMap(snapshot -> snapshot.locks().stream())
                 .collect(Collectors.toMap(Lock::id, lock -> lock, WaitGraph::joined))
                 .values()
                 .stream()
@@ -75,14 +75,17 @@ final class WaitGraph {
                         .toList());
     }
 
-    /** How long the holder has held it, or else how long the first waiter has waited. */
+    /** Returns how long the lock has been held or, if the holder is unknown, the longest wait. */
     private static long millis(Lock lock) {
         return lock.holder() != null
                 ? lock.holder().millis()
                 : lock.waiters().stream().mapToLong(Party::millis).max().orElse(0);
     }
 
-    /** Ids of awaited locks that lack their holder's stack, because its instance did not know of the waiters. */
+    /**
+     * Returns the ids of contended locks that lack the holder's stack trace, because the holder's instance was unaware
+     * of the waiters.
+     */
     Set<String> withoutHolderDetails(int maximum) {
         return locks.stream()
                 .filter(lock -> lock.waiting() > 0
@@ -92,7 +95,10 @@ final class WaitGraph {
                 .collect(Collectors.toSet());
     }
 
-    /** The instances that may hold these locks. A store names a holder by its node id, a slash, and a suffix. */
+    /**
+     * Returns the instances that may hold the given locks. A store identifies a holder by its node id, a slash and a
+     * suffix.
+     */
     Set<String> likelyHolders(Set<String> ids) {
         return locks.stream()
                 .filter(lock -> ids.contains(lock.id()))
@@ -218,7 +224,7 @@ final class WaitGraph {
         return at == null ? null : Action.of(Action.RELEASE, at.node(), id(lock), at.actionToken());
     }
 
-    /** Does not contain the key if data is hidden. */
+    /** Returns an id for the lock, which does not contain the key if data is hidden. */
     private String id(Lock lock) {
         return lock.token() == null ? label(lock) : lock.name() + " " + lock.token();
     }

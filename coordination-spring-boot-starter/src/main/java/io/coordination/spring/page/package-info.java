@@ -1,4 +1,4 @@
-/** One page about all instances. */
+/** The Actuator page that shows all instances. */
 @NullMarked
 package io.coordination.spring.page;
 

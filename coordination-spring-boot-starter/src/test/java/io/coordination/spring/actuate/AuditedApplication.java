@@ -8,7 +8,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
-/** An application that keeps its audit events. */
+/** An application that records its audit events. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 class AuditedApplication {

@@ -58,7 +58,7 @@ class DeadLettersOverHttpTests {
 
         assertThat(redeliver("""
                 {"subscriber": "books"}""").path("given").asInt()).isEqualTo(2);
-        await("they fail again").until(() -> letters.letters().size() == 2);
+        await("both messages become dead letters again").until(() -> letters.letters().size() == 2);
 
         application.isOpen = true;
         String id = letters.letters().get(1).id().toString();

@@ -29,7 +29,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 
-/** An operator asks an instance without listeners about the durable listener of a worker. */
+/** Tests how an operator manages a worker's durable listener through an instance that has no listeners. */
 @Timeout(180)
 class DurableListenersOverHttpTests {
 
@@ -328,7 +328,7 @@ class DurableListenersOverHttpTests {
 
         @CausalListener(topic = "returns", name = "board", attempts = 1)
         void show(String order) {
-            throw new IllegalStateException("No room for " + order);
+            throw new IllegalStateException("Cannot display " + order);
         }
     }
 

@@ -9,7 +9,7 @@ import java.net.http.HttpResponse;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Calls a write operation of an Actuator endpoint, as an operator does. */
+/** Calls Actuator endpoints over HTTP, as an operator would. */
 final class EndpointRequest {
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();

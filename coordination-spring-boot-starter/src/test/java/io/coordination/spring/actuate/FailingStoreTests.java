@@ -28,7 +28,7 @@ import org.springframework.test.annotation.DirtiesContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What an operator sees while each statement of the store fails. */
+/** Tests what an operator sees while every SQL statement of the store fails. */
 @Timeout(120)
 @DirtiesContext
 @SpringBootTest(

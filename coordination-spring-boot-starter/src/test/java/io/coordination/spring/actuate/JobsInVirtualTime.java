@@ -17,20 +17,23 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The jobs of one instance, each with a period of a minute, on a store in memory that can fail. */
+/**
+ * A fixture that runs the jobs of one instance once a minute in virtual time, on an in-memory store that can be made to
+ * fail.
+ */
 public final class JobsInVirtualTime implements JobStore {
 
     public final VirtualTime time = new VirtualTime();
     public final JobRegistry jobs =
             new JobRegistry(() -> this, "web", () -> UUID.randomUUID().toString(), Runnable::run, time, time);
 
-    /** The names in all reads of histories. */
+    /** The names of the jobs whose history was read, with one entry per read. */
     final List<String> historiesRead = new CopyOnWriteArrayList<>();
 
     private final JobStore store = new LocalJobStore(time);
     private volatile boolean isStoreAway;
 
-    /** The first run is due at once, and happens when the time advances. */
+    /** Adds a job. Its first run is due immediately and starts when the time is advanced. */
     public JobRegistry.Registration add(String name, Ending ending) {
         return jobs.add(
                 name,
@@ -65,7 +68,7 @@ public final class JobsInVirtualTime implements JobStore {
 
     private JobStore reachable() {
         if (isStoreAway) {
-            throw new IllegalStateException("The server keeps a secret");
+            throw new IllegalStateException("Store failure with secret details");
         }
         return store;
     }

@@ -29,7 +29,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An operator manages scheduled jobs. They are due only on leap days, so only the operator starts runs. */
+/**
+ * Tests how an operator manages scheduled jobs. The jobs are due only on leap days, so all runs are started by the
+ * operator.
+ */
 @Timeout(180)
 class JobsOverHttpTests {
 
@@ -158,7 +161,7 @@ class JobsOverHttpTests {
         return running.element();
     }
 
-    /** Returns the page that has met the condition, with the history of the odd job. */
+    /** Waits until the page meets the condition and returns it, including the history of the billing job. */
     private static JsonNode awaitPage(ConfigurableApplicationContext instance, Consumer<JsonNode> condition) {
         AtomicReference<JsonNode> page = new AtomicReference<>();
         eventually(() -> {

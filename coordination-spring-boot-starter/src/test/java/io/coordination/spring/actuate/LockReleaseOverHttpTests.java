@@ -80,7 +80,7 @@ class LockReleaseOverHttpTests {
     @Test
     void releasingALockThatIsNotHeldChangesNothing() throws Exception {
         JsonNode answer = release("""
-                {"name": "nobodys"}""");
+                {"name": "unheld"}""");
 
         assertThat(answer.path("released").asBoolean()).isFalse();
         assertThat(answer.path("outcome").asString()).isEqualTo("The lock is not held.");

@@ -194,7 +194,7 @@ class OperationsOverHttpTests {
                 })
                 .withOptions(options -> options.withRollbackAttempts(1))
                 .withRollback(context -> {
-                    throw new IllegalStateException("no way back");
+                    throw new IllegalStateException("rollback failed");
                 });
         assertThatThrownBy(() -> operations.execute(failing)).hasMessage("no truck");
 
@@ -233,7 +233,7 @@ class OperationsOverHttpTests {
         });
     }
 
-    /** Ignores interrupts. */
+    /** Creates a blocking operation that ignores interrupts. */
     private static Operation<String> deaf(String name, CountDownLatch inside, CountDownLatch go) {
         return Operation.of(name, context -> {
             inside.countDown();

@@ -30,7 +30,10 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 
-/** An operator handles durable operations whose rollback fails. Only an operator starts another attempt, as the backoff is an hour. */
+/**
+ * Tests how an operator handles durable operations whose rollback fails. The backoff is one hour, so every retry is
+ * started by the operator.
+ */
 @Timeout(180)
 class StuckOperationsOverHttpTests {
 
@@ -79,8 +82,7 @@ class StuckOperationsOverHttpTests {
             assertThat(get("coordination").at("/durableOperations/now/stuck").asInt())
                     .isOne();
             assertThat(sentences())
-                    .containsExactly("charge order-7 is stuck. The rollback of \"charge\" has failed:"
-                            + " java.lang.IllegalStateException: The bank keeps a secret");
+                    .containsExactly("charge order-7 is stuck. The rollback of \"charge\" has failed:" + " java.lang.IllegalStateException: Bank error with secret details");
         });
         JsonNode row = get("coordination?name=charge").at("/durableOperations/stuck/0");
         assertThat(row.path("operationId").asString()).isEqualTo("order-7");
@@ -251,7 +253,7 @@ class StuckOperationsOverHttpTests {
                 .define(name, String.class, String.class)
                 .rollback((card, context) -> {
                     if (isBankDown) {
-                        throw new IllegalStateException("The bank keeps a secret");
+                        throw new IllegalStateException("Bank error with secret details");
                     }
                     refunded.add(card);
                 })
@@ -312,7 +314,7 @@ class StuckOperationsOverHttpTests {
         return web.getBean(MeterRegistry.class);
     }
 
-    /** Open, stuck and unknown. */
+    /** Returns the values of the open, stuck and unknown gauges, in that order. */
     private List<Double> gauges() {
         return Stream.of("open", "stuck", "unknown")
                 .map(name -> meters().get(METERS + name).gauge().value())
