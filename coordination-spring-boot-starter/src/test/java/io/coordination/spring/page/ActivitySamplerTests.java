@@ -31,7 +31,10 @@ class ActivitySamplerTests {
                 .containsExactly(0L, 1L);
     }
 
-    /** The sampler sets its timer again when it has taken the sample, on another thread. */
+    /**
+     * Advances the time and waits until the sampler, which runs on another thread, has taken the sample and rescheduled
+     * its timer.
+     */
     private void takeNextSample() {
         time.advance(Duration.ofSeconds(5));
         eventually(() -> assertThat(time.scheduled()).isOne());

@@ -135,7 +135,7 @@ class ActivityTests {
         counters.acquired(resource, TOKEN, Duration.ofMillis(millis), true);
     }
 
-    /** A sample at the start, and then {@code samples} more, one every 5 s. */
+    /** Creates an activity from an initial sample and {@code samples} further samples, taken 5 s apart. */
     private static Activity activity(long startNanos, int samples, IntFunction<Counts> totals, Gauges gauges) {
         List<Sample> latestFirst = IntStream.iterate(samples, i -> i >= 0, i -> i - 1)
                 .mapToObj(i -> new Sample(startNanos + 5 * SECOND * i, totals.apply(i), gauges))

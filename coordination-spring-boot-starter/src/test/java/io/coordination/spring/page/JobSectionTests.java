@@ -21,7 +21,7 @@ class JobSectionTests {
     void aCurrentReportWinsOverAStaleOne() {
         JobSection section = new JobSection(List.of(
                 new JobGroup(
-                        List.of(instance("web", null)), report("No answer", job("billing", true), job("own", true))),
+                        List.of(instance("web", null)), report("Timed out", job("billing", true), job("own", true))),
                 new JobGroup(List.of(instance("worker", null)), report(null, job("billing", false)))));
 
         assertThat(section.problems())

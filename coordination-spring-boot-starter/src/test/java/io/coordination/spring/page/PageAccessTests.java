@@ -27,7 +27,7 @@ import org.springframework.context.annotation.Bean;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Two instances enable the actions of the page, and Actuator restricts access on one of them. */
+/** Tests two instances that both enable page actions, while Actuator restricts access on one of them. */
 class PageAccessTests {
 
     @RegisterExtension

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** During a rolling update, the page exchanges snapshots with instances of release 0.2. */
+/** Tests compatibility with the snapshots of release 0.2, which the page exchanges during a rolling update. */
 class ReleasedSnapshotTests {
 
     private static final String SNAPSHOT = """

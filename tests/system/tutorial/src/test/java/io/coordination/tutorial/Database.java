@@ -9,14 +9,14 @@ import org.h2.api.Trigger;
 import org.h2.tools.Server;
 
 /**
- * The H2 server of the tutorial. It can hold purchases after their payment and before their order is saved, so that a race
- * or a kill does not depend on timing.
+ * The tutorial's H2 server. It can pause purchases between the payment and saving the order, so that tests of a race or
+ * a kill do not depend on timing.
  */
 final class Database implements AutoCloseable {
 
     private static final Semaphore GATE = new Semaphore(1);
 
-    /** H2 creates the trigger by its class name. */
+    /** Blocks an insert while the gate is closed. H2 instantiates the trigger by its class name. */
     public static final class PassGate implements Trigger {
 
         @Override
@@ -33,7 +33,9 @@ final class Database implements AutoCloseable {
                 .start();
     }
 
-    /** The shop must have created its tables. */
+    /**
+     * Pauses inserts of orders until {@link #releaseOrders()} is called. The shop must already have created its tables.
+     */
     void holdOrders() throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:shop", "shop", "shop");
                 Statement statement = connection.createStatement()) {

@@ -15,7 +15,7 @@ import org.springframework.boot.SpringBootVersion;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
-/** The tutorial's POM names the libraries with which {@link TutorialTests} runs the shop. */
+/** Checks that the tutorial's POM declares the same libraries that {@link TutorialTests} uses to run the shop. */
 class PomTests {
 
     private final String tutorial;

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** A process whose output is in {@code target/processes}. */
+/** A child process whose output is written to {@code target/processes}. */
 final class Program {
 
     static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -33,10 +33,10 @@ final class Program {
         assertThat(output()).contains(text);
     }
 
-    /** Returns the output. */
+    /** Waits for the process to exit and returns its output. */
     String awaitExit() throws IOException, InterruptedException {
         assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
-                .as("the process of %s has ended", log)
+                .as("the process that logs to %s must exit", log)
                 .isTrue();
         return output();
     }

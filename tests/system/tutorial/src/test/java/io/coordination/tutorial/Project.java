@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** The reader's folder. Files and commands are those of the tutorial, with free ports in place of its fixed ones. */
+/**
+ * The project directory that a reader of the tutorial would create. It uses the tutorial's files and commands, with
+ * free ports substituted for the fixed ones.
+ */
 final class Project {
 
     private static final Pattern PORT = Pattern.compile("\\b(8080|8081|9092)\\b");
@@ -25,14 +28,14 @@ final class Project {
     private final Map<Integer, Integer> ports;
     private final String libraries;
 
-    /** @param ports the free port for each port of the tutorial */
+    /** @param ports the free port to use for each port in the tutorial */
     Project(Path folder, Map<Integer, Integer> ports) throws IOException {
         this.folder = folder;
         this.ports = ports;
         this.libraries = Files.readString(Path.of("target/runtime.classpath")).strip();
     }
 
-    /** Changes the files, and compiles them as Spring Boot's parent POM does. */
+    /** Applies the step's file changes and compiles the sources as Spring Boot's parent POM would. */
     void build(Step step) throws IOException {
         for (Step.Change change : step.changes()) {
             Path file = folder.resolve(change.file());
@@ -62,7 +65,7 @@ final class Project {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dspring.backgroundpreinitializer.ignore=true",
-                // Shorter than in the tutorial: Database holds a purchase where a test needs more time
+                // Shorter than in the tutorial, because Database pauses a purchase whenever a test needs more time
                 "-Dshop.payment-delay=1s",
                 "shop.ShopApplication");
         Stream.of(arguments).map(this::withFreePorts).forEach(builder.command()::add);
@@ -73,7 +76,7 @@ final class Project {
 
     Program startShell(String script) throws IOException {
         var builder = new ProcessBuilder("bash", "-c", withFreePorts(script));
-        // On a terminal, curl shows no progress meter
+        // Suppress curl's progress meter, which a reader would not see on a terminal
         Files.writeString(folder.resolve(".curlrc"), "silent\nshow-error\nnoproxy = localhost\n");
         builder.environment().put("CURL_HOME", folder.toString());
         return new Program("shell", builder.directory(folder.toFile()));

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 /**
  * A numbered section of the tutorial.
  *
- * @param changes the code blocks after a line such as "Create `pom.xml`:", "Replace ..." or "Append to ..."
- * @param commands the shell blocks that call curl, each with the text block after it
+ * @param changes the code blocks that follow a line such as "Create `pom.xml`:", "Replace ..." or "Append to ..."
+ * @param commands the shell blocks that call curl, each with the following text block as its expected output
  */
 record Step(List<Change> changes, List<Command> commands) {
 

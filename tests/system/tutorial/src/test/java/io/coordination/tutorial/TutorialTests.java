@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takes the files and the curl commands from the tutorial, and compares the results with the output that it shows. */
+/** Runs the tutorial's files and curl commands, and compares the results with the output shown in the tutorial. */
 class TutorialTests {
 
     private static final Pattern TICK = Pattern.compile("Report for (\\S+): 6 orders");
@@ -43,7 +43,7 @@ class TutorialTests {
         database.close();
     }
 
-    /** One test, because each step builds on the files and the data of the previous ones. */
+    /** This is a single test because each step builds on the files and data of the previous steps. */
     @Test
     void eachStepHasTheOutcomeThatItShows() throws Exception {
         List<Step> steps = Step.readAll();
@@ -136,7 +136,9 @@ class TutorialTests {
         return output;
     }
 
-    /** Concurrent requests end in any order, and any customer may win. */
+    /**
+     * Ignores line order and customer names, because concurrent requests finish in any order and any customer may win.
+     */
     private static void assertShown(Command command, String output) {
         assertThat(withoutCustomers(output))
                 .as(command.script())

@@ -1,4 +1,4 @@
-/** Follows {@code docs/tutorial.md} with real processes. */
+/** Tests that follow {@code docs/tutorial.md} using real processes. */
 @NullMarked
 package io.coordination.tutorial;
 

@@ -24,7 +24,7 @@ class DashboardTests {
                 .distinct()
                 .toList();
         Path file = folder.resolve("queries.json");
-        // promtool reads YAML, which includes JSON
+        // promtool reads YAML, which is a superset of JSON
         new JsonMapper().writeValue(file, Map.of("groups", List.of(Map.of("name", "dashboard", "rules", rules))));
 
         assertThat(rules).hasSizeGreaterThan(20);

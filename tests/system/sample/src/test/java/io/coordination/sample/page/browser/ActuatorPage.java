@@ -18,7 +18,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
 
-/** The Actuator page of the starter, in the browser. */
+/** A page object for the starter's Actuator page. */
 final class ActuatorPage {
 
     private final ChromeDriver browser = BrowserExtension.chromium().driver();
@@ -41,7 +41,7 @@ final class ActuatorPage {
                 + "/actuator/coordinationpage");
     }
 
-    /** Call it before the instance stops, or the next refresh fails. */
+    /** Navigates away from the page. Must be called before the instance stops, or the next refresh fails. */
     void leave() {
         browser.get("about:blank");
     }
@@ -63,7 +63,9 @@ final class ActuatorPage {
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
     }
 
-    /** Refreshes until the visible text of the element matches. Line breaks count as spaces. */
+    /**
+     * Refreshes the page until the visible text of the element matches the pattern. Line breaks are treated as spaces.
+     */
     void awaitText(String id, String pattern) {
         soon().untilAsserted(() -> {
             script("return document.getElementById('search').onchange()");
@@ -83,7 +85,10 @@ final class ActuatorPage {
         return browser.findElements(By.cssSelector(selector));
     }
 
-    /** Presses the first button in the element and confirms, with the keyboard. The focus must start on "Cancel". */
+    /**
+     * Uses the keyboard to press the first button in the element and confirm the dialog. The dialog's focus must start
+     * on "Cancel".
+     */
     void act(String idAndSelector) {
         find("#" + idAndSelector + " button").sendKeys(Keys.ENTER);
         assertThat(browser.switchTo().activeElement().getText()).isEqualTo("Cancel");

@@ -28,7 +28,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
-/** Three instances that use every feature of the page. The page of the third is read-only. */
+/** Three instances that use every feature of the page. The third instance's page is read-only. */
 final class BusyShop implements AutoCloseable {
 
     private static final LockOptions LONG_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ofMinutes(5));
@@ -76,7 +76,7 @@ final class BusyShop implements AutoCloseable {
                 .run("--spring.application.version=2.4.1");
     }
 
-    /** @param number from 1 to 3 */
+    /** @param number the instance number, from 1 to 3 */
     ConfigurableApplicationContext web(int number) {
         return instances.get(number - 1);
     }
@@ -89,7 +89,7 @@ final class BusyShop implements AutoCloseable {
         Future<?> unused = threads.submit(task);
     }
 
-    /** The second instance holds the lock of the order until the end, and the other two wait for it. */
+    /** Makes the second instance hold the order's lock until the shop is closed, while the other two wait for it. */
     void hang(String order) {
         inBackground(() -> charge(2, order));
         soon().until(() -> locks(2).status(Resource.of("order", order))
@@ -103,14 +103,17 @@ final class BusyShop implements AutoCloseable {
         return order;
     }
 
-    /** Three callers share two permits. */
+    /** Starts three callers that compete for two permits. */
     void exhaustPermits(String customer) {
         List.of(1, 2, 3)
                 .forEach(number -> inBackground(() -> locks(number)
                         .call(Resource.of("export", customer), LONG_WAIT.withPermits(2), lease -> end.join())));
     }
 
-    /** One operation runs until the end, and two are queued behind it. Any later operation of the first instance waits too. */
+    /**
+     * Starts an operation that runs until the shop is closed, and queues two more behind it. Any later operation on the
+     * first instance also has to wait.
+     */
     void queueOperations(String key) {
         for (int i = 0; i < 3; i++) {
             Object unused = web(1).getBean(AtomicOperationExecutor.class)
@@ -120,7 +123,7 @@ final class BusyShop implements AutoCloseable {
         }
     }
 
-    /** Leaves a stuck operation and a stored dead letter. */
+    /** Produces a stuck operation and a stored dead letter. */
     void failAtTheBank(String order) {
         Payments.BANK_IS_DOWN.set(true);
         assertThatThrownBy(() -> web(1).getBean(Tickets.class).sell(order)).hasMessage("No paper");

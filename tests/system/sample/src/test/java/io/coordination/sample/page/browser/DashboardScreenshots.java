@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Not a test: runs traffic for 15 minutes, and then writes pictures of the Actuator page to {@code target}. Run it with
- * {@code scripts/test DashboardScreenshots -Psystem}; {@code -Dscreenshot.seconds} shortens it.
+ * A tool rather than a test. It generates traffic for 15 minutes and then writes screenshots of the Actuator page to
+ * {@code target}. Run it with {@code scripts/test DashboardScreenshots -Psystem}, and add {@code -Dscreenshot.seconds}
+ * for a shorter run.
  */
 class DashboardScreenshots {
 
@@ -49,7 +50,7 @@ class DashboardScreenshots {
         }
     }
 
-    /** From 0 to 1, with a rush in the middle and another at the end. */
+    /** Returns the load between 0 and 1, with one peak in the middle of the run and another at the end. */
     private static double load(double progress) {
         return 0.3 + 0.7 * Math.exp(-Math.pow((progress - 0.45) * 9, 2)) + 0.5 * Math.pow(progress, 12);
     }

@@ -19,12 +19,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** The layout of the Actuator page, while every table has rows with long keys. */
+/** Tests the layout of the Actuator page while every table contains rows with long keys. */
 class DashboardTests {
 
     private static final String LONG_KEY = "<img>" + "0123456789abcdef".repeat(8);
 
-    /** Returns the elements that leave the window, or cut off their own content. */
+    /** A script that returns the elements that overflow the window or clip their own content. */
     private static final String CUT_OFF = """
             return [...document.querySelectorAll('body, main :not(thead, thead *, svg *)')]
               .filter((node) => node.checkVisibility() && !node.matches('.edge'))
@@ -32,17 +32,17 @@ class DashboardTests {
                 || (node.clientWidth > 0 && node.scrollWidth > node.clientWidth + 1))
               .map((node) => node.outerHTML.slice(0, 100));""";
 
-    /** Returns the texts whose contrast, by WCAG 2, is below 4.5. */
+    /** A script that returns the texts whose WCAG 2 contrast ratio is below 4.5. */
     private static final String HARD_TO_READ = """
             const luminance = (color) => color.match(/\\d+/g).slice(0, 3).map((part) => part / 255)
               .map((part) => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4))
               .reduce((sum, part, index) => sum + part * [0.2126, 0.7152, 0.0722][index], 0.05);
-            const ground = (node) => {
+            const background = (node) => {
               const color = getComputedStyle(node).backgroundColor;
-              return color.startsWith('rgba') ? ground(node.parentElement) : color;
+              return color.startsWith('rgba') ? background(node.parentElement) : color;
             };
             return [...document.querySelectorAll('body *')].filter((node) => node.innerText && node.checkVisibility())
-              .filter((node) => Math.abs(Math.log(luminance(getComputedStyle(node).color) / luminance(ground(node)))) < Math.log(4.5))
+              .filter((node) => Math.abs(Math.log(luminance(getComputedStyle(node).color) / luminance(background(node)))) < Math.log(4.5))
               .map((node) => node.innerText);""";
 
     private static BusyShop shop;
@@ -95,7 +95,7 @@ class DashboardTests {
     @ValueSource(ints = {390, 850, 1160})
     void nothingIsCutOff(int width) {
         page.screen(width, 800, "light");
-        page.script("document.querySelectorAll('details').forEach((each) => { each.open = true; })");
+        page.script("document.querySelectorAll('details').forEach((details) => { details.open = true; })");
 
         assertThat(page.findAll("main table"))
                 .hasSize(11)

@@ -38,8 +38,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * Incidents on three instances, found and solved on the page of the starter, at a management port under a path prefix.
- * The third instance hides data.
+ * Tests that incidents on three instances can be diagnosed and resolved on the Actuator page, which is served on a
+ * management port under a path prefix. The third instance hides data.
  */
 class IncidentTests {
     private static final Map<String, ConfigurableApplicationContext> WEB = new TreeMap<>();
@@ -265,7 +265,10 @@ class IncidentTests {
         }
     }
 
-    /** Another application than the three instances, so that it can lose its only listener. */
+    /**
+     * Starts an instance of a separate application, independent of the three shared instances, so that a test can stop
+     * its only listener.
+     */
     private static ConfigurableApplicationContext startWithRefunds(String node, Class<?>... sources) {
         return new SpringApplicationBuilder(sources)
                 .properties(
@@ -313,7 +316,7 @@ class IncidentTests {
         assertThat(page.findAll("img")).isEmpty();
         page.open(WEB.get("web-3"));
         page.awaitText("problems", "order \\(hidden\\) has been held");
-        assertThat((String) page.script("return fetch(location).then((answer) => answer.text())"))
+        assertThat((String) page.script("return fetch(location).then((response) => response.text())"))
                 .contains("askedAt")
                 .doesNotContain("secret");
     }
