@@ -26,12 +26,12 @@ import org.springframework.core.annotation.AliasFor;
  * <p>Operations are scheduled by the {@link io.coordination.operation.AtomicOperationExecutor} of the application,
  * within this
  * JVM.
- * If the method also has {@link WithLock}, the operation acquires the lease when its turn begins and holds it until it
+ * If the method also has {@link WithLock}, the operation acquires the lease when it starts and holds it until it
  * has finished, including any rollback. Losing the lease cancels the operation.
  *
  * <p>Return types: a method that returns a {@code CompletionStage}, {@code CompletableFuture}, {@code Mono} or
- * {@code Flux} keeps
- * its turn until the result completes; other methods keep it until they return. Each subscription to a {@code Mono} or
+ * {@code Flux} keeps its execution slot until the result completes; other methods keep it until they return. Each
+ * subscription to a {@code Mono} or
  * {@code Flux} is a separate operation that waits without blocking; other methods wait and run on the calling thread.
  * Canceling the future or subscription cancels the operation. Inside the method, the operation is available from {@link
  * io.coordination.operation.AtomicOperationExecutor#current()}, or, for a {@code Mono} or {@code Flux}, under the key
@@ -40,7 +40,8 @@ import org.springframework.core.annotation.AliasFor;
  * a thread, and the operation follows
  * its coroutine across threads.
  *
- * <p>A call from within another operation shares the turn of the outer operation. If the nested operation succeeds and
+ * <p>A call from within another operation shares the execution slot of the outer operation. If the nested operation
+ * succeeds and
  * the outer operation later fails, both are rolled back.
  *
  * <p>An exception thrown by the method reaches the caller after the rollback. {@link
@@ -131,7 +132,10 @@ public @interface AtomicOperation {
      */
     int retries() default -1;
 
-    /** {@return the delay before the first retry, which doubles with each subsequent retry} */
+    /**
+     * {@return the maximum time to wait for an execution slot, including the wait for dependencies; {@code none} for no
+     * limit}
+     */
     String retryBackoff() default "";
 
     /** {@return the maximum duration of the rollback, including all attempts} */

@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Runs a scheduled method once per tick, on one of the instances. The store records the last tick, and runs never
+ * Runs a scheduled method once per tick (a point in its schedule), on one of the instances. The store records the last
+ * tick, and runs never
  * overlap.
  *
  * <pre>{@code
@@ -36,8 +37,8 @@ public @interface SchedulerLock {
     String key() default "";
 
     /**
-     * {@return how many times a tick is retried if the instance crashes during the run; at most 100} The method must
-     * tolerate a second run.
+     * {@return how many times a tick is retried if the instance crashes during the run; at most 100} The method must be
+     * safe to run again.
      */
     int retriesAfterCrash() default 0;
 

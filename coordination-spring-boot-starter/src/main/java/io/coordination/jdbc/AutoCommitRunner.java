@@ -33,7 +33,7 @@ final class AutoCommitRunner {
     private static final int MAX_ATTEMPTS = 5;
     private static final long MIN_BACKOFF = TimeUnit.MILLISECONDS.toNanos(2);
 
-    /** Shorter waits for a pooled connection are normal. */
+    /** A wait for a pooled connection is reported as a bottleneck only above this threshold. */
     private static final long SLOW_WAIT_THRESHOLD = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Null if all connections come from {@link #dataSource}. */
@@ -103,10 +103,7 @@ final class AutoCommitRunner {
         String pool = KnownDataSources.nameIfExhausted(Objects.requireNonNull(dataSource.getTargetDataSource()));
         return pool == null
                 ? null
-                : "The connection pool " + pool + " has had no connection for the locks for "
-                        + TimeUnit.NANOSECONDS.toMillis(waited)
-                        + " ms: it is exhausted or cannot connect. Configure a separate DataSource for the"
-                        + " locks, and set coordination.jdbc.data-source to its name.";
+                : "The connection pool " + pool + " has not provided a connection for locks for " + TimeUnit.NANOSECONDS.toMillis(waited) + " ms: it is exhausted or cannot connect. Configure a separate DataSource for the" + " locks, and set coordination.jdbc.data-source to its name.";
     }
 
     private <T> T runOnce(Purpose purpose, Function<JdbcTemplate, T> statements) {

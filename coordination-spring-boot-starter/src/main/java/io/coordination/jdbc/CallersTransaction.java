@@ -71,8 +71,8 @@ final class CallersTransaction {
     }
 
     /**
-     * Notifies the callback after completion whether this transaction was committed. Without a transaction, the
-     * callback runs immediately.
+     * Notifies the callback, after this transaction has completed, of whether it was committed. Without a transaction,
+     * the callback runs immediately.
      */
     void afterCompletion(Consumer<Boolean> callback) {
         if (isActive()) {
@@ -112,8 +112,9 @@ final class CallersTransaction {
     }
 
     /**
-     * A single-resource transaction manager binds its resource without a synchronization. JTA binds nothing, and
-     * resources that are bound later have a synchronization.
+     * Whether the thread's transaction covers a single resource. A single-resource transaction manager binds its
+     * resource without a synchronization. JTA binds no resource, and resources that are bound later have a
+     * synchronization.
      */
     private static boolean isSingleResourceTransaction() {
         int bound = 0;

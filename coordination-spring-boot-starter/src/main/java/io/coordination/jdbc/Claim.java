@@ -1,7 +1,7 @@
 package io.coordination.jdbc;
 
 /**
- * The values with which a ticket claims a row of the lock table.
+ * The column values with which a lock request, identified by its ticket, claims a row of the lock table.
  *
  * @param owner the ticket in string form
  * @param ticket the ticket's timestamp, in microseconds

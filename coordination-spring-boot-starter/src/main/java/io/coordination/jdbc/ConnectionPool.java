@@ -53,7 +53,7 @@ final class ConnectionPool implements AutoCloseable {
     private final Semaphore allPermits = new Semaphore(SIZE, true);
     private final Semaphore nonRenewalPermits = new Semaphore(SIZE - 1, true);
 
-    /** Most recently used first, so that surplus connections reach the idle timeout. */
+    /** Ordered with the most recently used connection first, so that surplus connections reach the idle timeout. */
     private final Deque<Entry> idle = new ConcurrentLinkedDeque<>();
 
     private final AtomicBoolean isCleanupScheduled = new AtomicBoolean();

@@ -57,7 +57,7 @@ record ConnectionSettings(
 
     /**
      * Opens a connection in auto-commit mode, regardless of the pool's setting. Also runs the statement returned by
-     * {@code setUp}, unless it is null.
+     * {@code setupSqlProvider}, unless it is null.
      */
     Connection open(Function<Dialect, @Nullable String> setUp) throws SQLException {
         Connection connection = driver.run();

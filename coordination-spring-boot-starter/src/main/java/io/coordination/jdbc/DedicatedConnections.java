@@ -77,7 +77,10 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         this.onFallback = onFallback;
     }
 
-    /** Creates connections for durable topics, which an exhausted pool only delays. */
+    /**
+     * Creates dedicated connections for durable topics. A fallback is logged only at info level, because an exhausted
+     * pool merely delays messages.
+     */
     static DedicatedConnections forMessages(DataSource application, OutboxTable table) {
         return new DedicatedConnections(
                 application,
@@ -154,7 +157,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         } catch (SQLException failure) {
             throw failure;
         } catch (Exception | LinkageError failure) {
-            throw new SQLException("its settings cannot be used: " + failure, failure);
+            throw new SQLException("the pool's settings cannot be used: " + failure, failure);
         }
     }
 
@@ -174,8 +177,8 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     }
 
     /**
-     * Throws if the application's pool cannot provide a connection either. In that case the database is down, and the
-     * next call checks again.
+     * Verifies that a dedicated connection reaches the same table as a pooled one. Throws if the application's pool
+     * cannot provide a connection. In that case the database is down, and the next call checks again.
      */
     private void check() throws SQLException {
         Destination expected;

@@ -111,8 +111,9 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
     List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims);
 
     /**
-     * Finds the first available permit for each search in one statement, and takes it if no ticket is waiting for it.
-     * Returns one result for each search that found a permit, or null if this database does not support the statement.
+     * Finds the first available permit for each search in one statement, and takes it if no other request is waiting
+     * for it. Returns one result for each search that found a permit, or null if this database does not support the
+     * statement.
      */
     default @Nullable List<FoundPermit> searchPermits(
             JdbcOperations jdbc, TakeRules rules, List<PermitClaim> searches) {
@@ -150,7 +151,7 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
 
     // ---- durable topics
 
-    /** Returns the time of a statement, which is the same for all its rows. */
+    /** Returns SQL for the time of a statement, which is the same for all its rows. */
     default Sql statementTime() {
         return new Sql(now());
     }
@@ -160,17 +161,17 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
         return false;
     }
 
-    /** Returns statements that run before our short statements and apply settings until the commit. */
+    /** Returns the statements that precede the library's short statements and apply settings until the commit. */
     default List<String> settings(Commit commit) {
         return List.of();
     }
 
-    /** Begins a short transaction on a connection in auto-commit mode. */
+    /** Returns the statements that begin a short transaction on a connection in auto-commit mode. */
     default List<String> begin(Commit commit) {
         return List.of("begin");
     }
 
-    /** Begins a transaction that may read many rows, without locking them. */
+    /** Returns the statements that begin a transaction that may read many rows without locking them. */
     default List<String> beginBulk() {
         return List.of("begin");
     }
@@ -219,7 +220,7 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
                                 .add(")"));
     }
 
-    /** Joins each preceding row with one row of a large table, using an index. */
+    /** Returns SQL that joins each row selected so far with one row of a large table, using an index. */
     default Sql lookUp(String table, String alias, Sql condition) {
         return new Sql("left join " + table + " " + alias + " on ")
                 .add(condition)
@@ -246,7 +247,9 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
         return "";
     }
 
-    /** Stores a number unless the stored value forbids it. Returns whether the number was stored. */
+    /**
+     * Raises a high-water mark, unless the stored value forbids the update. Returns whether the new value was stored.
+     */
     default boolean raiseMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
         if (mark.update(jdbc)) {
             return true;

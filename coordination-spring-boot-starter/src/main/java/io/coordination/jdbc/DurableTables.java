@@ -68,7 +68,10 @@ final class DurableTables {
                 .substring(0, 32);
     }
 
-    /** Returns the id of the topic, which is also the id of its head. */
+    /**
+     * Returns the id of the topic, which is also the id of its head (the cursor row that holds the topic's latest
+     * position).
+     */
     String topicId(String topic) {
         return id(topic);
     }
@@ -77,7 +80,10 @@ final class DurableTables {
         return id(topic, "", "");
     }
 
-    /** If the node id is empty, returns the id of the listener name itself. */
+    /**
+     * Returns the id of a listener's cursor on one instance or, if the node id is empty, the id of the listener name
+     * itself.
+     */
     String id(ListenerName listener, String node) {
         return id(listener.topic(), listener.name(), node);
     }
@@ -182,7 +188,7 @@ final class DurableTables {
         });
     }
 
-    /** Adds a message without a position to the log. */
+    /** Returns a statement that adds a message to the log, without assigning it a position. */
     Sql append(
             Dialect dialect,
             String id,
@@ -200,7 +206,7 @@ final class DurableTables {
                 .add(redelivery == null ? new Sql(")") : new Sql(", ?, ?)", redelivery.listener(), redelivery.node()));
     }
 
-    /** Deletes rows by id. */
+    /** Returns a statement that deletes rows by id. */
     static Sql delete(Dialect dialect, String table, List<String> ids) {
         return new Sql(dialect.deleteById(table) + " where ").add(dialect.in("id", ids));
     }

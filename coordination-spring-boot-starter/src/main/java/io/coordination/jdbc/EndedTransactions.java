@@ -32,7 +32,10 @@ public final class EndedTransactions implements TransactionExecutionListener {
         return TransactionSynchronizationManager.hasResource(connection);
     }
 
-    /** No application code runs between this callback and the commit. */
+    /**
+     * Marks the connection already before the commit, because no application code runs between this callback and the
+     * commit.
+     */
     @Override
     public void beforeCommit(TransactionExecution transaction) {
         beforeRollback(transaction);

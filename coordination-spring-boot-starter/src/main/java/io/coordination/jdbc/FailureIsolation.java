@@ -103,7 +103,10 @@ final class FailureIsolation {
         }
     }
 
-    /** Fails the requests whose resource is a suspect that is currently blocked, and returns the remaining requests. */
+    /**
+     * Checks which of the suspected resources are currently blocked, fails the requests for those resources, and
+     * returns the remaining requests.
+     */
     private <R, A> List<Request<R, A>> withoutBlocked(List<Request<R, A>> requests, List<Resource> suspects) {
         if (suspects.isEmpty()) {
             return requests;

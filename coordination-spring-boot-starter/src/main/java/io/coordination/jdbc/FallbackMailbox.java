@@ -35,7 +35,7 @@ public final class FallbackMailbox implements Mailbox {
 
     private static final Pattern ANNOUNCEMENT = Pattern.compile(READS_TABLE + "[0-9a-f]{32}");
 
-    /** Matches the timeout of an unresponsive link. */
+    /** How long an announcement remains valid. Matches the timeout of an unresponsive link. */
     private static final long ANNOUNCEMENT_LIFETIME = TimeUnit.SECONDS.toNanos(10);
 
     private static final int MAXIMUM_READERS = 512;
@@ -129,7 +129,10 @@ public final class FallbackMailbox implements Mailbox {
         }
     }
 
-    /** A failure affects only these receivers, whose pipes detect the loss. */
+    /**
+     * Stores packets for the instances that read the table. A failure is only logged, because it affects only these
+     * instances, and their connections detect the lost packets.
+     */
     private void storeForReaders(List<Packet> packets) {
         if (packets.isEmpty()) {
             return;

@@ -30,7 +30,7 @@ record FallbackWakeUps(Channel links, NotificationStatus status) {
             return;
         }
         for (Member member : links.members()) {
-            // On PostgreSQL, release 0.2 has no receiver and would log a warning
+            // On PostgreSQL, an instance of release 0.2 has no receiver for this destination and would log a warning
             if (links.hasReceiver(member.node(), SharedWakeUps.DESTINATION)) {
                 for (String text : texts) {
                     Body body = Body.of(text.getBytes(StandardCharsets.UTF_8));

@@ -137,7 +137,7 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
         return String.join(" or ", named.isEmpty() ? allTables : named);
     }
 
-    /** Drops the remaining lines, which contain the statement or a position in it. */
+    /** Returns the first line of the error message. The remaining lines contain the statement or a position in it. */
     private static String firstLine(Throwable failure) {
         String line = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
         return LogText.of(line.replace("; SQL statement:", ""));
