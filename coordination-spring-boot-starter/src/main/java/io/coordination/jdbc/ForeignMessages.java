@@ -12,9 +12,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies messages into the log when their publishers did not write them there. A high-water mark per topic and sender
- * records the highest number copied, so that each message is copied once. The mark changes only under the lock on the
- * head of the topic.
+ * Copies messages into the topic log when their publishers did not write them there. A high-water mark per topic and
+ * sender records the highest message number copied, so that each message is copied once. The mark changes only while
+ * the topic's head row is locked.
  */
 final class ForeignMessages {
 
@@ -23,7 +23,10 @@ final class ForeignMessages {
     private final DurableTables tables;
     private final JdbcOutbox outbox;
 
-    /** Marks and writers are stored in the cursor table, under a separate scope. */
+    /**
+     * The scope of the cursor table rows that hold the high-water marks and the processes that write to the log. It is
+     * separate from the scope of the cursors.
+     */
     private final String scope;
 
     ForeignMessages(DurableTables tables, JdbcOutbox outbox) {
@@ -73,7 +76,10 @@ final class ForeignMessages {
                 });
     }
 
-    /** The highest number among a sender's messages in the outbox. The sender is null for unnumbered messages. */
+    /**
+     * The messages of one topic and sender in the outbox, with their highest number. The sender is null for unnumbered
+     * messages.
+     */
     private record OutboxBacklog(String topic, @Nullable String sender, long highest) {}
 
     void adopt(ProcessId owner, Set<String> logOnlyTopics) {
@@ -87,8 +93,8 @@ final class ForeignMessages {
                 adopt(statements, owner, backlog, logOnlyTopics);
                 return true;
             };
-            // Unnumbered messages have no mark and there may be millions, so the topic is not locked while they are
-            // copied
+            // Unnumbered messages have no high-water mark and there may be millions, so the topic is not locked while
+            // they are copied
             boolean unused = backlog.sender() == null
                     ? tables.bulkTransaction(adoption)
                     : tables.underLock(

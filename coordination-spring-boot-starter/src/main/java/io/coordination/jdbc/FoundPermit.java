@@ -1,11 +1,11 @@
 package io.coordination.jdbc;
 
 /**
- * The permit found by a search.
+ * The result of a search for a free permit.
  *
  * @param search the index of the search
- * @param tokenBase the token base of the grant, or 0 if the permit was not taken
- * @param needsTakeRules whether the permit still has to be taken; if false and the permit was not taken, another ticket
- *     took it first
+ * @param tokenBase the fencing token base of the grant, or 0 if the permit was not acquired
+ * @param needsTakeRules whether the permit still has to be acquired; if false and the permit was not acquired, another
+ *     ticket acquired it first
  */
 record FoundPermit(int search, int number, long tokenBase, boolean needsTakeRules) {}

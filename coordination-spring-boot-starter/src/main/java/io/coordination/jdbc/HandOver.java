@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The new state of a lock with waiters after the holder's ticket or the next ticket is released. Follows the same rules
- * as {@code release.lua}.
+ * The new state of a lock with waiters after the ticket of its holder or of its next waiter is released. Follows the
+ * same rules as {@code release.lua}.
  *
  * @param previousRow the row as it was read; it is updated only if it is still unchanged
  * @param releasedByHolder whether the released ticket holds the lease
@@ -31,7 +31,7 @@ record HandOver(
             return new HandOver(row, false, false, next, row.othersWait(), null);
         }
         if (row.othersWait() == 0) {
-            // At most one instance is waiting, so a broadcast wakes no other instance
+            // At most one instance is waiting, so a broadcast does not wake any instance unnecessarily
             return new HandOver(row, releasedByHolder, true, next, 0, next.isEmpty() ? null : SharedWakeUps.EVERYBODY);
         }
         List<String> others =
@@ -41,7 +41,7 @@ record HandOver(
                 .min(Comparator.comparingLong(LeaseRow::micros))
                 .orElse("");
         if (others.isEmpty() || row.mustWakeAll()) {
-            // A refused waiter may not have joined the queue yet
+            // A waiter whose request was rejected may not have joined the queue yet
             return new HandOver(row, releasedByHolder, true, first, 0, SharedWakeUps.EVERYBODY);
         }
         boolean losesQueuePosition = !next.isEmpty() && !next.equals(first) && !others.contains(next);

@@ -20,7 +20,11 @@ record HighWaterMarkUpdate(String table, List<String> columns, List<Object> valu
         return values.get(values.size() - 1);
     }
 
-    /** @param number the expression for the last parameter */
+    /**
+     * Builds the insert statement.
+     *
+     * @param number the SQL expression for the last parameter
+     */
     String insert(String alias, String number) {
         return "insert into " + table + alias + " (" + String.join(", ", columns) + ") values ("
                 + "?, ".repeat(values.size() - 1) + number + ")";

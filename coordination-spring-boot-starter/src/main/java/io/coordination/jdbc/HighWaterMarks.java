@@ -20,7 +20,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class HighWaterMarks {
 
     /**
-     * The layout of the table, and the texts used in its error messages.
+     * The layout of the table, and the phrases used in its error messages.
      *
      * @param application the application that owns the rows; empty to share them
      * @param keys the key columns

@@ -52,7 +52,7 @@ public final class InboxCleanup {
      * Creates a cleanup for the instances of the given application and cluster. These instances must share their
      * outbox.
      *
-     * @param members the other instances of the cluster
+     * @param members supplies the other instances of the cluster
      */
     public InboxCleanup(
             JdbcInbox inbox, String application, String cluster, ProcessId self, Supplier<List<Member>> members) {
@@ -82,7 +82,10 @@ public final class InboxCleanup {
         }
     }
 
-    /** Records that the receiver of this inbox has restarted or is still running. Call this method after startup. */
+    /**
+     * Renews the rows of this inbox's receiver, which records that it has restarted or is still running. Call this
+     * method after startup.
+     */
     public void keepOwnRows() {
         forEachTable((table, format) ->
                 table.forEachOfReceiver(format.replaceUnsupportedCharacters(inbox.receiver()), use -> {

@@ -25,7 +25,7 @@ final class JdbcCursors implements Cursors {
     /**
      * A cursor with the state of its log and deliveries.
      *
-     * @param lowest the lowest position in the log, which is 0 if a message is unsequenced
+     * @param lowest the lowest position in the log, which is 0 if a message has no position yet
      */
     private record CursorRow(Cursor cursor, long now, long lowest, long first, Pending pending) {}
 

@@ -19,7 +19,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Stores the deliveries of listeners that run once per application in a table. */
+/** A table-backed store for the deliveries of listeners that run once per application. */
 final class JdbcDeliveries implements Deliveries {
 
     private static final Duration COMMIT_ALLOWANCE = Duration.ofSeconds(30);
@@ -28,7 +28,7 @@ final class JdbcDeliveries implements Deliveries {
     private final CallersTransaction transaction;
     private final Supplier<PlatformTransactionManager> manager;
 
-    /** Determined when the first message is handled. */
+    /** Whether the driver can pipeline statements. Determined when the first message is handled. */
     private volatile boolean canPipeline;
 
     JdbcDeliveries(DurableTables tables, CallersTransaction transaction, Supplier<PlatformTransactionManager> manager) {
@@ -42,7 +42,7 @@ final class JdbcDeliveries implements Deliveries {
         return tables.id(listener.topic(), listener.name(), "", key);
     }
 
-    /** A database crash may lose this transaction, but not once a listener has committed a later one. */
+    /** A database crash may lose this transaction, unless a listener has committed a later transaction. */
     @Override
     public <T> T exclusively(ListenerName listener, Function<KeyTransaction, T> steps) {
         return tables.transaction(

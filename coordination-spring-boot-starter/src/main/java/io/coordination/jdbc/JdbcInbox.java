@@ -91,8 +91,7 @@ public final class JdbcInbox implements Inbox {
                 "last_number",
                 "<",
                 "inbox",
-                "Give the inbox the transaction manager of its data source; otherwise a message could"
-                        + " be recorded as handled although the handler's changes are lost.");
+                "Configure the inbox with the transaction manager of its data source; otherwise a" + " message could be recorded as handled although the handler's changes are lost.");
         this.numbers = HighWaterMarks.forDataSources(dataSources, layout);
     }
 

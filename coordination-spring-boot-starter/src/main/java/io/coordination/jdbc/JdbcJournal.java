@@ -25,8 +25,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 
 /**
  * Stores the journal of durable operations in the database that the application's transactions use. The journal uses up
- * to three dedicated connections, so that an exhausted pool delays neither intents nor its lease. Concurrent calls of
- * the same kind are batched into one statement.
+ * to three dedicated connections, so that an exhausted pool delays neither the recording of steps nor the renewal of
+ * the journal's lease. Concurrent calls of the same kind are batched into one statement.
  *
  * <p>Thread-safe.
  */

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A transaction on the keys of one listener. It locks the row of the listener's cursor, and writes other rows only by
- * id.
+ * A transaction on the message keys of one listener. It locks the row of the listener's cursor, and writes other rows
+ * only by id.
  */
 final class JdbcKeyTransaction implements KeyTransaction {
 

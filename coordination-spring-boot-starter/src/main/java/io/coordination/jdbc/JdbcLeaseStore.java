@@ -51,7 +51,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     private final LockTable table;
     private final @Nullable SharedWakeUps wakeUps;
 
-    /** Null unless third parties can read the wake-ups. */
+    /** Null unless third parties can read the wake-up notifications. */
     private final @Nullable WakeUpEncryption encryption;
 
     private final FailureIsolation isolation;

@@ -49,13 +49,16 @@ public final class JdbcOutbox implements Outbox {
     private volatile long size;
 
     /**
-     * Creates an outbox in the data source of the publishing transactions. It takes over the messages of every cluster.
+     * Creates an outbox in the data source of the publishing transactions. It takes over the abandoned messages of
+     * every cluster.
      */
     public JdbcOutbox(DataSource dataSource, OutboxTable table) {
         this(dataSource, table, "");
     }
 
-    /** Creates an outbox that takes over only the messages of the given cluster, and messages without a cluster. */
+    /**
+     * Creates an outbox that takes over only the abandoned messages of the given cluster, and those without a cluster.
+     */
     public JdbcOutbox(DataSource dataSource, OutboxTable table, String cluster) {
         this.transaction = new CallersTransaction(dataSource, FeatureTables.of(table));
         this.connections = new AutoCommitRunner(dataSource, NETWORK_TIMEOUT, FeatureTables.of(table));
