@@ -117,25 +117,28 @@ public @interface AtomicOperation {
     /** {@return the priority; a single value, or empty for the default} */
     Priority[] priority() default {};
 
-    /** {@return the maximum execution time, measured from the start of the turn; {@code none} for no limit} */
+    /**
+     * {@return the maximum execution time, measured from when the operation gets its execution slot; {@code none} for
+     * no limit}
+     */
     String timeout() default "";
 
-    /** {@return the maximum time to wait for the turn, including dependencies; {@code none} for no limit} */
+    /**
+     * {@return the maximum time to wait for an execution slot, including the wait for dependencies; {@code none} for no
+     * limit}
+     */
     String queueTimeout() default "";
 
     /** {@return the maximum total time from the call to the end of the method; {@code none} for no limit} */
     String deadline() default "";
 
     /**
-     * {@return how many times a failed method is retried, within the same turn and before any rollback; -1 for the
-     * default}
+     * {@return how many times a failed method is retried, without releasing the execution slot and before any rollback;
+     * -1 for the default}
      */
     int retries() default -1;
 
-    /**
-     * {@return the maximum time to wait for an execution slot, including the wait for dependencies; {@code none} for no
-     * limit}
-     */
+    /** {@return the delay before the first retry, which doubles with each subsequent retry} */
     String retryBackoff() default "";
 
     /** {@return the maximum duration of the rollback, including all attempts} */
@@ -153,7 +156,7 @@ public @interface AtomicOperation {
     /** {@return how long the method may keep running after being asked to stop before it is considered abandoned} */
     String cancelGrace() default "";
 
-    /** {@return what happens to the turn of an abandoned method; a single value, or empty for the default} */
+    /** {@return what happens to the execution slot of an abandoned method; a single value, or empty for the default} */
     OnAbandoned[] onAbandoned() default {};
 
     /**
