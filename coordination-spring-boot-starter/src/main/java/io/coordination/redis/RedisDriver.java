@@ -8,18 +8,22 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /**
- * Runs the scripts and subscriptions of the stores on a Redis client. Thread-safe. Failures are reported as Spring Data
- * Redis exceptions.
+ * Runs the scripts and subscriptions of the Redis stores through a Redis client library. Thread-safe. Failures are
+ * reported as Spring Data Redis exceptions.
  */
 interface RedisDriver extends AutoCloseable {
 
     /** The maximum time to wait for a reply from Redis. */
     Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** In a cluster, all keys of one invocation must be in one slot. */
+    /** The keys and arguments of one script call. In a cluster, all keys must be in the same hash slot. */
     record Invocation(List<String> keys, List<String> arguments) {}
 
-    /** @param replicas the number of replicas that acknowledged the writes */
+    /**
+     * The replies to script calls that waited for replication.
+     *
+     * @param replicas the number of replicas that acknowledged the writes
+     */
     record Replicated(List<CompletableFuture<List<?>>> answers, long replicas) {}
 
     /** A subscription on a dedicated connection. */
@@ -32,7 +36,7 @@ interface RedisDriver extends AutoCloseable {
         void close();
     }
 
-    /** Waits for a call and returns its reply, or throws its failure. */
+    /** Waits for the given reply and returns it, or rethrows the failure of the call. */
     static <T> T await(CompletableFuture<T> reply) {
         try {
             return reply.join();
@@ -78,7 +82,7 @@ interface RedisDriver extends AutoCloseable {
         throw replicaWaitUnsupported();
     }
 
-    /** Returns when Redis has confirmed the subscription. The receiver must not block. */
+    /** Subscribes to the channel and blocks until Redis has confirmed the subscription. The receiver must not block. */
     ChannelSubscription listen(String channel, Consumer<String> receiver);
 
     @Override

@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
- * Stores leases in a single Redis. One script acquires, renews or releases any number of leases using the Redis clock,
- * and Redis messages wake up waiters. Each lock is a hash that is retained for a day after its last lease, so that its
- * next token is larger. If there is no hash, tokens start at the current time.
+ * Stores leases in a single Redis deployment. One script acquires, renews or releases any number of leases using the
+ * Redis clock, and Redis messages wake up waiters. Each lock is a hash that is retained for a day after its last lease,
+ * so that its next token is larger. If there is no hash, tokens start at the current time.
  *
  * <p>Redis replicates asynchronously, so a promoted replica may lack the latest leases. Two instances may then hold the
  * same lock, and only their fencing tokens distinguish them. Waiting for replicas makes this less likely, but does not
  * rule it out.
  *
- * <p>Thread-safe. Calls block until Redis replies, for at most 5 s with Lettuce and the connection's timeout otherwise.
- * Failures are reported as Spring Data Redis exceptions.
+ * <p>Thread-safe. Calls block until Redis replies, for at most 5 s with Lettuce and for at most the connection's
+ * timeout with other clients. Failures are reported as Spring Data Redis exceptions.
  */
 public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable {
 
@@ -71,7 +71,7 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
         return scripts;
     }
 
-    /** {@return the given locks that are currently free} */
+    /** {@return those of the given locks that are currently free} */
     public List<Resource> free(List<Resource> awaited) {
         return scripts.free(awaited);
     }

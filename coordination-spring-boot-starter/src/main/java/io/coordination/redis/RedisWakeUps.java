@@ -12,8 +12,9 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
- * Receives the wake-ups that Redis publishes when a lock is released or requested. A single connection listens. It is
- * replaced when it breaks or stops responding, and when a paused context resumes. Losing a message only delays waiters.
+ * Receives the wake-ups that Redis publishes when a lock is released or requested. Uses a single subscription
+ * connection, which is replaced when it breaks or stops responding, and when a paused context resumes. Losing a message
+ * only delays waiters.
  */
 public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseable {
 

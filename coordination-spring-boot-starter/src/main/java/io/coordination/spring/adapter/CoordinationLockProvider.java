@@ -76,7 +76,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
                 : ShedLockTick.lock(call, configuration, () -> acquire(configuration));
     }
 
-    /** Makes scheduled calls claim their tick before they acquire a lock. */
+    /** Makes scheduled methods claim their tick (the scheduled execution time) before they acquire a lock. */
     void enableTickClaims(ScheduledCalls calls) {
         scheduled = calls;
     }

@@ -21,7 +21,11 @@ public class CoordinationLockRegistry
         implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock> {
     private final LeaseLockRegistry registry;
 
-    /** @param name the lock name used in settings and meters; registries with the same name share their locks */
+    /**
+     * Creates a registry backed by the given lock manager.
+     *
+     * @param name the lock name used in settings and meters; registries with the same name share their locks
+     */
     public CoordinationLockRegistry(DistributedLockManager locks, String name) {
         this(new LeaseLockRegistry(locks, name));
     }
@@ -31,7 +35,7 @@ public class CoordinationLockRegistry
     }
 
     /**
-     * Returns the same object for the same key.
+     * Returns the lock for the given key. Equal keys yield the same lock object.
      *
      * @param key a string, a UUID, a number or an enum constant
      */

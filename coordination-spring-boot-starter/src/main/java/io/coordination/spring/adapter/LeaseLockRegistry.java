@@ -34,8 +34,10 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
     private record Owner(Resource resource, Thread thread) {}
 
     /**
+     * A lease held by a thread, with its reentrant hold count.
+     *
      * @param isReentryRejected whether a reentry failed because the lease was lost. The thread may still unlock, but is
-     *     not required to, and {@code LockRegistryLeaderInitiator} does not.
+     *     not required to; {@code LockRegistryLeaderInitiator}, for example, does not.
      */
     private record HeldLease(Lease lease, int entries, boolean isReentryRejected) {}
 
@@ -48,7 +50,11 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
 
     private volatile boolean autoRenew;
 
-    /** @param name the lock name used in settings and meters; registries with the same name share their locks */
+    /**
+     * Creates a registry backed by the given lock manager.
+     *
+     * @param name the lock name used in settings and meters; registries with the same name share their locks
+     */
     public LeaseLockRegistry(DistributedLockManager locks, String name) {
         this(name, () -> locks);
     }
@@ -59,7 +65,7 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
     }
 
     /**
-     * Returns the same object for the same key.
+     * Returns the lock for the given key. Equal keys yield the same lock object.
      *
      * @param key a string, a UUID, a number or an enum constant
      */
@@ -144,8 +150,8 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
     }
 
     /**
-     * If the time to live has expired, a reentering thread reacquires the lock. After any other loss, the reentry is
-     * rejected.
+     * Acquires or reenters the lock. If the time to live has expired, a reentering thread reacquires the lock. If the
+     * lease was lost for any other reason, the reentry is rejected.
      */
     private boolean enter(Resource resource, Duration wait, @Nullable Duration ttl) throws InterruptedException {
         if (Thread.interrupted()) {

@@ -10,7 +10,9 @@ import java.util.function.Supplier;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
-/** A ShedLock lock acquired for a tick. Unlocking it ends the run. */
+/**
+ * A ShedLock lock acquired for a tick, that is, one scheduled execution time of a job. Unlocking it ends the job run.
+ */
 record ShedLockTick(ScheduledCall call, SimpleLock lock) implements SimpleLock {
 
     /** Claims the tick and then acquires the lock. */

@@ -9,7 +9,7 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Wraps the application's ShedLock providers and Spring Integration registries so that they also acquire a lease for
- * each lock.
+ * each lock. Old and new locks are thus held side by side during a migration.
  */
 public final class SideBySide implements BeanPostProcessor {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");

@@ -16,7 +16,9 @@ import org.springframework.integration.support.locks.RenewableLockRegistry;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.ClassUtils;
 
-/** Acquires the lease first, and then the lock of the previous registry. */
+/**
+ * A lock registry for migrations that acquires a lease first, and then the lock of the application's previous registry.
+ */
 @SuppressWarnings({"rawtypes", "unchecked"}) // Spring Integration 6 has no type parameters
 final class SideBySideRegistry extends LeaseLockRegistry {
     private static final boolean IS_VERSION_7 = ClassUtils.isPresent(

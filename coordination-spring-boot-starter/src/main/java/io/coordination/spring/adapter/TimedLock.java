@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements all locking methods of a Spring Integration lock in terms of a single method. */
 interface TimedLock extends Lock {
-    /** @param ttl the time to live, or null for the registry's default */
+    /**
+     * Acquires or reenters the lock, and returns whether it succeeded within the given time.
+     *
+     * @param ttl the time to live, or null for the registry's default
+     */
     boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException;
 
     default void enterUninterruptibly(@Nullable Duration ttl) {

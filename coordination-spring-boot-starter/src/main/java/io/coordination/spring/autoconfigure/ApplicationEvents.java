@@ -32,8 +32,9 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Publishes all coordination application events. Unless a method states otherwise, it uses threads that listeners may
- * block. Audit events are the exception: they need Actuator, so {@code Operator} publishes them.
+ * Publishes all application events of the starter. Unless a method states otherwise, events are published on threads
+ * that listeners may block. Audit events are not published here: they require Actuator, so {@code Operator} publishes
+ * them.
  */
 final class ApplicationEvents implements LockObserver, OperationObserver, MessageObserver, StateObserver {
 

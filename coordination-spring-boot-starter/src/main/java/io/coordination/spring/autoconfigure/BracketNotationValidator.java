@@ -7,8 +7,9 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Finds names that require bracket notation but do not use it. Spring Boot would look for a property {@code seat} in
- * {@code my.seat}, and would read {@code order:ship} as {@code ordership}.
+ * Finds configuration properties whose map key requires bracket notation but does not use it. Without brackets, Spring
+ * Boot would read the key {@code my.seat} as a property {@code seat} of {@code my}, and {@code order:ship} as
+ * {@code ordership}.
  */
 final class BracketNotationValidator {
 

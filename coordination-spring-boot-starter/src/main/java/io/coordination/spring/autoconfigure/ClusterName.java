@@ -8,8 +8,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * Resolves the cluster name. Instances connect to each other only if they are in the same cluster. By default, listed
- * instances use the application name, and discovered instances use the name under which they share their locks.
+ * Resolves the cluster name. Instances connect to each other only if they are in the same cluster. By default,
+ * instances in a member list use the application name, and instances that discover each other use the name under which
+ * they share their locks.
  */
 final class ClusterName {
     private static final Logger log = LoggerFactory.getLogger(ClusterName.class);

@@ -44,7 +44,7 @@ final class CommonConfiguration {
         return new ShutdownWaits();
     }
 
-    /** Returns an executor only if the application enables virtual threads and the JDK supports them. */
+    /** Returns a virtual thread executor if the application enables virtual threads and the JDK supports them. */
     static Optional<Executor> virtualThreads(String prefix, Environment environment) {
         return environment.getProperty("spring.threads.virtual.enabled", boolean.class, false)
                         && Runtime.version().feature() >= 21
@@ -58,7 +58,7 @@ final class CommonConfiguration {
         if (virtual == null) {
             return Callbacks.defaultExecutor();
         }
-        // A virtual thread inherits the context class loader of the arbitrary thread that starts it
+        // A virtual thread would otherwise inherit the context class loader of whichever thread starts it
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         return task -> virtual.execute(() -> {
             Thread.currentThread().setContextClassLoader(loader);

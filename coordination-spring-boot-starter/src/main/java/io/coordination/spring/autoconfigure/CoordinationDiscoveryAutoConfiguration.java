@@ -22,8 +22,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Auto-configuration for links between unlisted instances, which discover each other through the database or Redis that
- * stores their locks.
+ * Auto-configuration for links between instances that have no member list and instead discover each other through the
+ * database or Redis that stores their locks.
  */
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,

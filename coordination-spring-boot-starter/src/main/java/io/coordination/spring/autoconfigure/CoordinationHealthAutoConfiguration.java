@@ -24,7 +24,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.core.type.AnnotationMetadata;
 
-/** The health indicator, for Spring Boot 3 and 4. */
+/** Auto-configuration for the health indicator, on Spring Boot 3 and 4. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 @ConditionalOnBean(DistributedLockManager.class)
 public final class CoordinationHealthAutoConfiguration {
