@@ -21,7 +21,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /**
  * Stores shared states in a PostgreSQL, MariaDB, MySQL or H2 database. A change made within a transaction on this data
  * source is part of that transaction. Any other change is committed immediately on a separate connection. This includes
- * a change made after a transaction has committed, if its transaction manager has an {@link EndedTransactions}.
+ * a change made after a transaction has committed, if an {@link EndedTransactions} listener is registered with its
+ * transaction manager.
  *
  * <p>Thread-safe. Each write runs one statement, and blocks until other transactions that have changed the same state
  * have ended.

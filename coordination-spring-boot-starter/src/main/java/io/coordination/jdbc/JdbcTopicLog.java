@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Stores the log of durable topics in a table. A row has position 0 until it is sequenced, which happens under the lock
- * on the head of its topic.
+ * Stores the log of durable topics in a table. A row has position 0 until it is sequenced, that is, until it is
+ * assigned its position in the log. Sequencing locks the row that stores the topic's last position.
  */
 final class JdbcTopicLog implements TopicLog {
 
@@ -75,7 +75,9 @@ final class JdbcTopicLog implements TopicLog {
         foreignMessages.adopt(owner, onlyLogged);
     }
 
-    /** Uses the reserved connection, because every message waits for sequencing. */
+    /**
+     * Uses the connection that is reserved for lease renewals, because no message is delivered until it is sequenced.
+     */
     @Override
     public int sequence(String topic, int maximum) {
         String topicId = tables.topicId(topic);

@@ -135,7 +135,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
         partition(ids).forEach(chunk -> statements.execute(DurableTables.delete(statements.dialect, table, chunk)));
     }
 
-    /** Deletes expired rows, and returns whether more may remain. */
+    /** Deletes a batch of expired rows, and returns whether more expired rows may remain. */
     boolean cleanUp() {
         String scope = tables.rows.scope;
         List<String> expired = tables.query(

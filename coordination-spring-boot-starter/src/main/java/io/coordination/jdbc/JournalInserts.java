@@ -18,8 +18,9 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Inserts intents and end records. Their unique keys resolve races between instances. Callers wait for these inserts,
- * so the inserts may use the reserved connection.
+ * Inserts the intents (the start records of steps) and the end records of the journal. Their unique keys resolve races
+ * between instances. Callers wait for these inserts, so the inserts may use the connection that is reserved for lease
+ * renewals.
  */
 record JournalInserts(JournalTables tables) {
 

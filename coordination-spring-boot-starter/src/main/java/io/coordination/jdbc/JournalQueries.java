@@ -54,7 +54,10 @@ record JournalQueries(JournalTables tables) {
                 values);
     }
 
-    /** Finds steps that a paused owner inserted after the takeover and did not delete. Their bodies never ran. */
+    /**
+     * Finds nested steps whose root step is closed or missing. A paused owner inserted them after another instance had
+     * taken over the operation, and did not delete them. Their bodies never ran.
+     */
     List<StoredStep> stepsWithoutRoot() {
         return tables.query(
                 Purpose.OTHER,
@@ -96,7 +99,10 @@ record JournalQueries(JournalTables tables) {
                 .toList();
     }
 
-    /** The sort order deliberately matches no index, so that no query plan scans the closed rows. */
+    /**
+     * Returns the owners of the steps that are due, by step id. The sort order deliberately matches no index, so that
+     * no query plan scans the closed rows.
+     */
     Map<String, String> findDue(Progress.State state, String owner, String after, int limit) {
         Map<String, String> owners = new LinkedHashMap<>();
         tables.query(

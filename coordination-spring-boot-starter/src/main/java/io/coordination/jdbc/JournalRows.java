@@ -29,7 +29,7 @@ final class JournalRows {
 
     static final String END_COLUMNS = "id, outcome, excluded, result";
 
-    /** The outcome of a verdict that excludes no step. */
+    /** The stored outcome of a step that succeeded without excluding any nested step. */
     static final String SUCCESS = "SUCCESS";
 
     private static final String PARTIAL = "PARTIAL";
@@ -103,7 +103,7 @@ final class JournalRows {
                 escape(lock.name()));
     }
 
-    /** Excluded steps are stored by their positions. */
+    /** Returns the column values of an end record. Excluded steps are stored by their positions in the attempt. */
     static List<Object> endValues(End end) {
         int prefix = Intent.attemptOf(end.stepId()).length();
         return List.of(

@@ -1,7 +1,8 @@
 package io.coordination.jdbc;
 
 /**
- * The tables of durable operations. The other three tables use this table's name as a prefix.
+ * The tables of durable operations. The name is that of the step table; the end, lock and owner tables use it as a
+ * prefix.
  *
  * @param name an identifier that needs no quoting, optionally qualified with a schema
  * @param application the application that owns the operations when several applications share the tables; may be empty

@@ -10,7 +10,7 @@ import javax.sql.DataSource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.RowMapper;
 
-/** The names and connections of the journal's tables. */
+/** Holds the names of the journal's tables, and runs statements against them. */
 final class JournalTables {
 
     /** Half the default lease, so that an unresponsive connection is replaced before the lease expires. */

@@ -45,7 +45,7 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
 
     /**
      * With a routing data source, the transaction may run on a tenant's database, where other instances would not find
-     * the verdict.
+     * the operation's end record.
      */
     private static boolean isRouted(@Nullable DataSource dataSource) {
         return dataSource instanceof AbstractRoutingDataSource
@@ -90,7 +90,8 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
     }
 
     /**
-     * Marks the transaction as ended here, so that the executor sees this before other synchronizations are notified.
+     * Marks the transaction as completing, so that the executor treats it as ended before other synchronizations are
+     * notified.
      */
     @Override
     public void beforeCompletion() {

@@ -23,7 +23,7 @@ final class KnownDataSources {
 
     private static final int MAXIMUM_WRAPPERS = 20;
 
-    /** Keyed by class name, because all of these classes are optional dependencies. */
+    /** The settings readers, keyed by class name because all of these classes are optional dependencies. */
     private static final Map<String, Function<DataSource, @Nullable ConnectionSettings>> READERS = Map.of(
             "com.zaxxer.hikari.HikariDataSource", pool -> HikariRecipe.of(pool),
             "org.apache.tomcat.jdbc.pool.DataSource", KnownDataSources::tomcat,
@@ -146,7 +146,10 @@ final class KnownDataSources {
         return driver == null ? null : new ConnectionSettings(driver, null, null, List.of());
     }
 
-    /** The string arguments are the names of the pool's properties. */
+    /**
+     * Returns a call that opens a connection with the pool's settings, or null if the pool has no URL. The string
+     * arguments are the names of the pool's properties.
+     */
     private static @Nullable SqlCall<Connection> driver(
             PropertyAccessor settings, String url, String driverClass, String user, @Nullable Object properties) {
         String jdbcUrl = stringProperty(settings, url);

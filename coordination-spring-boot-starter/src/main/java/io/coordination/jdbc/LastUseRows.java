@@ -73,8 +73,8 @@ final class LastUseRows {
     }
 
     /**
-     * Returns null if the table is missing or the database clock cannot be read. In that case, the other methods must
-     * not be called.
+     * Returns the format of the table, or null if the table is missing or the database clock cannot be read. In that
+     * case, the other methods must not be called.
      */
     @Nullable
     TableFormat format() {
@@ -133,7 +133,7 @@ final class LastUseRows {
         forEach(new Sql("u.last_number < " + now + " - ?", Sql.micros(age)), action);
     }
 
-    /** Reads in pages, without locks. */
+    /** Passes each matching last-use record to the action. Reads in pages, without locking rows. */
     private void forEach(Sql condition, Consumer<LastUse> action) {
         for (String after = scope + 0; ; ) {
             Sql select = new Sql(

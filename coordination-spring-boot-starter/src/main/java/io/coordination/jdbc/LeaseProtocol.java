@@ -30,7 +30,7 @@ import org.springframework.jdbc.core.JdbcOperations;
  */
 final class LeaseProtocol {
 
-    /** A handover is retried if a waiter joined or left concurrently. */
+    /** The maximum number of handover attempts. A handover is retried if a waiter joined or left concurrently. */
     private static final int HAND_OVER_ATTEMPTS = 10;
 
     private final LockRows rows;
@@ -43,7 +43,7 @@ final class LeaseProtocol {
 
     /**
      * For each ticket of this store that is next in line, the holder it has already notified. Each holder is notified
-     * only once. Otherwise, an outsider could test a guessed key by sending a wake-up for it and watching for the
+     * only once. Otherwise, an attacker could test a guessed key by sending a wake-up for it and watching for the
      * notification triggered by the rejected attempt.
      */
     private final Map<Waiter, String> notifiedHolders = new ConcurrentHashMap<>();
@@ -154,7 +154,9 @@ final class LeaseProtocol {
         return Collections.nCopies(releases.size(), new ReleaseAnswer.Released());
     }
 
-    /** Returns false if a row changed between the read and the write. */
+    /**
+     * Passes the released locks to their next waiters. Returns false if a row changed between the read and the write.
+     */
     private boolean handOver(JdbcOperations jdbc, Map<String, LeaseRelease> byId, Set<WakeUp> wakeUps) {
         Map<LeaseRow, LeaseRelease> pending = new HashMap<>();
         for (LeaseRow row : rows.read(jdbc, List.copyOf(byId.keySet())).values()) {

@@ -12,7 +12,7 @@ import java.time.temporal.ChronoUnit;
  *
  * @param owner the ticket that holds the lease or held it last; empty if it was released
  * @param thread the name of the owner's thread, for diagnostics
- * @param tokenBase the token base of the latest grant
+ * @param tokenBase the fencing token base of the latest grant
  * @param remaining microseconds until the lease expires; zero or negative if the lock is free
  * @param next the ticket that is served next; empty if none has been chosen
  * @param othersWait 0 if no other ticket is waiting; otherwise {@link #UNLISTED}, {@link #UNTRUSTED}, or a value of at
@@ -44,7 +44,11 @@ record LeaseRow(String id, String owner, String thread, long tokenBase, long rem
      */
     static final String DECRYPTS = "+";
 
-    /** @param now the SQL expression for the current time */
+    /**
+     * Returns the select list for a lock row.
+     *
+     * @param now the SQL expression for the current time
+     */
     static String columns(String now) {
         return "id, owner, thread, token_base, lease_until - " + now + ", next_owner, others_wait";
     }

@@ -73,7 +73,10 @@ final class LockRows {
                 Sql.micros(request.lease()));
     }
 
-    /** Returns the resulting rows by id. Rows are locked in id order, so that two batches cannot deadlock. */
+    /**
+     * Attempts to acquire the claimed locks, and returns the resulting rows by id. Rows are locked in id order, so that
+     * two batches cannot deadlock.
+     */
     Map<String, LeaseRow> take(JdbcOperations jdbc, List<Claim> claims) {
         return byId(dialect.take(
                 jdbc,
@@ -154,7 +157,10 @@ final class LockRows {
         return new Sql(" where ").add(dialect.in("id", ids)).add(" and ").add(dialect.in("concat(id, owner)", pairs));
     }
 
-    /** Returns the number of rows that were unchanged since they were read. Only the holder ever shortens a lease. */
+    /**
+     * Applies each handover whose row is unchanged since it was read, and returns the number of rows updated. Only the
+     * holder ever shortens a lease.
+     */
     int handOver(JdbcOperations jdbc, List<HandOver> handOvers) {
         Sql update = new Sql(update())
                 .add(assign(
@@ -210,8 +216,8 @@ final class LockRows {
     }
 
     /**
-     * The caller must then wake all waiters of these locks. Skips rows that an instance running 0.1 or 0.2 has marked
-     * since they were read.
+     * Clears the waiter flags of the given rows. The caller must then wake all waiters of these locks. Skips rows that
+     * an instance running release 0.1 or 0.2 has marked since they were read.
      */
     void clearWaiterFlags(JdbcOperations jdbc, List<LeaseRow> read) {
         read.stream()
@@ -246,7 +252,7 @@ final class LockRows {
         return byId(dialect.query(jdbc, select, LeaseRow::read));
     }
 
-    /** Returns the rows that another transaction has locked, without waiting for them. */
+    /** Returns the ids of the rows that another transaction has locked, without waiting for that transaction. */
     Set<String> blocked(JdbcOperations jdbc, List<String> ids) {
         Set<String> blocked = new HashSet<>(read(jdbc, ids).keySet());
         Sql select = new Sql("select id from " + dialect.byId(table) + " where ")
@@ -292,7 +298,7 @@ final class LockRows {
         return rows.stream().collect(Collectors.toMap(LeaseRow::id, Function.identity()));
     }
 
-    /** Thread names may contain any character, including characters that databases reject. */
+    /** Truncates a thread name, and replaces the characters that databases may reject. */
     private static String sanitizeThreadName(String thread) {
         return thread.codePoints()
                 .limit(MAXIMUM_THREAD_NAME_LENGTH)

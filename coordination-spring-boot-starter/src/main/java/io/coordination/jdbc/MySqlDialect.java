@@ -19,8 +19,8 @@ record MySqlDialect() implements Dialect {
     private static final String CHANGES = TakeRules.changes("", "values($1)");
 
     /**
-     * Appended to the last assignment. Yields the token base if the lease is granted and no other ticket is waiting,
-     * and 0 otherwise.
+     * Appended to the last assignment. Yields the fencing token base if the lease is granted and no other ticket is
+     * waiting, and 0 otherwise.
      */
     private static final String RETURN_TOKEN =
             " + 0 * last_insert_id(if(owner = values(owner) and next_ticket = 0 and others_wait = 0, token_base, 0))";

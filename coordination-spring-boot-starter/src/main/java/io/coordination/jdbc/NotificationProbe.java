@@ -39,7 +39,7 @@ final class NotificationProbe {
         this.otherNotifications = otherNotifications;
     }
 
-    /** Tests a new connection. */
+    /** Subscribes a new connection to the test channel, and returns whether notifications reach it. */
     boolean passes(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("listen " + channel);

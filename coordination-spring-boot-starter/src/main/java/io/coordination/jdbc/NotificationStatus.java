@@ -14,7 +14,9 @@ import org.slf4j.LoggerFactory;
 final class NotificationStatus {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    /** Longer than a failing test takes, and shorter than the handshake timeout. */
+    /**
+     * How long to wait for the first test: longer than a failing test takes, and shorter than the handshake timeout.
+     */
     private static final long FIRST_TEST_SECONDS = 3;
 
     private final CompletableFuture<Boolean> tested = new CompletableFuture<>();

@@ -27,7 +27,7 @@ final class OutboxKeys {
         return (hasCluster ? clusterPrefix : "") + UUID.randomUUID();
     }
 
-    /** Keys increase over time, so that new rows share index pages. */
+    /** Creates the key of a message that is in the log. Keys increase over time, so that new rows share index pages. */
     String newLoggedKey(long time) {
         return loggedPrefix
                 + HexFormat.of().toHexDigits(time)

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
- * Handles a batch of acquisitions in which some {@linkplain LeaseRequest#permit() search for a permit}. PostgreSQL
- * finds and acquires permits in one statement; other databases read the permit rows first. A search that loses its
- * permit to a concurrent search is retried.
+ * Handles a batch of lease requests, some of which {@linkplain LeaseRequest#permit() search for a free permit}.
+ * PostgreSQL finds and acquires permits in one statement; other databases read the permit rows first. A search that
+ * loses its permit to a concurrent search is retried.
  */
 record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wakeUps) {
 
@@ -43,7 +43,7 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wak
                             .toList(),
                     responses);
         }
-        // The lock manager continues with other permits
+        // After the last attempt, report the lock as busy; the lock manager then tries other permits
         AcquireAnswer outOfAttempts = new AcquireAnswer.Busy(Duration.ZERO, null);
         return requests.stream()
                 .map(request -> responses.getOrDefault(request, outOfAttempts))
