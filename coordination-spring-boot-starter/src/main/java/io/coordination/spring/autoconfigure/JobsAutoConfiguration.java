@@ -62,7 +62,9 @@ import org.springframework.util.function.SingletonSupplier;
 @Import(CommonConfiguration.class)
 public final class JobsAutoConfiguration {
 
-    /** Jobs use the system clock, like Spring's scheduler, even if a test gives the locks a different clock. */
+    /**
+     * Jobs use the system clock, like Spring's scheduler, even if a test configures a different clock for the locks.
+     */
     static final TimeSource TIME = new SystemTimeSource();
 
     @Bean
@@ -116,7 +118,8 @@ public final class JobsAutoConfiguration {
     }
 
     /**
-     * Spring's schedulers reject tasks once this event is published, which happens before any lifecycle phase stops.
+     * Stops the jobs on {@link ContextClosedEvent}, because Spring's schedulers reject tasks from then on. The event is
+     * published before any lifecycle phase stops.
      */
     @Bean
     ApplicationListener<ContextClosedEvent> coordinationJobsStopper(JobRegistry jobs, ApplicationContext context) {

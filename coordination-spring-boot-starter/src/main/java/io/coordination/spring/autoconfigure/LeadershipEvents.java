@@ -39,7 +39,7 @@ final class LeadershipEvents {
 
     private final Condition advanced = lock.newCondition();
 
-    /** The last term whose revocation has been reached in the regular order. Guarded by the lock. */
+    /** The last term whose revocation has reached the {@link InOrderListener}. Guarded by the lock. */
     private long lastRevoked;
 
     LeadershipEvents(String group, Duration stopWithin, ApplicationEventPublisher publisher) {

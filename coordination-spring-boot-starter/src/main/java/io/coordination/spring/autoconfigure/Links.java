@@ -87,8 +87,8 @@ final class Links {
     }
 
     /**
-     * Opens the links before the application can acquire a lock, and after the beans that receive messages have been
-     * created.
+     * Creates a lifecycle that opens the links before the application can acquire a lock, and after the beans that
+     * receive messages have been created.
      */
     static CoordinationLifecycle lifecycle(ApplicationContext context, Runnable open) {
         return new CoordinationLifecycle(Phases.PEERS, context).onFirstStart(() -> {
@@ -98,7 +98,10 @@ final class Links {
         });
     }
 
-    /** The secret authenticates instances, but does not encrypt their messages. */
+    /**
+     * Warns about unencrypted links to other machines. The secret authenticates instances, but does not encrypt their
+     * messages.
+     */
     static void warnIfUnencrypted(Map<String, URI> members, String self) {
         List<String> plain = members.entrySet().stream()
                 .filter(member -> !member.getKey().equals(self))

@@ -32,8 +32,10 @@ record LocalInstance(
         implements AutoCloseable {
 
     /**
-     * @param claims supplies the node id claim, or null if instances do not register in a store; called only if the
-     *     default node id is used
+     * Creates the local instance from the configuration.
+     *
+     * @param claimSupplier supplies the node id claim, or null if instances do not register in a store; called only if
+     *     the default node id is used
      */
     static LocalInstance create(
             CoordinationProperties properties,

@@ -7,8 +7,8 @@ import javax.sql.DataSource;
  * The connection sources of the lock store.
  *
  * @param dedicated connections derived from the DataSource of the locks
- * @param statements the source for statements: {@code dedicated}, or the DataSource that the application has dedicated
- *     to locks
+ * @param statements the DataSource on which lock statements run: {@code dedicated}, or the DataSource that the
+ *     application has dedicated to locks
  */
 record LockConnections(DedicatedConnections dedicated, DataSource statements) implements AutoCloseable {
 

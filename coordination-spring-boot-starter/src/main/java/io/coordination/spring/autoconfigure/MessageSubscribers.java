@@ -27,7 +27,7 @@ final class MessageSubscribers implements SubscriberRegistry {
 
     private static final Logger log = LoggerFactory.getLogger(MessageSubscribers.class);
 
-    /** Twice the time that an instance waits for links before it starts on its own. */
+    /** Twice the time that an instance waits for links before it starts without the other instances. */
     private static final long JOIN_TIMEOUT_SECONDS = 10;
 
     private final ObjectProvider<CrossInstanceSynchronizer> synchronizers;
@@ -60,8 +60,8 @@ final class MessageSubscribers implements SubscriberRegistry {
     }
 
     /**
-     * Makes startup wait until this synchronizer has joined, because other instances retain no messages for an instance
-     * that they do not know.
+     * Registers an observer so that startup waits until the synchronizer has joined the other instances. They retain no
+     * messages for an instance that they do not know.
      */
     void awaitJoinOf(SynchronizerBuilder builder) {
         joined = new CompletableFuture<>();

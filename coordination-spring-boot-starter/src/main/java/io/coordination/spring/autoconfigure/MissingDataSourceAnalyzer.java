@@ -23,7 +23,10 @@ final class MissingDataSourceAnalyzer extends AbstractFailureAnalyzer<NoSuchBean
             " With R2DBC, Spring Boot creates no DataSource: add spring-boot-starter-jdbc, and define a"
                     + " DataSource, a JdbcTransactionManager and a @Primary R2dbcTransactionManager as beans.";
 
-    /** Listed by name, because some of these types cannot be loaded without spring-jdbc. */
+    /**
+     * The bean types that require JDBC transactions. Listed by name, because some of them cannot be loaded without
+     * spring-jdbc.
+     */
     private static final Set<String> TYPES = Set.of(
             "io.coordination.jdbc.JdbcFencingGuard",
             "io.coordination.jdbc.JdbcInbox",

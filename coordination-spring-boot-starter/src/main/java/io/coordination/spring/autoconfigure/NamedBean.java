@@ -6,7 +6,9 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
-/** Finds the bean that a property names, or the only one of its type. */
+/**
+ * Finds the bean whose name is set in a property or, if the property is not set, the unique bean of the required type.
+ */
 final class NamedBean {
 
     private NamedBean() {}

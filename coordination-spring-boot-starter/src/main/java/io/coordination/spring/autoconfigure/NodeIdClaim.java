@@ -20,7 +20,7 @@ final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
     private static final long RENEWAL_MILLIS = 1_000;
 
-    /** A reservation that is not released within this time is left to expire. */
+    /** Maximum time to wait for the release of the reservation. After that, the reservation is left to expire. */
     private static final long RELEASE_TIMEOUT_MILLIS = 1_000;
 
     private final Registry registry;
@@ -84,7 +84,10 @@ final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
         }
     }
 
-    /** Starts just after registration, which protects the node id from then on. */
+    /**
+     * Returns a phase just after the registration of this instance. The registration protects the node id from then on,
+     * so {@link #start} releases the reservation.
+     */
     @Override
     public int getPhase() {
         return Phases.PEERS + 1;

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class NodeIdSearch {
     static final Duration RESERVATION_LIFETIME = Duration.ofSeconds(4);
 
-    /** A running instance renews its registration while at least 4 s remain. */
+    /**
+     * A registration that expires within this margin is stale, because a running instance renews its registration while
+     * at least 4 s remain.
+     */
     private static final long EXPIRY_MARGIN_MICROS = TimeUnit.SECONDS.toMicros(1);
 
     /** Limits the wait, because registrations in a large cluster last longer than startup can afford to wait. */

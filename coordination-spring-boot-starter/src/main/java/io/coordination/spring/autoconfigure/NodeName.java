@@ -15,7 +15,7 @@ import org.springframework.util.StringUtils;
  * The node id, together with the file lock that {@link HostNames} uses to reserve it against other instances on this
  * machine.
  *
- * @param lock the file lock, or null if no number is reserved
+ * @param lock the file lock, or null if the node id is not reserved on this machine
  */
 record NodeName(String name, @Nullable FileLock lock) implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(NodeName.class);

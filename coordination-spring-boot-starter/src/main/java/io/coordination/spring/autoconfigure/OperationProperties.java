@@ -17,7 +17,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param concurrency Maximum number of operations that run concurrently. If greater than one, one slot is reserved for
  *     critical operations.
- * @param queueCapacity Maximum number of operations that may wait for their turn or for other operations.
+ * @param queueCapacity Maximum number of operations that may wait for an execution slot or for other operations.
  * @param reservedForCritical Number of queue slots reserved for critical operations. Defaults to a tenth of the
  *     capacity.
  * @param whenFull Whether a full queue rejects the operation, blocks the caller, or evicts an operation of lower
@@ -28,15 +28,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param rememberFor How long the ids of finished operations are retained.
  * @param stallThreshold Time after which queued operations that make no progress are reported.
  * @param priority Default priority of an operation.
- * @param timeout Maximum time the body of an operation may take, measured from the start of its turn. Must not be 0 or
- *     exceed 365 days.
+ * @param timeout Maximum time the body of an operation may take, measured from the time at which it gets an execution
+ *     slot. Must not be 0 or exceed 365 days.
  * @param queueTimeout Maximum time an operation may wait for its turn. Must not be 0. Unlimited by default.
  * @param deadline Maximum time from the submission of an operation to the end of its body. Must not be 0. Unlimited by
  *     default.
  * @param interrupt Whether cancellation interrupts the body.
  * @param cancelGrace How long a cancelled body may keep running before it is considered abandoned.
  * @param onAbandoned Whether an abandoned body keeps its slot and key, only its key, or neither.
- * @param retries Number of times a body that throws an exception is retried within the same turn.
+ * @param retries Number of times a body that throws an exception is retried without releasing its execution slot.
  * @param retryBackoff Delay before the first retry, doubled for each further retry; 0 for no delay.
  * @param rollbackTimeout Maximum duration of one rollback, including all its attempts. Must not be 0.
  * @param rollbackAttempts Total number of attempts for a rollback that throws an exception.

@@ -8,25 +8,30 @@ package io.coordination.spring.autoconfigure;
 final class Phases {
 
     /**
-     * Stops before the application's schedulers pause, so that no tick is claimed for them. Stopping does not block.
+     * Jobs stop before the application's schedulers pause, so that no tick is claimed that the schedulers can no longer
+     * run. Stopping does not block.
      */
     static final int JOBS = Integer.MAX_VALUE;
 
-    /** Operations that are still running may need all lower phases. */
+    /** Operations stop early, because running operations may need the components of all lower phases. */
     static final int OPERATIONS = Integer.MAX_VALUE / 4;
 
     /**
-     * Stops before operations, because listeners for a browser's disconnect may need operations and all lower phases.
+     * Browser sessions stop before operations, because disconnect listeners may need operations and the components of
+     * all lower phases.
      */
     static final int BROWSERS = OPERATIONS + 128;
-    /** Ensures that no recovery starts while the executor waits for running operations. */
+    /** Recovery stops before operations, so that no recovery starts while the executor waits for running operations. */
     static final int RECOVERY = OPERATIONS + 1;
 
-    /** A leader's work may run as an operation, acquire locks and publish messages. */
+    /**
+     * The election stops after operations and before messaging and locks, because a leader's work may run as an
+     * operation, acquire locks and publish messages.
+     */
     static final int ELECTION = OPERATIONS - 128;
     /** Connections are closed while messages can still notify the other instances. */
     static final int CONNECTIONS_END = OPERATIONS - 255;
-    /** Message handlers may acquire locks. */
+    /** Messaging stops before the locks, because message handlers may acquire locks. */
     static final int MESSAGES = OPERATIONS - 256;
     /**
      * Connections subscribe before messaging starts, which is when the synchronizer delivers earlier messages from
@@ -34,11 +39,13 @@ final class Phases {
      */
     static final int CONNECTIONS_START = OPERATIONS - 257;
     /**
-     * All higher phases may send frames to browsers. Stops before the locks, because the short store timeout starts
-     * when the locks stop.
+     * Frame delivery stops late, because the components of all higher phases may send frames to browsers. It stops
+     * before the locks, because the short store timeout starts when the locks stop.
      */
     static final int FRAMES = OPERATIONS - 384;
-    /** All higher phases may run durable operations and complete jobs. */
+    /**
+     * The journal stops late, because the components of all higher phases may run durable operations and complete jobs.
+     */
     static final int JOURNAL = OPERATIONS - 448;
 
     /** Leases are released while the links are still open. */

@@ -12,7 +12,10 @@ import org.springframework.util.ClassUtils;
 /** Reads the URL and driver of a pool to determine its database without opening a connection. */
 final class PoolAddress {
 
-    /** In Spring Boot 4 these classes are in a module that an R2DBC application does not have. */
+    /**
+     * Whether Spring Boot's JDBC support is on the class path. In Spring Boot 4 it is a separate module that an R2DBC
+     * application does not have.
+     */
     private static final boolean HAS_BOOT_JDBC =
             ClassUtils.isPresent("org.springframework.boot.jdbc.DataSourceBuilder", PoolAddress.class.getClassLoader());
 

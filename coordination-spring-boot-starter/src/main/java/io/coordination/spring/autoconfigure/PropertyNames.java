@@ -53,7 +53,11 @@ final class PropertyNames {
         return namesUnder(ROOT, ResolvableType.forClass(CoordinationProperties.class), keySource);
     }
 
-    /** @param keySource the name from which user-defined map keys, such as lock names, are taken */
+    /**
+     * Lists the names of all properties under the given name.
+     *
+     * @param keySource the name from which user-defined map keys, such as lock names, are taken
+     */
     private static Stream<ConfigurationPropertyName> namesUnder(
             ConfigurationPropertyName name, ResolvableType type, ConfigurationPropertyName keySource) {
         Class<?> raw = type.resolve(Object.class);

@@ -64,6 +64,8 @@ final class PropertyReader extends AbstractBindHandler {
     }
 
     /**
+     * Creates a handler.
+     *
      * @param problems collects the problems by property; complete by the time {@code parent} is notified that binding
      *     has finished
      */
@@ -168,8 +170,8 @@ final class PropertyReader extends AbstractBindHandler {
     }
 
     /**
-     * Rejects an empty store that overrides a configured one. With the default store, instances that were meant to
-     * share their locks would not exclude each other.
+     * Rejects an empty {@code coordination.store} value that overrides a configured store. With the default store,
+     * instances that were meant to share their locks would not exclude each other.
      */
     private void checkEmptyStore(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
         if (typeOf(target) == Store.class) {

@@ -23,6 +23,8 @@ final class PropertyValues {
     private PropertyValues() {}
 
     /**
+     * Parses a value that Spring Boot failed to bind.
+     *
      * @param bindFailure the exception thrown by Spring Boot
      * @throws IllegalArgumentException if the value is invalid, with the advice as its message
      */

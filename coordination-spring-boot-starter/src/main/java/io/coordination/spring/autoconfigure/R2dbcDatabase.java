@@ -28,7 +28,8 @@ final class R2dbcDatabase {
     private R2dbcDatabase() {}
 
     /**
-     * A JDBC URL takes precedence over the R2DBC options. As in Spring Boot, connection details override properties.
+     * Creates a DataSource for the database. A JDBC URL takes precedence over the R2DBC options. As in Spring Boot,
+     * connection details override properties.
      */
     static DataSource dataSource(ListableBeanFactory beans, Environment environment) {
         return fromConnectionDetails(beans)
@@ -37,7 +38,10 @@ final class R2dbcDatabase {
                 .dataSource();
     }
 
-    /** Connection details are provided by Testcontainers and Docker Compose. Their type has moved in Spring Boot 4. */
+    /**
+     * Reads the address from the connection details that Testcontainers and Docker Compose provide. Their type is
+     * looked up by name, because it has moved in Spring Boot 4.
+     */
     private static Optional<JdbcAddress> fromConnectionDetails(ListableBeanFactory beans) {
         return Stream.of(
                         "org.springframework.boot.autoconfigure.jdbc.JdbcConnectionDetails",

@@ -163,6 +163,8 @@ final class R2dbcUrl {
     }
 
     /**
+     * Translates the SSL mode into the given JDBC property.
+     *
      * @param modes maps R2DBC modes to the modes of the JDBC driver
      * @param secureMode the mode for an r2dbcs URL that does not specify one
      */
