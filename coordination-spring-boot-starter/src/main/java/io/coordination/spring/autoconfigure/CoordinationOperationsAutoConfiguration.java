@@ -113,8 +113,8 @@ public final class CoordinationOperationsAutoConfiguration {
     }
 
     /**
-     * Ordered innermost among the built-in beans, so that log lines from observation handlers are not attributed to the
-     * operation.
+     * Runs innermost among the built-in {@link OperationSurroundings}, so that log lines from observation handlers are
+     * not attributed to the operation.
      */
     @Bean
     @Order(200)
@@ -162,7 +162,9 @@ public final class CoordinationOperationsAutoConfiguration {
     @ConditionalOnClass(ContextSnapshotFactory.class)
     static class Propagated {
 
-        /** Ordered outermost, so that it restores the thread-locals last. */
+        /**
+         * Runs outermost among the built-in {@link OperationSurroundings}, so that it restores the thread-locals last.
+         */
         @Bean
         @Order(0)
         @ConditionalOnMissingBean

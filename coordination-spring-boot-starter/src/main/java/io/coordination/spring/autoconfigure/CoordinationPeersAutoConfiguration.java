@@ -98,7 +98,10 @@ public final class CoordinationPeersAutoConfiguration {
         return builder.build();
     }
 
-    /** The links are closed when their bean is destroyed, after all locks have been released. */
+    /**
+     * Starts the links and the lease store. The links are closed only when their bean is destroyed, after all locks
+     * have been released.
+     */
     @Bean
     CoordinationLifecycle coordinationPeerLifecycle(
             ObjectProvider<PeerChannel> channel, ObjectProvider<PeerLeaseStore> store, ApplicationContext context) {
@@ -139,7 +142,7 @@ public final class CoordinationPeersAutoConfiguration {
         return channel.watch(events::memberChanged);
     }
 
-    /** Whether other instances are listed in {@code coordination.peers.members}. */
+    /** Matches if instances are listed in {@code coordination.peers.members}. */
     static final class OnPeers extends SpringBootCondition {
 
         @Override

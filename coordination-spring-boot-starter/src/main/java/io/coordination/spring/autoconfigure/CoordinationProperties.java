@@ -61,7 +61,7 @@ public record CoordinationProperties(
     @ConstructorBinding
     public CoordinationProperties {}
 
-    /** Creates properties with default values for the remaining components. */
+    /** Creates properties with default values for {@code websocket}, {@code sideBySide} and {@code page}. */
     public CoordinationProperties(
             @Nullable String nodeId,
             @Nullable Store store,
@@ -128,7 +128,7 @@ public record CoordinationProperties(
         return store;
     }
 
-    /** Whether instances discover each other through the store. */
+    /** Returns whether instances discover each other through the store. */
     boolean discovers() {
         return peers.enabled() && peers.members().isEmpty() && (store == Store.JDBC || store == Store.REDIS);
     }
@@ -232,7 +232,7 @@ public record CoordinationProperties(
                     true);
         }
 
-        /** Omits the secret. */
+        /** Returns a description that omits the secret. */
         @Override
         public String toString() {
             return "Peers" + members;

@@ -51,8 +51,8 @@ public final class CoordinationWebSocketAutoConfiguration {
     }
 
     /**
-     * Waits for the subscriptions only after messaging has started, because publishers on other instances wait for a
-     * linked instance that does not respond.
+     * Waits for the subscriptions of the other instances only after messaging has started. Waiting earlier would delay
+     * their publishers, which wait for a response from every linked instance.
      */
     @Bean
     CoordinationLifecycle coordinationBrowserLifecycle(

@@ -60,8 +60,8 @@ final class DataSources {
     }
 
     /**
-     * Returns the data source named by the property, or else the unique one. An application without a data source uses
-     * R2DBC, and gets a data source that is not a bean.
+     * Returns the data source for locks: the bean named by {@code coordination.jdbc.data-source}, or else the unique
+     * data source. For an application that uses only R2DBC, returns a fallback that is not a bean.
      */
     DataSource named() {
         if (jdbc.dataSource() == null
@@ -71,7 +71,7 @@ final class DataSources {
         return NamedBean.find(DataSource.class, PROPERTY, jdbc.dataSource(), beans);
     }
 
-    /** Returns whether the named data source is separate from the application's own. */
+    /** Returns whether the lock data source is separate from the application's data source. */
     boolean isDedicatedToLocks() {
         return primary() != null;
     }
@@ -81,8 +81,8 @@ final class DataSources {
     }
 
     /**
-     * Returns an initializer for a table. It fails before creating the table if the application stores locks with JDBC
-     * and the database does not support them.
+     * Returns an initializer for a table. The initializer fails before creating the table if the application stores
+     * locks with JDBC and the database does not support them.
      */
     TableInitializer initializer(Table table, DataSource dataSource) {
         return new TableInitializer(table, jdbc, dataSource, () -> {
@@ -135,10 +135,10 @@ final class DataSources {
     }
 
     /**
-     * Returns the data source for shared states. This is normally the application's own, so that states change within
-     * its transactions. However, all instances must find a state in the same place, so states stay in the named data
-     * source if it already has the table from earlier use. The exception is an empty table there while the
-     * application's own data source contains states.
+     * Returns the data source for shared states. This is normally the application's data source, so that states change
+     * within its transactions. However, all instances must find a state in the same place, so states stay in the lock
+     * data source if it already has the state table. The exception is when that table is empty and the application's
+     * data source contains states.
      */
     DataSource forStates() {
         DataSource named = named();
@@ -171,20 +171,20 @@ final class DataSources {
         return new JdbcStateStore(dataSource, new StateTable(jdbc.stateTable(), application));
     }
 
-    /** Creates the mailbox table in the named data source if it is missing. */
+    /** Creates the mailbox table in the lock data source if it is missing. */
     void createMailbox() {
         create(Table.MAILBOX, named());
     }
 
-    /** Returns the application's own data source if it differs from the named one, otherwise null. */
+    /** Returns the application's data source if it differs from the lock data source, otherwise null. */
     private @Nullable DataSource primary() {
         DataSource primary = beans.getBeanProvider(DataSource.class).getIfUnique();
         return primary == named() ? null : primary;
     }
 
     /**
-     * Creates a table, and only logs a failure: the application may be allowed to create tables only in the named
-     * database, and may not need any here.
+     * Creates a table, and only logs a failure: the application may be allowed to create tables only in the lock
+     * database, and may not need the table in the given data source.
      */
     private void create(Table table, DataSource primary) {
         try {
@@ -234,8 +234,8 @@ final class DataSources {
     }
 
     /**
-     * Also returns true if the database does not respond, because a state that is looked up in the wrong database would
-     * start over.
+     * Returns whether the state table exists. Also returns true if the database does not respond, because a state that
+     * is looked up in the wrong database would be reset to its initial value.
      */
     private boolean mayHaveStates(DataSource dataSource) {
         try {
@@ -262,11 +262,11 @@ final class DataSources {
     }
 
     /**
-     * {@return whether the named data source may be PostgreSQL, judging by its URL or else by a connection; true if the
+     * {@return whether the lock data source may be PostgreSQL, judging by its URL or else by a connection; true if the
      * database does not respond}
      *
-     * @throws InvalidConfigurationPropertyValueException if the data source provides no connection to this thread,
-     *     which has no tenant or user
+     * @throws InvalidConfigurationPropertyValueException if the data source cannot provide a connection, for example
+     *     because it routes by tenant or user and the startup thread has neither
      */
     boolean mayBePostgres() {
         DataSource dataSource = named();

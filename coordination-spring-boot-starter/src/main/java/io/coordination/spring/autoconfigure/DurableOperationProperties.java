@@ -14,7 +14,7 @@ import org.springframework.util.unit.DataSize;
  * @param maximumSize Maximum JSON size of a durable operation's arguments, and of its result. At most 1MB.
  * @param recoveryConcurrency Number of operations from the journal that an instance rolls back concurrently.
  * @param retryBackoff Delay before a failed rollback of a durable operation is retried, doubled for each further retry.
- * @param maximumRetryBackoff Maximum delay between two attempts of such a rollback.
+ * @param maximumRetryBackoff Maximum delay between two retries of a failed rollback.
  * @param table Name of the journal table in the application's database. It is also the prefix of three more tables.
  */
 public record DurableOperationProperties(

@@ -54,7 +54,7 @@ public final class DurableTopicsAutoConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(DurableTopicsAutoConfiguration.class);
 
-    /** The maximum time that pausing waits for running listeners and the database. */
+    /** The maximum time to wait for running listeners and the database when the context is paused. */
     private static final long PAUSE_TIMEOUT_SECONDS = 3;
 
     @Bean(destroyMethod = "close")
@@ -95,8 +95,8 @@ public final class DurableTopicsAutoConfiguration {
     }
 
     /**
-     * Spring pauses the cached contexts of other tests. Their listeners must not consume the messages of the running
-     * test.
+     * Pauses the topics together with the context. Spring pauses cached test contexts that are not in use, and their
+     * listeners must not consume the messages of the running test.
      */
     @Bean
     CoordinationLifecycle coordinationDurableTopicsLifecycle(DurableTopics topics, ApplicationContext context) {

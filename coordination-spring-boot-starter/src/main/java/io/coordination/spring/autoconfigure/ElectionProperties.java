@@ -25,7 +25,7 @@ public record ElectionProperties(@DefaultValue Map<String, Group> groups) {
      * @param mayLead Whether this instance can be elected. If not, it only tracks the current leader.
      * @param prefer Whether a leader stays until it shuts down, or hands over to an instance with a higher priority.
      * @param window How long candidates have to respond. An election ends sooner if all of them have responded.
-     * @param lease How long leadership outlives a leader that has died. Must be the same on all instances.
+     * @param lease Time after which the leadership of a crashed leader expires. Must be the same on all instances.
      * @param stopWithin How long a leader that steps down waits for its work to stop before it releases the lease
      *     anyway.
      */

@@ -25,7 +25,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Binds environment variables to named locks, topics, groups and members. On its own, Spring Boot reads
+ * Binds environment variables to named locks, topics, groups and members. Without this class, Spring Boot would read
  * {@code SEND_INVOICES_LEASE} as the property {@code invoices.lease} of the lock {@code send}. The application's
  * environment is not modified.
  */
@@ -35,12 +35,12 @@ final class EnvironmentVariables {
     private final Map<ConfigurationPropertyName, String> problems = new LinkedHashMap<>();
     private final Map<NamedSection, Map<String, Variable>> onlyInVariables = new EnumMap<>(NamedSection.class);
 
-    /** The properties under {@code coordination} whose names are written out as in a configuration file. */
+    /** The properties under {@code coordination} that have explicit, dotted names, as in a configuration file. */
     private final List<ConfigurationProperty> explicitProperties = new ArrayList<>();
 
     /**
-     * A variable, the words of the entry that it names, and the property of that entry (null if the entry is a plain
-     * value).
+     * An environment variable, split into the words of the entry's name and the property of that entry (null if the
+     * entry is a plain value).
      */
     private record ParsedVariable(
             ConfigurationProperty variable,
@@ -110,7 +110,10 @@ final class EnvironmentVariables {
         return new VariableSource(variables, hidden, added);
     }
 
-    /** For a service {@code x}, Kubernetes sets {@code X_PORT=tcp://...}, {@code X_PORT_80_TCP}, {@code X_SERVICE_HOST} and more. */
+    /**
+     * Returns the variables that Kubernetes injects. For a service {@code x}, these include {@code X_PORT=tcp://...},
+     * {@code X_PORT_80_TCP} and {@code X_SERVICE_HOST}.
+     */
     private static List<ConfigurationPropertyName> kubernetesVariables(ConfigurationPropertySource variables) {
         return under(PropertyNames.ROOT, variables)
                 .filter(variable ->
@@ -162,8 +165,8 @@ final class EnvironmentVariables {
     }
 
     /**
-     * Returns the entry that is written out elsewhere, or else a new entry. Returns null if the variable matches
-     * several entries.
+     * Returns the explicitly configured entry that the variable matches, or else a new entry. Returns null if the
+     * variable matches several entries.
      */
     private @Nullable ConfigurationPropertyName entry(NamedSection section, ParsedVariable parsed) {
         String key = String.join(section.separator(), parsed.words()).toLowerCase(Locale.ROOT);
@@ -187,12 +190,15 @@ final class EnvironmentVariables {
         return null;
     }
 
-    /** Keeps the separators of member keys, because 10.0.1.11 and 10.0.11.1 have the same digits. */
+    /**
+     * Normalizes a key for comparison. Member keys keep their separators, because 10.0.1.11 and 10.0.11.1 have the same
+     * digits.
+     */
     private static String identity(NamedSection section, String key) {
         return section.hasProperties() ? VariableNames.letters(key) : key;
     }
 
-    /** Returns the entries that are written out, by key. */
+    /** Returns the explicitly configured entries, by key. */
     private Map<String, ConfigurationPropertyName> explicitEntries(NamedSection section) {
         ConfigurationPropertyName prefix = section.prefix();
         int position = prefix.getNumberOfElements();
@@ -218,7 +224,10 @@ final class EnvironmentVariables {
         return source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
     }
 
-    /** Containers allow variables such as {@code coordination.locks.names.send-invoices.lease}. */
+    /**
+     * Returns whether the variable has a dotted name. Containers allow names such as
+     * {@code coordination.locks.names.send-invoices.lease}.
+     */
     private static boolean isExplicit(ConfigurationProperty variable) {
         return nameOf(variable).contains(".");
     }

@@ -20,20 +20,23 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The node ids of the instances on this machine: the host name, followed by the host name with the suffixes ".2", ".3"
- * and so on. An instance holds its number as a lock on a temporary file. Unlike a registration, this lock needs no
- * store, lasts while a context is paused, and is released as soon as its process is killed. Release 0.2 uses only this
- * lock.
+ * and so on. An instance reserves its number by locking a region of a temporary file. Unlike a registration in the
+ * store, this lock needs no store, lasts while a context is paused, and is released as soon as its process is killed.
+ * Release 0.2 uses only this lock.
  */
 record HostNames(String host, String cluster) {
     private static final Logger log = LoggerFactory.getLogger(HostNames.class);
     private static final int MAX_INSTANCES = 1_024;
 
-    /** Never closed, because closing any channel of a file releases all of this process's locks on that file. */
+    /**
+     * The channels are never closed, because closing any channel of a file releases all of this process's locks on that
+     * file.
+     */
     private static final Map<Path, FileChannel> FILES = new HashMap<>();
 
     /**
-     * Acquires the lowest name that no instance on this machine holds and that the predicate accepts. The predicate
-     * runs while the name is locked.
+     * Acquires the lowest-numbered name that no instance on this machine holds and that the predicate accepts. The
+     * predicate runs while the name is locked.
      */
     NodeName acquireLowest(Predicate<String> accepts) {
         for (int number = 1; number <= MAX_INSTANCES; number++) {

@@ -26,7 +26,10 @@ final class InboxSweeper {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
-    /** If a process is killed within this interval after it first used a row, that row is never deleted. */
+    /**
+     * The interval at which newly used rows are recorded. If a process is killed before it has recorded a row, that row
+     * is never deleted.
+     */
     private static final long RECORD_INTERVAL = Duration.ofSeconds(5).toNanos();
 
     /** After an outage of all instances, this delay gives the other instances time to restart and renew their rows. */

@@ -33,7 +33,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @Import(DataSources.class)
 public final class JdbcFencingAutoConfiguration {
 
-    /** Adds {@link EndedTransactions} to every transaction manager. Spring Boot adds listeners only to its own transaction managers. */
+    /**
+     * Adds {@link EndedTransactions} to every transaction manager. Spring Boot adds listeners only to the transaction
+     * managers that it auto-configures.
+     */
     static final class EndedTransactionsRegistrar implements BeanPostProcessor {
 
         private final EndedTransactions ended = new EndedTransactions();
