@@ -35,7 +35,8 @@ record PostgresDialect() implements Dialect {
     private static final String LOCK_TIMEOUT = "set_config('lock_timeout', '500ms', true)";
 
     /**
-     * A crash must not undo a grant or a position, regardless of the server configuration. Stronger settings are kept.
+     * Forces a flush on commit, because a crash must not undo a granted lock or an assigned log position, regardless of
+     * the server configuration. A stronger server setting is kept.
      */
     private static final String FLUSH =
             "set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)";
@@ -44,13 +45,13 @@ record PostgresDialect() implements Dialect {
     private static final String GRANT_SETTINGS = "(" + LOCK_TIMEOUT + " || " + FLUSH + ")";
 
     /**
-     * Forces index scans, because a plan made for a small table stays cached as the table grows, and only an index scan
-     * locks rows in a consistent order.
+     * Forces index scans, because a query plan created for a small table stays cached as the table grows, and only an
+     * index scan locks rows in a consistent order.
      */
     private static final String USE_INDEX =
             ", set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)";
 
-    /** A later durable commit also flushes this commit. */
+    /** Commits without waiting for a flush. A later durable commit also flushes this commit. */
     private static final String ASYNCHRONOUS_COMMIT = ", set_config('synchronous_commit', 'off', true)";
 
     private static final String SEARCH = """
@@ -77,7 +78,7 @@ record PostgresDialect() implements Dialect {
               returning id, owner, token_base)
             select search, number, coalesce(token_base, 0), needs_rules from chosen left join taken using (id, owner)""";
 
-    /** Matches MariaDB's default. PostgreSQL would otherwise wait indefinitely. */
+    /** The lock wait timeout, which matches MariaDB's default. PostgreSQL would otherwise wait indefinitely. */
     private static final int LOCK_WAIT_SECONDS = 50;
 
     @Override
@@ -107,7 +108,7 @@ record PostgresDialect() implements Dialect {
     }
 
     /**
-     * The fast path for a single caller when the lock is free and has no waiters. PostgreSQL sets up this statement
+     * The fast path for a single caller when the lock is free and has no waiters. PostgreSQL prepares this statement
      * much faster than the batch statement.
      */
     private List<LeaseRow> takeIfUncontended(JdbcOperations jdbc, TakeRules rules, Claim claim) {
@@ -241,7 +242,10 @@ record PostgresDialect() implements Dialect {
                                 && connection.unwrap(PGConnection.class).getPrepareThreshold() >= 0));
     }
 
-    /** A paused process must not keep holding the lock on a topic or a listener. */
+    /**
+     * Includes an idle timeout for transactions, because a paused process must not keep holding the lock on a topic or
+     * a listener.
+     */
     @Override
     public List<String> settings(Commit commit) {
         return List.of("select " + LOCK_TIMEOUT + USE_INDEX

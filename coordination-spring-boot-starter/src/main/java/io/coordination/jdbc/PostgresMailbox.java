@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Sends packets as PostgreSQL notifications. They are received on the connection that listens for wake-ups. */
+/**
+ * Sends packets as PostgreSQL notifications. Incoming packets are received on the listener connection of
+ * {@link PostgresWakeUps}.
+ */
 final class PostgresMailbox implements Mailbox {
     private final String address = new SecureNonces().hex();
     final AutoCommitRunner database;

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Delivers wake-ups through PostgreSQL notifications, using one dedicated connection and one listener thread. Losing a
- * notification only delays waiters.
+ * Delivers wake-ups (notifications to waiters that a lock is free) through PostgreSQL's LISTEN/NOTIFY, using one
+ * dedicated connection and one listener thread. Losing a notification only delays waiters.
  */
 public final class PostgresWakeUps implements AutoCloseable {
 
@@ -48,7 +48,7 @@ public final class PostgresWakeUps implements AutoCloseable {
     private volatile boolean isClosed;
 
     /**
-     * Creates an instance that listens on a connection from the same pool, and holds that connection until
+     * Creates an instance that listens on a connection from the given data source, and holds that connection until
      * {@link #close}.
      */
     public PostgresWakeUps(DataSource dataSource, ProcessId self, Duration timeout) {
@@ -85,7 +85,7 @@ public final class PostgresWakeUps implements AutoCloseable {
     }
 
     /**
-     * {@return the same mailbox, with a fallback to a table if notifications are not delivered}
+     * {@return a mailbox like {@link #mailbox()} that falls back to a table if notifications are not delivered}
      *
      * @param createTable a callback that runs before this instance first uses the table
      */
@@ -110,7 +110,7 @@ public final class PostgresWakeUps implements AutoCloseable {
         Connection open = listenerConnection;
         if (open != null) {
             try {
-                // An interrupt does not end a blocked read
+                // An interrupt does not unblock a socket read
                 open.abort(Runnable::run);
             } catch (SQLException e) {
                 log.debug("The listener connection is already closed", e);
@@ -173,7 +173,7 @@ public final class PostgresWakeUps implements AutoCloseable {
         }
     }
 
-    /** Receives notifications, and returns when a new connection should be probed. */
+    /** Receives notifications until the connection should be replaced and probed again. */
     private void receive(Connection connection) throws SQLException {
         PGConnection postgres = connection.unwrap(PGConnection.class);
         while (!isClosed) {

@@ -11,8 +11,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * Integrates with Spring's thread-bound transactions, for any transaction manager. An operation called inside a
- * transaction holds its key until the transaction has completed. If the operation or the actions of a transition must
- * be rolled back, the rollback runs afterwards in a separate transaction.
+ * transaction keeps its key locked until the transaction has completed. If the operation or the actions of a transition
+ * must be rolled back, the rollback runs afterwards in a separate transaction.
  */
 public final class SpringTransactions implements OperationSurroundings, Transactions {
 

@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
-/** The text of a statement and its parameters, built together. */
+/** A builder for the text of an SQL statement and its parameters. */
 final class Sql {
 
     private final StringBuilder text = new StringBuilder();
@@ -32,7 +32,7 @@ final class Sql {
         return add(part.text(), part.values());
     }
 
-    /** Adds a part for each item, with a separator between them. */
+    /** Appends an SQL fragment for each item, joined by the separator. */
     <T> Sql addEach(Collection<T> items, String separator, Function<T, Sql> part) {
         String delimiter = "";
         for (T item : items) {

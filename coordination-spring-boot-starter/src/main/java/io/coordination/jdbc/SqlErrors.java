@@ -10,16 +10,21 @@ final class SqlErrors {
     /** The SQL states for PostgreSQL's {@code lock_timeout}, PostgreSQL's query timeout and H2's lock timeout. */
     private static final Set<String> LOCK_TIMEOUT_STATES = Set.of("55P03", "57014", "HYT00");
 
-    /** The error code of MariaDB and MySQL. The MySQL driver reports it with the SQL state of a deadlock. */
+    /**
+     * The MariaDB and MySQL error code for a lock wait timeout. The MySQL driver reports it with the SQL state of a
+     * deadlock.
+     */
     private static final int LOCK_WAIT_TIMEOUT = 1205;
 
     /**
-     * The first SQL state is PostgreSQL's, and the second is used by the other databases. H2 has two more: one if a
-     * table with a similar name exists, and one if the database is empty.
+     * The SQL states for a missing table. The first is PostgreSQL's, and the second is used by the other databases. H2
+     * uses the third if a table with a similar name exists, and the fourth if the database is empty.
      */
     private static final Set<String> MISSING_TABLE = Set.of("42P01", "42S02", "42S03", "42S04");
 
-    /** The first SQL state is PostgreSQL's, and the second is used by the other databases. */
+    /**
+     * The SQL states for a missing column. The first is PostgreSQL's, and the second is used by the other databases.
+     */
     private static final Set<String> MISSING_COLUMN = Set.of("42703", "42S22");
 
     private static final String ACCESS_DENIED_IN_POSTGRES = "42501";

@@ -77,7 +77,9 @@ final class Statements {
         add(new Pending(sql, rows -> true, count -> {}));
     }
 
-    /** Returns the number of rows that the statement inserts or deletes. */
+    /**
+     * Adds a statement and returns a counter that receives the number of rows that the statement inserts or deletes.
+     */
     AtomicInteger count(Sql sql) {
         AtomicInteger count = new AtomicInteger();
         add(new Pending(sql, rows -> true, count::set));

@@ -28,7 +28,7 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
     private static final String PART = "[A-Za-z_][A-Za-z0-9_]{0,62}";
     private static final Pattern NAME = Pattern.compile("(?:" + PART + "\\.)?" + PART);
 
-    /** The name is embedded in SQL statements, so it must be a plain identifier. */
+    /** Validates a table name. The name is embedded in SQL statements, so it must be a plain identifier. */
     static void requireName(String table, String kind) {
         if (!NAME.matcher(table).matches()) {
             throw new IllegalArgumentException(

@@ -30,7 +30,7 @@ public final class TableMailbox implements Mailbox {
     /** A poll ends after this many full batches, and the next poll continues with the remaining senders. */
     private static final int MAX_READS_PER_POLL = 16;
 
-    /** Packets older than this are addressed to processes that have terminated. */
+    /** How long packets are kept. Older packets are addressed to processes that have terminated. */
     private static final Duration RETENTION = Duration.ofMinutes(1);
 
     private final String address;

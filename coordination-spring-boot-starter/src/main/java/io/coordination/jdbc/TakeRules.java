@@ -1,17 +1,17 @@
 package io.coordination.jdbc;
 
 /**
- * The fragments of the statement that acquires leases. The rules are the same in every database, and in
+ * The SQL fragments of the statement that acquires leases. The rules are the same in every database, and in
  * {@code take.lua}:
  *
  * <ul>
- *   <li>The current holder extends its lease and keeps its token.
- *   <li>A free lock is granted to the caller, unless an earlier ticket is next and the lock has been free for less than
- *       {@link LeaseRow#RESERVATION_MICROS}.
+ *   <li>The current holder extends its lease and keeps its fencing token.
+ *   <li>A free lock is granted to the caller, unless it is reserved for an earlier ticket and has been free for less
+ *       than {@link LeaseRow#RESERVATION_MICROS}.
  *   <li>A rejected caller becomes the next in line if there is no other waiter. Otherwise the row records that there is
  *       a {@linkplain WaiterRows queue}.
- *   <li>If the next ticket has missed its reservation, other waiters may be dead too. The row then marks the queue as
- *       untrusted.
+ *   <li>If the next waiter has missed its reservation, other waiters may have terminated too. The row then marks the
+ *       queue as untrusted.
  * </ul>
  *
  * @param columnSuffix the application-specific suffix for the column list of an insert
@@ -32,7 +32,7 @@ record TakeRules(String table, String columnSuffix, String valueSuffix, String n
      * Returns the values of a new row.
      *
      * @param claim expressions for the id, name, key, owner, ticket and thread of a {@link Claim}
-     * @param tokenBase an expression that evaluates to the current time
+     * @param tokenBase an expression for the fencing token base, which evaluates to the current time
      */
     String row(String claim, String tokenBase, String lease) {
         return claim + ", " + tokenBase + ", " + now + " + " + lease + ", '', 0, 0" + valueSuffix;
@@ -45,8 +45,8 @@ record TakeRules(String table, String columnSuffix, String valueSuffix, String n
      *
      * @param held the qualifier for columns of the stored row, or an empty string if columns reflect the preceding
      *     assignments
-     * @param newColumnTemplate the template for a column of the new row, with {@code $1} for the column name. The token base of the
-     *     new row is the current time
+     * @param newColumnTemplate the template for a column of the new row, with {@code $1} for the column name. The
+     *     fencing token base of the new row is the current time
      */
     static String changes(String held, String newColumnTemplate) {
         String sameOwner = "held.owner = asked.owner";

@@ -13,13 +13,19 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** Reports the outcome of a transaction, or of the part of it that follows a savepoint. */
 final class TransactionOutcome implements TransactionSynchronization {
 
-    /** Decremented for each use, because Spring calls synchronizations with a lower order first. */
+    /**
+     * The order of the latest listener that was added in first position. Decremented for each such listener, because
+     * Spring calls synchronizations with a lower order first.
+     */
     private static final AtomicInteger LAST_ORDER = new AtomicInteger();
 
     private final int order;
     private volatile @Nullable IntConsumer completionListener;
 
-    /** Savepoints created after this object. Rolling back to one of them keeps the watched work. */
+    /**
+     * The savepoints created after this synchronization was registered. Rolling back to one of them does not undo the
+     * tracked work.
+     */
     private final Set<Object> laterSavepoints = new HashSet<>();
 
     private volatile boolean isRolledBackToSavepoint;
@@ -105,7 +111,10 @@ final class TransactionOutcome implements TransactionSynchronization {
         }
     }
 
-    /** Returns the hidden resources of the completed transaction, by their Spring resource key. */
+    /**
+     * Returns the resources that {@link #hideTransaction} has unbound from the completed transaction, by their Spring
+     * resource key.
+     */
     static Map<?, ?> hiddenResources() {
         return TransactionSynchronizationManager.getResource(TransactionOutcome.class)
                         instanceof Map<?, ?> hiddenResources
@@ -114,8 +123,8 @@ final class TransactionOutcome implements TransactionSynchronization {
     }
 
     /**
-     * Spring keeps the connections of a completed transaction bound until all listeners have run. Unbinds them
-     * temporarily, because a write on them could be lost.
+     * Temporarily unbinds the resources of a completed transaction, and returns a callback that restores them. Spring
+     * keeps the connections bound until all listeners have run, and a write on them could be lost.
      */
     static Runnable hideTransaction() {
         Map<Object, Object> resources = Map.copyOf(TransactionSynchronizationManager.getResourceMap());

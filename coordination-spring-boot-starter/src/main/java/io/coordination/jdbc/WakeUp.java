@@ -4,9 +4,9 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.SharedWakeUps;
 
 /**
- * A wake-up that has not been sent yet.
+ * A wake-up (a notification to waiters that a lock is free) that has not been sent yet.
  *
- * @param to the target process, or {@link SharedWakeUps#EVERYBODY}
+ * @param to the target process, or {@link SharedWakeUps#EVERYBODY} for a broadcast
  * @param isForEarlierRelease whether the lock's row indicates a receiver that cannot decrypt wake-ups, such as an
  *     instance running version 0.1 or 0.2
  */

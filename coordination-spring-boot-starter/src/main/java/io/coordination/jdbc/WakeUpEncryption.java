@@ -10,8 +10,9 @@ import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcOperations;
 
 /**
- * Hides wake-ups from roles that may not read the lock table, because PostgreSQL delivers notifications to every role.
- * The key is stored in a row of that table, so that applications need no schema migration. Thread-safe.
+ * Encrypts wake-ups to hide them from database roles that may not read the lock table, because PostgreSQL delivers
+ * notifications to every role. The key is stored in a row of that table, so that applications need no schema migration.
+ * Thread-safe.
  *
  * <p>If the row is deleted, the next instance creates a new key. The other instances re-read the row after receiving a
  * wake-up that they cannot decrypt.
@@ -53,7 +54,7 @@ final class WakeUpEncryption {
         }
     }
 
-    /** Returns the text to send. The key must already have been read. */
+    /** Returns the notification payload for a wake-up. The key must already have been read. */
     String text(WakeUp wakeUp) {
         return wakeUp.isForEarlierRelease()
                 ? wakeUp.text()
@@ -76,7 +77,7 @@ final class WakeUpEncryption {
     private String readOrCreateKey(JdbcOperations jdbc) {
         List<String> keys = readKey(jdbc);
         if (keys.isEmpty()) {
-            // The maximum token base prevents all versions of the starter from sweeping the row
+            // The maximum fencing token base prevents the cleanup of all starter versions from deleting the row
             jdbc.update(
                     "insert into " + table + " (" + TakeRules.COLUMNS + ") values (?, ?, ?, '', 0, '', ?, 0, '', 0, 0)"
                             + Dialect.of(jdbc).ignoreDuplicateClause(),

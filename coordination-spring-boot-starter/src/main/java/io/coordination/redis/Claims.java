@@ -23,7 +23,7 @@ final class Claims {
         return first == null ? searchArguments(request, 0, 0) : searchArguments(request, first.number(), first.limit());
     }
 
-    /** Treats a permit as a lock with a single permit, so that the script accesses no other key. */
+    /** Builds arguments that limit the search to the requested permit, so that the script accesses no other key. */
     static List<String> singleKeySearchArguments(LeaseRequest request) {
         return searchArguments(request, 0, request.permit() == null ? 0 : 1);
     }

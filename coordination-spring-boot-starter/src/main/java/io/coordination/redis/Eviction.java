@@ -37,7 +37,10 @@ record Eviction(String policy, long keys) {
         }
     }
 
-    /** Leases, unlike states, are keys with an expiration, so every policy except {@code noeviction} can evict them. */
+    /**
+     * Whether Redis can evict leases. Unlike states, leases are keys with an expiration, so every policy except
+     * {@code noeviction} can evict them.
+     */
     boolean evictsLeases() {
         return !policy.equals(NONE);
     }

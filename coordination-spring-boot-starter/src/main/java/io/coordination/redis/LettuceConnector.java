@@ -60,8 +60,8 @@ final class LettuceConnector {
     }
 
     /**
-     * Lettuce logs a warning if a connection is closed twice, and the application's client closes all connections when
-     * it stops.
+     * Closes the connection unless it is already closed. Lettuce logs a warning if a connection is closed twice, and
+     * the application's client closes all connections when it stops.
      */
     static CompletableFuture<?> closeIfOpen(StatefulConnection<?, ?> connection) {
         boolean isClosed = connection instanceof RedisChannelHandler<?, ?> handler && handler.isClosed();
@@ -72,12 +72,12 @@ final class LettuceConnector {
         return factory.isClusterAware();
     }
 
-    /** Completes within the timeout. */
+    /** Opens a connection for commands. The returned future completes within {@link RedisDriver#TIMEOUT}. */
     CompletableFuture<OpenConnection> connect() {
         return openWithTimeout(this::open, OpenConnection::close);
     }
 
-    /** Completes within the timeout. */
+    /** Opens a connection for subscriptions. The returned future completes within {@link RedisDriver#TIMEOUT}. */
     CompletableFuture<StatefulRedisPubSubConnection<byte[], byte[]>> connectToSubscribe() {
         return openWithTimeout(
                 () -> factory.getRequiredNativeClient() instanceof RedisClusterClient cluster
