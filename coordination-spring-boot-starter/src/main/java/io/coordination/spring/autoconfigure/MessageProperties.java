@@ -21,8 +21,8 @@ import org.springframework.util.unit.DataSize;
  * @param unhandledBytes Maximum total size of the messages that this instance has published and that not all other
  *     instances have handled yet.
  * @param bufferedBytes Maximum total size of the messages received from other instances and not yet handled.
- * @param patience Timeout for which other instances wait for an instance that is unreachable, or handles no messages,
- *     before they continue without it.
+ * @param patience How long other instances wait for an instance that is unreachable, or handles no messages, before
+ *     they continue without it.
  * @param topics Settings by topic. They override the settings in the code.
  * @param retention How long the messages of a durable topic are retained while no listener is registered for it.
  */
