@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps jobs in this instance's memory while the database has no table for them, so that an application without that
- * migration keeps working.
+ * Keeps jobs in this instance's memory while the database has no table for them, so that an application that has not
+ * yet created the job table keeps working.
  */
 public final class FallbackJobStore implements JobStore {
 
@@ -35,7 +35,10 @@ public final class FallbackJobStore implements JobStore {
     private final AtomicReference<@Nullable String> warning = new AtomicReference<>();
     private volatile long nextCheckAt;
 
-    /** While {@code isBeingCreated} is true, a missing table counts as an outage. */
+    /**
+     * Creates the store. While {@code isTableBeingCreated} returns true, a missing table is treated as an outage
+     * instead of causing a fallback.
+     */
     public FallbackJobStore(JdbcJobStore database, BooleanSupplier isBeingCreated, TimeSource time) {
         this.database = database;
         this.isBeingCreated = isBeingCreated;
@@ -54,7 +57,7 @@ public final class FallbackJobStore implements JobStore {
             if (warning.get() != null) {
                 database.checkWrites();
                 warning.set(null);
-                log.info("The table for scheduled jobs is now available. Each tick runs on one instance.");
+                log.info("The table for scheduled jobs is now available." + " Each scheduled execution of a job now runs on only one instance.");
             }
             return rows;
         } catch (UnusableTableException missing) {

@@ -23,9 +23,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 
 /**
- * Propagates the scheduler's call of a job to another thread or into a publisher. Its advice is placed directly after
- * the {@code @Async} advice and before all other advice, so that a retry belongs to the same run and a skipped call is
- * detected. An advice order cannot express this position.
+ * Propagates the {@link ScheduledCall} of a job to another thread or into a publisher. Its advice is placed directly
+ * after the {@code @Async} advice and before all other advice, so that a retry belongs to the same run and a skipped
+ * call is detected. An advice order cannot express this position.
  */
 public final class JobAdvicePostProcessor implements BeanPostProcessor {
 

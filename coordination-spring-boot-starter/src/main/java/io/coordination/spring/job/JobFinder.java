@@ -14,10 +14,13 @@ public interface JobFinder {
      */
     record Job(String lock, JobSettings settings, boolean hasMinimumHold) {}
 
-    /** Returns null if the method is not a job of this kind. */
+    /** Returns the job that the method declares, or null if this finder does not recognize the method as a job. */
     @Nullable
     Job find(ScheduledMethod method);
 
-    /** {@return whether the application may have such jobs, including in beans that are created later} */
+    /**
+     * {@return whether the application may have jobs that this finder recognizes, including in beans that are created
+     * later}
+     */
     boolean expectsJobs();
 }

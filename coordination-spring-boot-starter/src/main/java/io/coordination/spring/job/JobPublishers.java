@@ -18,8 +18,8 @@ final class JobPublishers {
     private JobPublishers() {}
 
     /**
-     * Puts the scheduler's call into the subscriber context. This operator also identifies Spring's task, which holds
-     * only the publisher.
+     * Puts the {@link ScheduledCall} into the subscriber context. This operator also identifies the method behind
+     * Spring's task, which holds only the publisher.
      */
     private static final class MarkerOperator extends FluxOperator<Object, Object> {
 
@@ -46,7 +46,7 @@ final class JobPublishers {
         }
     }
 
-    /** Returns a publisher of the same kind, with the same values. */
+    /** Wraps a publisher in a {@link MarkerOperator}. The result is of the same type and emits the same values. */
     static Object mark(Object publisher, ScheduledMethod method, ScheduledCalls calls) {
         ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(publisher.getClass());
         if (adapter == null) {

@@ -28,7 +28,9 @@ import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
-/** Registers the {@code @Scheduled} tasks that are jobs, and runs their firings on the application's scheduler. */
+/**
+ * Registers the {@code @Scheduled} tasks that are jobs, and runs them on the application's scheduler when they are due.
+ */
 public final class JobTasks {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.job");

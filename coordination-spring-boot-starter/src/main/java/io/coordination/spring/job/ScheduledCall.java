@@ -20,8 +20,8 @@ import org.springframework.aop.ProxyMethodInvocation;
 
 /**
  * One invocation of a job by the scheduler, as it passes through the method's advice. Outer advice may retry it or hand
- * it to another thread, and the method may complete asynchronously. The firing ends when all of this work has finished.
- * Thread-safe.
+ * it to another thread, and the method may complete asynchronously. Its {@link Firing} ends when all of this work has
+ * finished. Thread-safe.
  */
 public final class ScheduledCall {
 
@@ -91,7 +91,10 @@ public final class ScheduledCall {
         }
     }
 
-    /** Claims the tick on the first attempt, which blocks. Returns null if the call must be skipped. */
+    /**
+     * Claims the tick (the scheduled execution) on the first attempt, blocking until the claim is decided. Returns null
+     * if the call must be skipped.
+     */
     public @Nullable JobTick begin(Hold hold) {
         JobTick claimed = claim(hold);
         if (!isReactive) {
@@ -142,8 +145,8 @@ public final class ScheduledCall {
     }
 
     /**
-     * Records that this attempt does its work even if the lease is lost, so that a loss does not cause the tick to be
-     * retried.
+     * Records that the work of this attempt takes effect even if the lease is lost, so that losing the lease does not
+     * cause the tick to be retried.
      */
     public void workIsDone() {
         synchronized (this) {

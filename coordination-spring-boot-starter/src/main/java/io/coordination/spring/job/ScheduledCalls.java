@@ -16,7 +16,10 @@ import org.slf4j.LoggerFactory;
 /** Lets the advice of a job determine whether a call comes from the scheduler. Thread-safe. */
 public final class ScheduledCalls {
 
-    /** How long the thread waits for the store, so that a shutdown that waits for the job does not lose its outcome. */
+    /**
+     * How long the thread waits for a job's outcome to be stored, so that the outcome is not lost in a shutdown that
+     * waits for the job.
+     */
     private static final Duration STORE_TIMEOUT = Duration.ofSeconds(2);
 
     /** An executor may drop a call. A call that arrives after this timeout counts as a direct call. */
@@ -27,8 +30,8 @@ public final class ScheduledCalls {
     private final ThreadLocal<ScheduledCall> currentCall = new ThreadLocal<>();
 
     /**
-     * Calls of {@code @Async} methods that have not yet reached the executor's thread. A direct call may be mistaken
-     * for a pending call, which then runs as the direct call instead.
+     * Scheduled calls of {@code @Async} methods that have not yet reached the executor's thread. A direct call may be
+     * mistaken for a pending scheduled call, in which case the two swap roles.
      */
     private final Map<ScheduledCall, CompletableFuture<Boolean>> pendingAsyncCalls = new ConcurrentHashMap<>();
 

@@ -37,7 +37,10 @@ public record ScheduledMethod(Object target, Method method) {
         return ClassUtils.getUserClass(AopUtils.getTargetClass(target));
     }
 
-    /** Whether the call continues on another thread before it acquires its lock. */
+    /**
+     * Returns whether the method is {@code @Async}, in which case the call continues on another thread before it
+     * acquires its lock.
+     */
     boolean isAsync() {
         return AnnotatedElementUtils.hasAnnotation(method, Async.class)
                 || AnnotatedElementUtils.hasAnnotation(targetClass(), Async.class);

@@ -47,8 +47,8 @@ final class ErasedTypes {
     }
 
     /**
-     * The implementation in Jackson's base class throws an exception. A serializer that does not override it may write
-     * the id as an ordinary property.
+     * Returns whether a serializer overrides {@code serializeWithType}, which throws an exception in Jackson's base
+     * class. A serializer that does not override it may write the id as an ordinary property.
      */
     static boolean canWriteId(Object serializer, Class<?> baseClass) {
         return Arrays.stream(serializer.getClass().getMethods())

@@ -27,7 +27,10 @@ final class Jackson2Modules {
 
     private Jackson2Modules() {}
 
-    /** Returns the standard modules that are on the classpath. A mapper ignores modules that are already registered. */
+    /**
+     * Returns the modules on the classpath whose features are built into Jackson 3. A mapper ignores modules that are
+     * already registered.
+     */
     static List<Module> builtIntoJackson3() {
         return ServiceLoader.load(Module.class).stream()
                 .filter(module -> STANDARD.contains(module.type().getName()))
