@@ -60,7 +60,7 @@ public final class RedisLocksAutoConfiguration {
             CoordinationProperties properties,
             Environment environment,
             ListableBeanFactory beans) {
-        // Avoid the lock connections, because any number of threads may change states
+        // Do not use the dedicated lock connections, because any number of threads may change states concurrently
         RedisStateStore store = new RedisStateStore(redis.factory(), redis.prefix);
         return ClassUtils.isPresent(
                         "org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader())

@@ -38,9 +38,7 @@ final class RedisOrJdbcStateStore implements SharedStateStore {
                     && redis.hasStates()) {
                 store = redis;
                 log.warn(
-                        "Shared states stay in Redis because the table {} is empty."
-                                + " Drop that table: instances of versions 0.1 and 0.2 would use it, and so"
-                                + " would this instance if the table had a row or Redis had no state.",
+                        "Shared states stay in Redis because the table {} is empty." + " Drop that table: instances of releases 0.1 and 0.2 would use it, and so" + " would this instance if the table had a row or Redis had no state.",
                         databases.jdbc.stateTable());
             } else {
                 store = databases.stateStore(database);

@@ -33,7 +33,8 @@ final class ShutdownWaits implements AutoCloseable {
     private volatile boolean isClosed;
 
     /**
-     * Must be called on the thread that closes the application. Does not wait for operations running on that thread.
+     * Returns a future that completes when the operations have finished, except those running on the calling thread.
+     * Must be called on the thread that closes the application.
      */
     CompletableFuture<?> forOperations(AtomicOperationExecutor executor) {
         CompletableFuture<?> finished = executor.finish();
@@ -41,7 +42,7 @@ final class ShutdownWaits implements AutoCloseable {
             return finished;
         }
         String closingThread = RunningBody.threadName();
-        // Queued operations may be waiting for the turn that the closing thread holds
+        // Queued operations may be waiting for the execution slot that the closing thread occupies
         return pollUntil(() -> executor.operations().stream()
                 .filter(operation ->
                         operation.state() != OperationState.WAITING && operation.state() != OperationState.QUEUED)
@@ -49,8 +50,8 @@ final class ShutdownWaits implements AutoCloseable {
     }
 
     /**
-     * Must be called on the thread that closes the application. Does not wait for minimum holds, which the store
-     * maintains after the manager has closed.
+     * Returns a future that completes when the locks have been released. Does not wait for minimum hold times, which
+     * the store enforces after the manager has closed. Must be called on the thread that closes the application.
      */
     CompletableFuture<?> forLocks(DistributedLockManager locks) {
         // Outside a lock scope, the closing thread may have passed its leases to other threads
@@ -96,7 +97,7 @@ final class ShutdownWaits implements AutoCloseable {
         }
     }
 
-    /** Uses a new thread, because a pooled thread would outlive the application. */
+    /** Runs the task on a new thread, because a pooled thread would outlive the application. */
     private static void startThread(Runnable task) {
         Thread thread = new Thread(task, "coordination-shutdown");
         thread.setDaemon(true);

@@ -14,7 +14,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Registers native image hints for the scripts, and for the classes that the starter uses to detect optional libraries.
+ * Registers native image hints for the SQL and Lua scripts, and for the classes that the starter uses to detect
+ * optional libraries.
  */
 final class StarterHints implements RuntimeHintsRegistrar {
 

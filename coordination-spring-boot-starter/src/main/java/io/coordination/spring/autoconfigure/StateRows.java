@@ -18,7 +18,10 @@ enum StateRows {
     EMPTY_TABLE,
     PRESENT;
 
-    /** Uses a separate connection, because PostgreSQL would abort the caller's transaction if the table is missing. */
+    /**
+     * Determines the status of the state table. Uses a separate connection, because PostgreSQL would abort the caller's
+     * transaction if the table is missing.
+     */
     static StateRows detect(DataSource dataSource, String table) {
         try (Connection connection = dataSource.getConnection()) {
             JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));

@@ -114,7 +114,10 @@ final class StrictBinding implements ConfigurationPropertiesBindHandlerAdvisor {
                 .bindOrCreate(PropertyNames.ROOT, target, handler);
     }
 
-    /** A {@code PropertySourcesPlaceholderConfigurer} may have sources that the environment lacks. */
+    /**
+     * Creates a resolver that also covers the binder's sources, because a {@code PropertySourcesPlaceholderConfigurer}
+     * may have sources that the environment lacks.
+     */
     private PlaceholdersResolver placeholders(Iterable<ConfigurationPropertySource> sources) {
         List<PropertySource<?>> propertySources = new ArrayList<>();
         environment.getPropertySources().forEach(propertySources::add);

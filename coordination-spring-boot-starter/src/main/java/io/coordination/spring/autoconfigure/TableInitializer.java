@@ -164,8 +164,8 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
     }
 
     /**
-     * Fails the startup or continues without the table. An application that has merely added the starter must start on
-     * any embedded database.
+     * Fails the startup or continues without the table. An application that only has the starter on its class path must
+     * be able to start on any embedded database.
      */
     private void handleCreationFailure(DataAccessException failure) {
         if (table == Table.DURABLE || table == Table.JOB) {

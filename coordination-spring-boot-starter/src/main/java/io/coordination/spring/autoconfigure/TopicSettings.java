@@ -60,7 +60,11 @@ final class TopicSettings {
         return topic;
     }
 
-    /** @throws IllegalStateException if it is ambiguous which topic a variable refers to */
+    /**
+     * Validates the environment variables against the subscribed topics.
+     *
+     * @throws IllegalStateException if it is ambiguous which topic a variable refers to
+     */
     void check(Set<String> subscribed) {
         List<String> problems = new ArrayList<>(variables.ambiguities(subscribed));
         for (Variable variable : variables.byLetters().values()) {
@@ -81,7 +85,10 @@ final class TopicSettings {
                         topic));
     }
 
-    /** If the topic has no listener, only a single-word name is considered exact. */
+    /**
+     * Whether the variable identifies its topic by its exact name. If the topic has no listener, only a single-word
+     * name is considered exact.
+     */
     private static boolean isExact(Variable variable, List<String> subscribed) {
         return subscribed.isEmpty()
                 ? variable.name().toLowerCase(Locale.ROOT).contains("_" + variable.entry() + "_")

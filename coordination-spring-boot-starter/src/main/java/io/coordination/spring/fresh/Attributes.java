@@ -82,7 +82,10 @@ final class Attributes {
                         && Objects.deepEquals(toStoredValue(basic, first), toStoredValue(basic, second)));
     }
 
-    /** After a flush, a replaced collection remains in the loaded state but no longer has a role. */
+    /**
+     * Whether the earlier value is a collection that was replaced and flushed. After a flush, such a collection remains
+     * in the loaded state but no longer has a role.
+     */
     private static boolean isFlushedReplacement(@Nullable Object current, @Nullable Object earlier) {
         return (current == null || hasRole(current)) && !hasRole(earlier);
     }

@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * Reads from the driver whether a transaction has begun, which servers report with every response. JDBC has no API for
- * this, so each driver needs its own accessor.
+ * Asks the JDBC driver whether a transaction has begun on the server, which the server reports with every response.
+ * JDBC has no API for this, so each driver needs its own accessor.
  */
 enum DriverStatus {
     POSTGRESQL(

@@ -76,7 +76,7 @@ final class HibernateSessions {
                 refresh(session, state, lease);
             }
         } catch (JDBCException failure) {
-            // An aborted transaction cannot save anything, and the locked work may begin a new one
+            // An aborted transaction cannot save stale data, and the code under the lock may begin a new transaction
             if (!TRANSACTION_ABORTED.equals(failure.getSQLState())) {
                 throw session.getExceptionConverter().convert(failure);
             }

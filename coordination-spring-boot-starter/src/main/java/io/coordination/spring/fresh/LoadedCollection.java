@@ -91,7 +91,8 @@ final class LoadedCollection {
     }
 
     /**
-     * Hibernate's collections assert that they are filled only once, and application tests run with assertions enabled.
+     * Clears the backing collection, because Hibernate's collections assert that they are filled only once, and
+     * application tests run with assertions enabled.
      */
     private void dropBackingCollection() {
         ReflectionUtils.doWithFields(

@@ -91,7 +91,9 @@ final class LoadedEntity {
                 types[attribute], values[attribute], loadedState(entry, values)[attribute], session.getFactory());
     }
 
-    /** Hibernate keeps no loaded state for a read-only entity. */
+    /**
+     * Returns the loaded state, or the given values for a read-only entity, for which Hibernate keeps no loaded state.
+     */
     private static Object[] loadedState(EntityEntry entry, Object[] values) {
         Object[] loaded = entry.getLoadedState();
         return loaded == null ? values : loaded;

@@ -38,8 +38,8 @@ final class SessionConnections {
 
     /**
      * With a pool that disables auto-commit, a read outside a transaction implicitly begins one in the database, and
-     * the locked work would see its snapshot. The session's next transaction would continue and commit it anyway, so
-     * committing it now persists nothing extra.
+     * the code under the lock would see its snapshot. The session's next transaction would continue and commit it
+     * anyway, so committing it now persists nothing extra.
      */
     static void endImplicitTransaction(SessionImplementor session) {
         if (isOutsideTransaction(session)) {
@@ -51,7 +51,10 @@ final class SessionConnections {
         }
     }
 
-    /** An open result set counts as a transaction, because a commit would close it. */
+    /**
+     * Whether the session is outside any transaction. An open result set counts as a transaction, because a commit
+     * would close it.
+     */
     private static boolean isOutsideTransaction(SessionImplementor session) {
         return !session.isTransactionInProgress()
                 && !TransactionSynchronizationManager.isActualTransactionActive()
@@ -78,7 +81,7 @@ final class SessionConnections {
         }
     }
 
-    /** PostgreSQL reads large objects only in a transaction. */
+    /** Whether re-reading requires a transaction. PostgreSQL reads large objects only in a transaction. */
     private boolean needsTransaction(SessionFactoryImplementor factory) {
         return needsTransaction.computeIfAbsent(
                 factory,

@@ -1,8 +1,8 @@
 package io.coordination.spring.fresh;
 
 /**
- * The cases in which locked work may still read stale data. Each message has a placeholder for one detail and ends with
- * the remedy.
+ * The cases in which code that runs under a lock may still read stale data. Each message has a placeholder for one
+ * detail and ends with the remedy.
  */
 enum StaleRead {
     CHANGED("%s was changed before the lock was acquired, so it was not re-read. Saving it can overwrite the"

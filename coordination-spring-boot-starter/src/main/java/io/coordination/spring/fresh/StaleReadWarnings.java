@@ -58,8 +58,8 @@ final class StaleReadWarnings {
     }
 
     /**
-     * Logs the warning when the caller's transaction completes, unless the locked work suspended it: a new transaction
-     * has its own snapshot and entities.
+     * Logs the warning when the caller's transaction completes, unless the code under the lock suspended it: a new
+     * transaction has its own snapshot and entities.
      */
     private static final class DeferredWarning implements TransactionSynchronization {
 

@@ -64,7 +64,10 @@ final class TransactionSnapshots implements LockedWorkListener {
         }
     }
 
-    /** Checks {@code toString}, which is the only way to find out without borrowing a connection from the pool. */
+    /**
+     * Whether the connection is a lazy proxy that has no physical connection yet. Inspecting {@code toString} is the
+     * only way to determine this without borrowing a connection from the pool.
+     */
     private static boolean isUnusedLazyProxy(Connection connection) {
         return connection instanceof ConnectionProxy && connection.toString().startsWith("Lazy Connection proxy");
     }
