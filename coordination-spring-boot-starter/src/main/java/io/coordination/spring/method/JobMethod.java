@@ -113,7 +113,7 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         }
     }
 
-    /** Returns null if the call must be skipped. */
+    /** Begins a scheduled call by claiming its tick. Returns the tick, or null if the call must be skipped. */
     @Nullable
     JobTick begin(ScheduledCall call) {
         LockOptions options = lock.options();
@@ -127,13 +127,17 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
             throw new JobNotStartedException(MethodNames.describe(locked.method()), tick);
         }
         if ((locked.result().isStage() || locked.result().isPublisher()) && !locked.abortsOnLeaseLoss()) {
-            // Such work runs to completion, and reports a lost lease only afterwards
+            // Asynchronous work that is not aborted on lease loss runs to completion, and reports the loss only
+            // afterwards
             call.workIsDone();
         }
         return tick;
     }
 
-    /** Returns a call that runs {@code inner} if it is invoked directly or claims its tick. */
+    /**
+     * Returns a call that runs {@code inner} if the method is invoked directly, or if the scheduled call claims its
+     * tick.
+     */
     MethodCall claiming(MethodCall inner) {
         return invocation -> {
             ScheduledCall call = ScheduledCall.of(invocation);
@@ -141,7 +145,10 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         };
     }
 
-    /** Only the scheduler and outer advice see this result, so it may be null for any reference type. */
+    /**
+     * Returns the result of a skipped call. Only the scheduler and outer advice see it, so it may be null for any
+     * reference type.
+     */
     private @Nullable Object skipped() {
         Class<?> type = locked.method().getReturnType();
         return type.isPrimitive() && type != void.class
@@ -149,7 +156,9 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
                 : locked.result().skipped();
     }
 
-    /** Returns a call that reports the completion of {@code inner}, which includes {@link #claiming}. */
+    /**
+     * Returns a call that reports the completion of {@code inner}, which must already be wrapped by {@link #claiming}.
+     */
     MethodCall reporting(MethodCall inner) {
         return invocation -> {
             ScheduledCall call = calls.enter(invocation);

@@ -57,8 +57,8 @@ final class KeyText implements TypeConverter {
     }
 
     /**
-     * An application converter takes precedence for a record, regardless of how it formats the record's numbers.
-     * Spring's fallback converter calls {@code toString}.
+     * Whether the application has its own converter for this record. Such a converter takes precedence, regardless of
+     * how it formats the record's numbers. Spring's fallback converter calls {@code toString}.
      */
     private boolean hasCustomConverter(Object value) {
         return value instanceof Record

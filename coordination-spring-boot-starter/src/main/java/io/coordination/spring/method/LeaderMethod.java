@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method with {@code @LeaderOnly}.
+ * A method annotated with {@code @LeaderOnly}.
  *
- * @param coordinator looked up at the first call
+ * @param coordinator the coordinator, looked up on the first call
  */
 record LeaderMethod(String group, Elsewhere elsewhere, ReturnType result, Supplier<InstanceCoordinator> coordinator) {
 
-    /** Runs {@code inner} on the leader only. */
+    /** Returns a call that runs {@code inner} only on the leader. */
     @SuppressWarnings("NullAway") // on JDK 17 NullAway does not see that the type argument is nullable
     MethodCall around(MethodCall inner) {
         return invocation -> {

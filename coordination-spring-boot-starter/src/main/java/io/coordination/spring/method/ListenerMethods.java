@@ -107,7 +107,7 @@ final class ListenerMethods {
         if (!annotation.oncePerApplication()) {
             if (!annotation.key().isEmpty()) {
                 problems.add(
-                        "key orders the messages of a listener that runs once. Add oncePerApplication = true, or remove the key.");
+                        "key applies only to a listener that runs once per application." + " Add oncePerApplication = true, or remove the key.");
             }
             return;
         }

@@ -7,7 +7,11 @@ package io.coordination.spring.method;
 @FunctionalInterface
 public interface LockNameListener {
 
-    /** Called for a lock that an annotated method uses, with the name as it appears in meters and properties. */
+    /**
+     * Called when an annotated method is found to use a lock.
+     *
+     * @param name the lock name, as it appears in meters and properties
+     */
     void lockNamed(String name);
 
     /**

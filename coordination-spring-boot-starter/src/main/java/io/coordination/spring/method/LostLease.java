@@ -10,7 +10,10 @@ final class LostLease {
 
     private LostLease() {}
 
-    /** Does nothing for a lease that the method itself has released. */
+    /**
+     * Throws a {@link LeaseLostException} if the lease was lost. Does nothing for a lease that the annotated method
+     * itself has released.
+     */
     static void throwIfLost(Lease lease) {
         LeaseLostException lost = exceptionOf(lease);
         if (lost != null) {

@@ -28,8 +28,8 @@ record MonoOperation(OperationMethod method) implements MethodCall {
     }
 
     /**
-     * Subscribes to the method's Mono. A cancelled operation disposes of the subscription before its body counts as
-     * ended.
+     * Subscribes to the method's Mono. If the operation is cancelled, the subscription is disposed of before the
+     * returned stage completes.
      */
     private static CompletionStage<@Nullable Object> work(
             SubscriptionOperation turn, ContextView subscriberContext, OperationContext context) {

@@ -25,8 +25,8 @@ final class OperationCall {
     }
 
     /**
-     * Calls the method during the operation's turn. If the caller has a transaction, it holds the lease until it
-     * completes.
+     * Calls the method as the body of the operation. If the caller has a transaction, that transaction holds the lease
+     * until it completes.
      */
     @Nullable
     Object proceed(OperationContext context, RunningTransaction transaction) throws Exception {

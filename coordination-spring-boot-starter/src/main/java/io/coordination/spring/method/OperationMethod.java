@@ -100,8 +100,8 @@ record OperationMethod(
     }
 
     /**
-     * Reads the annotation. If this adds problems to {@code attributes}, only the declaration of the result may be
-     * used.
+     * Reads the annotation. If this adds problems to {@code attributes}, only the {@code declaration} of the returned
+     * object may be used.
      */
     static OperationMethod read(
             AtomicOperation annotation,

@@ -46,8 +46,8 @@ final class OuterTransaction {
     }
 
     /**
-     * Admits the transaction's next call. Must be called before the subscriber is notified of completion, because its
-     * next call may be configured not to wait.
+     * Lets the next call in the transaction proceed. Must be called before the subscriber is notified of completion,
+     * because the subscriber's next call may be configured not to wait.
      */
     void leave() {
         completion.complete(null);

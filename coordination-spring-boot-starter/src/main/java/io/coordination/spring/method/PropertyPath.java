@@ -20,8 +20,9 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Follows the properties of an argument through their declared types. No problem is reported if a value could be a
- * subtype with more properties, because that would prevent a working application from starting.
+ * Validates a property path in an expression against the declared types, starting at a method argument. No problem is
+ * reported if a value could be a subtype with more properties, because that would prevent a working application from
+ * starting.
  */
 final class PropertyPath {
 

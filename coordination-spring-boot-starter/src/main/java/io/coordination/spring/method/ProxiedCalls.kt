@@ -11,8 +11,8 @@ import reactor.core.Disposable
 import reactor.util.context.Context
 
 /**
- * Runs work with the elements of this context. Before returning, waits until the calls to other beans that the work
- * canceled have completed.
+ * Runs the work with the coroutine context elements of this Reactor context. Before returning, waits for any calls to
+ * other beans that the work has canceled to complete.
  */
 internal suspend fun <T> Context.withElements(work: suspend (CoroutineContext) -> T): T {
     val calls = ProxiedCalls()

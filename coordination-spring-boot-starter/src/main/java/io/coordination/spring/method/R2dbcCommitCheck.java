@@ -117,13 +117,17 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
                     handles -> handles.forEach(Lease::close));
         }
 
-        /** @throws LeaseLostException if the lease was lost, which causes the manager to roll back */
+        /**
+         * Adds a new handle on the lease to the list.
+         *
+         * @throws LeaseLostException if the lease was lost, which causes the transaction manager to roll back
+         */
         private void hold(Lease lease, List<Lease> handles) {
             try {
                 handles.add(lease.reenter());
             } catch (IllegalStateException released) {
-                // Unless the call was canceled, the method released the lease itself or started a transaction that is
-                // meant to outlive it
+                // The lease is already released. That is an error only if the call was canceled; otherwise, the method
+                // released the lease itself or started a transaction that is meant to outlive it
                 if (LeaseContext.isCancelled(context)) {
                     throw new CancellationException("The transaction is rolled back because its call was cancelled and"
                             + " released the lock " + lease.resource() + ".");

@@ -40,7 +40,7 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
         return Signatures.parameterCount(method) > arguments && !takesCause;
     }
 
-    /** Calls the method, and waits for the stage or the publisher that it returns. */
+    /** Calls the rollback method, and waits for the stage or the publisher that it returns. */
     void undo(
             Receiver receiver,
             @Nullable Object[] values,

@@ -81,7 +81,10 @@ final class Signatures {
         return KotlinDetector.isKotlinType(method.getDeclaringClass()) && new MethodParameter(method, -1).isOptional();
     }
 
-    /** Kotlin appends a suffix to the name of a function that is internal or has value classes in its signature. */
+    /**
+     * Whether the method has the given name in source code. Kotlin appends a suffix to the name of a function that is
+     * internal or has value classes in its signature.
+     */
     static boolean hasName(Method method, String name) {
         String compiled = method.getName();
         return compiled.equals(name)
