@@ -44,7 +44,8 @@ final class AbandonedMessages {
     private volatile @Nullable Lease ownLease;
 
     /**
-     * The oldest message of each process at the last scan. A process whose oldest message has changed is still running.
+     * The time of each process's oldest message at the last scan. A process whose oldest message has changed is still
+     * running.
      */
     private volatile Map<ProcessId, Long> previousOldest = Map.of();
 
@@ -58,7 +59,7 @@ final class AbandonedMessages {
         this.locks = locks;
     }
 
-    /** Registers an inbox from which senders are removed once no more of their messages can arrive. */
+    /** Registers an inbox for cleanup. A sender is removed from the inbox once no more of its messages can arrive. */
     void watch(Inbox inbox) {
         inboxes.add(inbox);
     }

@@ -8,12 +8,12 @@ import java.util.Map;
 
 /**
  * Tracks instances that may be running but are not yet treated as participants, because this process has not learned
- * that they have joined. No message is discarded while an instance is awaited. Each instance is awaited for at most
- * {@link MessageSettings#patience()}, and no publisher waits for it.
+ * that they have joined. No message is discarded while an instance is awaited. Each instance is awaited for at most the
+ * {@linkplain MessageSettings#patience() configured timeout}, and never blocks a publisher.
  */
 final class AwaitedNodes {
 
-    /** Cannot collide with a node id, which is never empty. */
+    /** A placeholder for workers whose node ids are unknown. It cannot collide with a node id, which is never empty. */
     private static final String ANY_WORKER = "";
 
     /** Twice the maximum interval between the connection attempts of a worker without links. */
@@ -100,7 +100,7 @@ final class AwaitedNodes {
         }
     }
 
-    /** Returns whether a wait has expired. */
+    /** Removes the expired waits, and returns whether there were any. */
     boolean tick(long now) {
         boolean hasExpired = expire(starting, now);
         return expire(unreached, now) || hasExpired;
