@@ -39,7 +39,11 @@ final class SubscriptionOperation {
 
     private volatile boolean cancelled;
 
-    /** @param subscriberContext the subscriber's context */
+    /**
+     * Creates the operation for one subscription.
+     *
+     * @param subscriberContext the subscriber's context
+     */
     SubscriptionOperation(OperationMethod method, MethodInvocation invocation, ContextView subscriberContext) {
         this.method = method;
         this.call = new OperationCall(method, invocation);
@@ -86,7 +90,11 @@ final class SubscriptionOperation {
         }
     }
 
-    /** @param reentrantLeases the leases that the operation may re-enter */
+    /**
+     * Submits the operation, or starts it within the enclosing operation and leases.
+     *
+     * @param reentrantLeases the leases that the operation may re-enter
+     */
     private void dispatch(
             Operation<@Nullable Object> operation,
             @Nullable OperationContext outer,
@@ -207,7 +215,7 @@ final class SubscriptionOperation {
         } catch (CancellationException cancellation) {
             throw cancellation;
         } catch (IllegalStateException turnEnded) {
-            // The context has outlived its turn, so it no longer permits nesting
+            // The enclosing operation has ended, so its context no longer permits nesting
             return executor.submit(operation);
         }
     }

@@ -18,7 +18,7 @@ import reactor.util.context.Context
  */
 internal suspend fun reactorContext(): Context = currentCoroutineContext()[ReactorContext]?.context ?: Context.empty()
 
-/** The elements for a coroutine that runs in this context. */
+/** Converts this Reactor context to the context elements for a coroutine. */
 internal fun Context.toElements(): CoroutineContext = ReactorContext(this) + ThreadAttachment(this)
 
 /**

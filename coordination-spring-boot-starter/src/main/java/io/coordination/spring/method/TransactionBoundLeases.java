@@ -42,7 +42,7 @@ final class TransactionBoundLeases {
         this.transaction = transaction;
     }
 
-    /** Returns null outside a transaction. */
+    /** Returns the leases of the current reactive transaction, or null outside a transaction. */
     static @Nullable TransactionBoundLeases of(ContextView context) {
         TransactionContext current = context.getOrDefault(TransactionContext.class, null);
         if (current == null) {
@@ -69,7 +69,7 @@ final class TransactionBoundLeases {
      * the call gets only the enclosing leases and finds the lock busy.
      *
      * @param enclosing the leases of the publishers that enclose the call
-     * @param end completes when the call has ended
+     * @param callCompletion completes when the call has ended
      */
     CompletableFuture<Map<Resource, Lease>> enter(
             LockSet requested, Map<Resource, Lease> enclosing, CompletableFuture<?> end) {
@@ -124,7 +124,10 @@ final class TransactionBoundLeases {
         }
     }
 
-    /** Returns null if no transaction is running. */
+    /**
+     * Returns the synchronization of the current transaction, registering it on first use. Returns null if no
+     * transaction is running.
+     */
     private synchronized @Nullable ReleaseSynchronization release() {
         if (!transaction.isSynchronizationActive() || !transaction.isActualTransactionActive()) {
             return null;

@@ -55,14 +55,15 @@ final class TransactionLeases implements TransactionSynchronization {
         TransactionSynchronizationManager.bindResource(TransactionLeases.class, this);
     }
 
-    /** JTA may call {@link #afterCompletion} on another thread. */
+    /** Unbinds the leases here, because JTA may call {@link #afterCompletion} on another thread. */
     @Override
     public void beforeCompletion() {
         suspend();
     }
 
     /**
-     * Unbinds again, because a lock that is acquired after the commit binds its leases after {@link #beforeCompletion}.
+     * Unbinds the leases again, because a lock that is acquired after the commit binds them after
+     * {@link #beforeCompletion}.
      */
     @Override
     public void afterCompletion(int status) {

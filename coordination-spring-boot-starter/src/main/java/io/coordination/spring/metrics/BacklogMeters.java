@@ -45,7 +45,11 @@ public final class BacklogMeters implements SmartLifecycle {
     private volatile Reading latest = new Reading(Map.of(), 0);
     private volatile @Nullable Poller poller;
 
-    /** @param beans provides the registry and the {@link DurableListeners} at application startup */
+    /**
+     * Creates the meters.
+     *
+     * @param beans provides the registry and the {@link DurableListeners} at application startup
+     */
     public BacklogMeters(BeanFactory beans, TimeSource time, Scheduler scheduler) {
         this.beans = beans;
         this.time = time;
@@ -178,7 +182,10 @@ public final class BacklogMeters implements SmartLifecycle {
 
         static final ListenerKey OTHER = new ListenerKey(LimitedNames.OTHER, LimitedNames.OTHER);
 
-        /** Prometheus treats an empty label as missing. */
+        /**
+         * Creates the key for a backlog. An empty listener name becomes "(none)", because Prometheus treats an empty
+         * label as missing.
+         */
         static ListenerKey gaugeFunction(ListenerBacklog backlog) {
             return new ListenerKey(backlog.topic(), backlog.listener().isEmpty() ? "(none)" : backlog.listener());
         }

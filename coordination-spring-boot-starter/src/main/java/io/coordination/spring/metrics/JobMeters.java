@@ -38,7 +38,10 @@ final class JobMeters {
         jobs.onJob(new JobMeters(jobs, new Meters(registry, "coordination.job."))::add);
     }
 
-    /** A registry failure must not prevent the job from being scheduled. */
+    /**
+     * Registers the meters of a job. A registry failure is only logged, because it must not prevent the job from being
+     * scheduled.
+     */
     private void add(String job) {
         String label = names.of(job);
         try {

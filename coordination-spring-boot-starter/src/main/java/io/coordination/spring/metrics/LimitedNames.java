@@ -20,7 +20,11 @@ final class LimitedNames {
     private final Set<String> known = ConcurrentHashMap.newKeySet();
     private volatile boolean full;
 
-    /** @param kind the kind of object that the names identify, used in the warning */
+    /**
+     * Creates an empty set of names.
+     *
+     * @param kind the kind of object that the names identify, used in the warning
+     */
     LimitedNames(String kind) {
         this.kind = kind;
     }

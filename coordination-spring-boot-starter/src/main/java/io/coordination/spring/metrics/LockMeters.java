@@ -90,7 +90,7 @@ public final class LockMeters implements LockObserver, LockNameListener {
         increment(byName.of(loss.resource().name()).lost);
     }
 
-    /** Created once per name, so that acquiring a lock requires no registry lookup. */
+    /** The meters of one lock name. Created once per name, so that acquiring a lock requires no registry lookup. */
     private static final class NameMeters {
 
         private final AtomicInteger active = new AtomicInteger();

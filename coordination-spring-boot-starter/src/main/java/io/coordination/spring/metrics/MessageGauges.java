@@ -16,7 +16,11 @@ public final class MessageGauges {
     private final CrossInstanceSynchronizer synchronizer;
     private final List<String> listedNodeIds;
 
-    /** @param listedNodeIds the node ids of the other instances that get their own meter */
+    /**
+     * Creates the gauges.
+     *
+     * @param listedNodeIds the node ids of the other instances that each have a separate meter
+     */
     public MessageGauges(CrossInstanceSynchronizer synchronizer, List<String> listedNodeIds) {
         this.synchronizer = synchronizer;
         this.listedNodeIds = List.copyOf(listedNodeIds);
@@ -77,7 +81,10 @@ public final class MessageGauges {
         return longest == null ? 0 : longest.toNanos();
     }
 
-    /** Sums over processes, because a node id may briefly have two after a restart. */
+    /**
+     * Returns the number of unhandled messages, summed over processes, because a node id may briefly have two processes
+     * after a restart.
+     */
     private static double unhandled(MessagesStatus status, Predicate<String> nodes) {
         return status.members().stream()
                 .filter(member -> nodes.test(member.process().nodeId()))

@@ -29,7 +29,9 @@ public final class MetersBinding implements SmartInitializingSingleton {
     private final List<String> listedNodeIds;
 
     /**
-     * @param executor the name of the operation executor
+     * Creates the binding.
+     *
+     * @param executorName the name of the operation executor
      * @param listedNodeIds the node ids of the other instances whose meters are retained while they are down
      */
     public MetersBinding(BeanFactory beans, String executor, List<String> listedNodeIds) {
@@ -91,7 +93,9 @@ public final class MetersBinding implements SmartInitializingSingleton {
         beans.getBeanProvider(type).ifUnique(bind);
     }
 
-    /** A separate class, because Spring's broker is optional. */
+    /**
+     * Binds the WebSocket meters. This is a separate class, because Spring's message broker is an optional dependency.
+     */
     private static final class WebSocketMeters {
 
         static void bind(BeanFactory beans, Meters meters) {

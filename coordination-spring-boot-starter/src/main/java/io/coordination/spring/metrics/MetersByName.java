@@ -26,7 +26,12 @@ final class MetersByName<M> {
     private final ReentrantLock registrationLock = new ReentrantLock();
     private volatile @Nullable Meters bound;
 
-    /** @param register receives a {@link Meters} that has the name as the value of {@code tag} */
+    /**
+     * Creates an empty holder.
+     *
+     * @param registrar registers the meters of one name; receives a {@link Meters} that has the name as the value of
+     *     {@code tag}
+     */
     MetersByName(String kind, String tag, Supplier<M> create, BiConsumer<M, Meters> register) {
         this.kind = kind;
         this.names = new LimitedNames(kind);
@@ -35,7 +40,11 @@ final class MetersByName<M> {
         this.register = register;
     }
 
-    /** @throws IllegalStateException if the meters are already bound to a registry */
+    /**
+     * Registers the meters of all current and future names.
+     *
+     * @throws IllegalStateException if the meters are already bound to a registry
+     */
     void bindTo(Meters target) {
         registrationLock.lock();
         try {

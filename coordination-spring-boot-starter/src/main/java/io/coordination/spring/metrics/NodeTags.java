@@ -9,7 +9,7 @@ import java.util.Set;
  * Limits the number of instances with their own tag to {@value #MAX_NODES}. An instance keeps its tag until it leaves.
  * Further instances share one tag until a slot is free.
  *
- * <p>{@link #update} must not be called concurrently; {@link #covers} is thread-safe.
+ * <p>{@link #update} must not be called concurrently; {@link #isTagOf} is thread-safe.
  */
 final class NodeTags {
 

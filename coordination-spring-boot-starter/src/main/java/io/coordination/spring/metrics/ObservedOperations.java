@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes each operation from the start of its turn until it ends. The parent is the observation in which the
- * operation was submitted. The body and the rollback run inside the new observation. Without an observation registry,
- * the operation is still timed.
+ * Observes each operation from the time it gets an execution slot until it ends. The parent is the observation in which
+ * the operation was submitted. The body and the rollback run inside the new observation. Without an observation
+ * registry, the operation is still timed.
  */
 public final class ObservedOperations implements OperationSurroundings {
 
@@ -29,7 +29,9 @@ public final class ObservedOperations implements OperationSurroundings {
     private final Surrounding timed = new TimedSurrounding();
 
     /**
-     * @param registry queried for each operation; supplies a no-op registry if operations are only timed
+     * Creates an instance for one executor.
+     *
+     * @param registrySupplier queried for each operation; supplies a no-op registry if operations are only timed
      * @param convention null to use the registry's convention or the default
      * @param times records the durations that none of the registry's handlers record
      */
@@ -67,7 +69,7 @@ public final class ObservedOperations implements OperationSurroundings {
         }
     }
 
-    /** Must not be used by several threads concurrently. */
+    /** Manages the observation of one operation. Must not be used by several threads concurrently. */
     private final class ObservedSurrounding implements Surrounding {
 
         private final ObservationRegistry observations;

@@ -12,7 +12,11 @@ public final class OperationGauges {
     private final String name;
     private final AtomicOperationExecutor executor;
 
-    /** @param name the name of the executor, added as a tag to every meter */
+    /**
+     * Creates the gauges.
+     *
+     * @param name the name of the executor, added as a tag to every meter
+     */
     public OperationGauges(String name, AtomicOperationExecutor executor) {
         this.name = name;
         this.executor = executor;

@@ -41,7 +41,11 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
     private volatile Map<OperationOutcome, Counter> unstarted = Map.of();
     private volatile @Nullable Counter stalled;
 
-    /** @param executor the name of the executor, added as a tag to every meter */
+    /**
+     * Creates the meters for one executor.
+     *
+     * @param executorName the name of the executor, added as a tag to every meter
+     */
     public OperationMeters(String executor) {
         this.executor = executor;
     }
@@ -57,7 +61,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
         waitTimers = register(
                 EnumSet.allOf(Priority.class),
                 priority -> meters.with(OperationTags.PRIORITY, OperationTags.of(priority))
-                        .timer("operation.wait", "Time from the submission of an operation to the start of its turn"));
+                        .timer("operation.wait", "Time from the submission of an operation until it gets an execution slot"));
         // An evicted operation had been accepted, so it counts as unstarted
         rejected = register(
                 EnumSet.complementOf(EnumSet.of(Reason.EVICTED)),
@@ -131,7 +135,8 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
             Timer timer = report.outcome() == OperationOutcome.SUCCEEDED
                     ? succeeded.computeIfAbsent(report.priority(), priority -> timer(report, target))
                     : timer(report, target);
-            // Measure like an observation: from the start of the turn until the body and all rollbacks have finished
+            // Measure like an observation: from the start of the operation until the body and all rollbacks have
+            // finished
             Duration time = report.ran();
             for (RollbackReport rollback : report.rollbacks()) {
                 time = time.plus(rollback.took());
@@ -152,7 +157,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
             return target.with(OperationTags.PRIORITY, OperationTags.of(report.priority()))
                     .with(OperationTags.OUTCOME, OperationTags.of(report.outcome()))
                     .with(OperationTags.ERROR, OperationTags.errorOf(report.failure()))
-                    .timer("operation", "Duration of the turns of operations, including rollback");
+                    .timer("operation", "Duration of operations, including rollback");
         }
     }
 }

@@ -15,7 +15,11 @@ public final class OperationObservationContext extends Observation.Context {
     private final Priority priority;
     private volatile @Nullable OperationReport report;
 
-    /** @param tagged the operation name to use in tags; see {@link TurnTimes#tagged} */
+    /**
+     * Creates a context.
+     *
+     * @param tagged the operation name to use in tags; see {@link TurnTimes#tagged}
+     */
     public OperationObservationContext(String executor, String id, String operation, String tagged, Priority priority) {
         this.executor = executor;
         this.id = id;

@@ -36,7 +36,7 @@ final class OperationTags {
         return rollback.failure() == null ? "success" : "failed";
     }
 
-    /** Uses the same format as Micrometer's meter handler. */
+    /** Returns the value of the error tag, in the same format as Micrometer's meter handler. */
     static String errorOf(@Nullable Throwable failure) {
         return failure == null ? "none" : failure.getClass().getSimpleName();
     }

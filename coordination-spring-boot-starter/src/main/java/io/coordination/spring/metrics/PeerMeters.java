@@ -26,7 +26,11 @@ public final class PeerMeters {
     private final @Nullable PeerLeaseStore store;
     private final List<String> listed;
 
-    /** @param listed the node ids of the other instances that get their own meter */
+    /**
+     * Creates the meters.
+     *
+     * @param listedNodeIds the node ids of the other instances that each have a separate meter
+     */
     public PeerMeters(PeerChannel channel, @Nullable PeerLeaseStore store, List<String> listed) {
         this.channel = channel;
         this.store = store;

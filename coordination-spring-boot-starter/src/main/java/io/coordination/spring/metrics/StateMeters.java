@@ -14,7 +14,7 @@ import io.micrometer.observation.ObservationRegistry;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The meters for state managers. Each request is also observed, from the start of its turn to its completion. */
+/** The meters for state managers. Each request is also observed, from the start of its processing to its completion. */
 public final class StateMeters implements StateObserver {
 
     static final String TIMER = "coordination.state.transition";
@@ -26,7 +26,11 @@ public final class StateMeters implements StateObserver {
     private final Supplier<ObservationRegistry> observations;
     private volatile @Nullable MeterRegistry registry;
 
-    /** @param observations called for each request; supplies a no-op registry if requests are only timed */
+    /**
+     * Creates the meters.
+     *
+     * @param observations called for each request; supplies a no-op registry if requests are only timed
+     */
     public StateMeters(Supplier<ObservationRegistry> observations) {
         this.observations = observations;
     }
@@ -50,7 +54,10 @@ public final class StateMeters implements StateObserver {
         meters.gauge("queued", "Requests waiting for their turn", manager, AtomicStateManager::waiting);
     }
 
-    /** Holds the observation scope. A request runs on a single thread from the start of its turn to its completion. */
+    /**
+     * Holds the observation scope. A request runs on a single thread from the start of its processing to its
+     * completion.
+     */
     private static final class Context extends Observation.Context {
 
         private Observation.@Nullable Scope scope;

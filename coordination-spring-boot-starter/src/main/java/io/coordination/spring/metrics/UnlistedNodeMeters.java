@@ -33,10 +33,17 @@ public final class UnlistedNodeMeters {
     private final TimeSource time;
     private final Scheduler scheduler;
 
-    /** A registry runs the application's filters and listeners, which must not delay the scheduler thread. */
+    /**
+     * Updates the gauges off the scheduler thread, because a meter registry runs the application's filters and
+     * listeners, which may be slow.
+     */
     private final Executor executor = Workers.onDemand("coordination-node-meters");
 
-    /** @param beans provides the synchronizer and the discovery, if present, when the meters are bound */
+    /**
+     * Creates the meters.
+     *
+     * @param beans provides the synchronizer and the discovery, if present, when the meters are bound
+     */
     public UnlistedNodeMeters(BeanFactory beans, TimeSource time, Scheduler scheduler) {
         this.beans = beans;
         this.time = time;
