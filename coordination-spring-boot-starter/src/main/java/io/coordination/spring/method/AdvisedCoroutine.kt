@@ -23,16 +23,16 @@ import reactor.util.context.Context
 internal class AdvisedCoroutine private constructor() :
     AbstractCoroutineContextElement(Key), ThreadContextElement<Unit> {
 
-    private val end = CompletableDeferred<Any?>()
+    private val outcome = CompletableDeferred<Any?>()
 
-    @Volatile private var running: Job? = null
+    @Volatile private var runningJob: Job? = null
 
     @Volatile private var cancellation: CancellationException? = null
 
     override fun updateThreadContext(context: CoroutineContext) {
         // Retry advice starts additional coroutines sequentially
-        if (running?.isCompleted != false && !end.isCompleted) {
-            running = context[Job]
+        if (runningJob?.isCompleted != false && !outcome.isCompleted) {
+            runningJob = context[Job]
             propagateCancellation()
         }
     }
@@ -45,31 +45,35 @@ internal class AdvisedCoroutine private constructor() :
      */
     private fun propagateCancellation() {
         val cause = cancellation ?: return
-        val job = running?.takeUnless { it.isCompleted } ?: return
-        job.invokeOnCompletion { failure -> if (failure != null) end.completeExceptionally(failure) }
+        val job = runningJob?.takeUnless { it.isCompleted } ?: return
+        job.invokeOnCompletion { failure -> if (failure != null) outcome.completeExceptionally(failure) }
         job.cancel(cause)
     }
 
     private suspend fun await(result: Mono<*>, context: Context): Any? {
         // Reactor would log an error that arrives after disposal, for example after a transaction rollback
-        val values = result.doOnError { end.completeExceptionally(it) }.onErrorComplete()
-        val subscription = values.subscribe({ end.complete(it) }, null, { end.complete(null) }, context)
+        val values = result.doOnError { outcome.completeExceptionally(it) }.onErrorComplete()
+        val subscription = values.subscribe({ outcome.complete(it) }, null, { outcome.complete(null) }, context)
         try {
-            end.join()
+            outcome.join()
         } catch (cancelled: CancellationException) {
             cancellation = cancelled
             propagateCancellation()
-            withContext(NonCancellable) { end.await() }
+            withContext(NonCancellable) { outcome.await() }
             throw cancelled
         } finally {
             subscription.dispose()
         }
-        return end.await()
+        return outcome.await()
     }
 
     companion object Key : CoroutineContext.Key<AdvisedCoroutine> {
 
-        /** @param start passes the continuation to Spring as the last argument and returns Spring's result */
+        /**
+         * Calls a suspending function and returns its result once it has finished.
+         *
+         * @param start passes the continuation to Spring as the last argument and returns Spring's result
+         */
         suspend fun call(context: Context, start: (Continuation<Any?>) -> Any?): Any? {
             val caller = currentCoroutineContext().apply { ensureActive() }
             val advised = AdvisedCoroutine()

@@ -38,7 +38,7 @@ record AnnotatedMethod(
         if (job == null) {
             return restrictToLeader(call);
         }
-        // Only the leader may claim a tick
+        // Only the leader may claim a tick (a scheduled execution of the job)
         return job.locked().result().isPublisher()
                 ? new ReactiveJob(job, call)
                 : job.reporting(restrictToLeader(job.claiming(call)));

@@ -41,7 +41,7 @@ final class AnnotatedMethodAdvisor extends AbstractPointcutAdvisor {
         return advice;
     }
 
-    /** Spring's own annotation pointcut does not find repeated annotations. */
+    /** A custom pointcut, because Spring's annotation pointcut does not find repeated annotations. */
     private static final class InterceptedMethods extends StaticMethodMatcherPointcut {
         InterceptedMethods() {
             setClassFilter(AnnotatedMethods::isCandidate);

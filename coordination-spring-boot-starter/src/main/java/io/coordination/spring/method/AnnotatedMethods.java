@@ -79,6 +79,8 @@ final class AnnotatedMethods implements JobFinder {
     }
 
     /**
+     * Returns the cached strategy for running the invoked method, and parses its annotations on first use.
+     *
      * @throws InvalidAnnotationException if the annotation is invalid. For beans known at startup, this would already
      *     have prevented the application from starting.
      */
@@ -123,7 +125,7 @@ final class AnnotatedMethods implements JobFinder {
         return job == null ? null : job.describe(method);
     }
 
-    /** The methods of all beans are parsed before Spring schedules any of them. */
+    /** The result is reliable, because the methods of all beans are parsed before Spring schedules any of them. */
     @Override
     public boolean expectsJobs() {
         return jobFound;

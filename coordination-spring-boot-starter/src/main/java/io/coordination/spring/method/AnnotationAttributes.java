@@ -93,7 +93,11 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
         return value == NOT_SET ? null : validate(attribute, value, check);
     }
 
-    /** @param values an array that contains the value, or an empty array */
+    /**
+     * Reads an optional attribute that is declared as an array. Returns null if it is not set.
+     *
+     * @param values an array that contains the value, or an empty array
+     */
     @SuppressWarnings("unchecked")
     <T> @Nullable T single(String attribute, Object values) {
         int count = Array.getLength(values);

@@ -20,7 +20,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Validates the annotated methods of all beans at startup, including lazy beans, without instantiating them. It either
- * fails with a list of all problems, or announces the lock names and registers the listeners.
+ * fails with a list of all problems, or reports the lock names to each {@link LockNameListener} and registers the
+ * message listeners.
  */
 final class AnnotationValidator implements SmartInitializingSingleton {
 
@@ -151,7 +152,10 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         }
     }
 
-    /** Without a key, a method that is called once per tenant would run only for the first tenant. */
+    /**
+     * Warns about a lock that has no key and skips calls. For example, a method that is called once per tenant would
+     * run only for the first tenant.
+     */
     private static void warnIfKeyMissing(DeclaredLock lock, Method method, String location) {
         if (lock.key() == null
                 && Signatures.parameterCount(method) > 0

@@ -15,8 +15,8 @@ import reactor.core.publisher.Mono
 import reactor.util.context.Context
 
 /**
- * Runs a listener or a rollback on its designated thread, which may have a transaction. An interrupt cancels the
- * coroutine.
+ * Runs a suspending listener or rollback method, blocking the calling thread, which may have a transaction. An
+ * interrupt cancels the coroutine.
  */
 internal object BlockingCoroutine {
 
@@ -24,8 +24,8 @@ internal object BlockingCoroutine {
     fun run(bean: Any?, method: Method, arguments: Array<Any?>) = run(bean, method, arguments, Context.empty())
 
     /**
-     * Blocks the subscriber. The rollback's operation is bound to the thread, whereas the Reactor context holds only
-     * the enclosing operation.
+     * Returns a Mono that runs the method on subscription and blocks the subscribing thread. Removes the enclosing
+     * operation from the Reactor context, because the operation being rolled back is bound to the thread instead.
      */
     @JvmStatic
     fun onSubscription(bean: Any?, method: Method, arguments: Array<Any?>, lease: Lease?): Any =
@@ -37,18 +37,17 @@ internal object BlockingCoroutine {
         }
 
     private fun run(bean: Any?, method: Method, arguments: Array<Any?>, context: Context) {
-        var end: CompletableFuture<Unit>? = null
+        var completion: CompletableFuture<Unit>? = null
         try {
             runBlocking {
-                end =
-                    CompletableFuture<Unit>().also { future ->
+                completion = CompletableFuture<Unit>().also { future ->
                         coroutineContext.job.invokeOnCompletion { future.complete(Unit) }
                     }
                 context.withElements { elements -> withContext(elements) { call(bean, method, arguments, context) } }
             }
         } finally {
             // After an interrupt, runBlocking does not wait for the canceled coroutine
-            end?.join()
+            completion?.join()
         }
     }
 

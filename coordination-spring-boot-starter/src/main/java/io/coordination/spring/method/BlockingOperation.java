@@ -70,10 +70,17 @@ record BlockingOperation(OperationMethod method, RunningTransaction transaction)
         return (CompletionStage<@Nullable Object>) stage;
     }
 
-    /** @param failure the exception exactly as the body threw it, or null if the operation succeeded */
+    /**
+     * The outcome of an operation.
+     *
+     * @param failure the exception exactly as the body threw it, or null if the operation succeeded
+     */
     private record Result(@Nullable Object value, @Nullable Throwable failure) {
 
-        /** Waits for completion if necessary, because a call that joins another call returns early. */
+        /**
+         * Waits for completion if necessary, because a duplicate call that joins a running operation gets its handle
+         * before that operation has completed.
+         */
         @SuppressWarnings("EmptyCatch") // the result holds the same failure, unwrapped
         static Result of(OperationHandle<?> handle) throws InterruptedException {
             if (!handle.result().isDone()) {

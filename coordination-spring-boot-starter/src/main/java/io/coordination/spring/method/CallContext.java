@@ -31,8 +31,8 @@ record CallContext(EvaluationContext shared, Map<String, Integer> positions, Met
         implements EvaluationContext {
 
     /**
-     * Arguments are available as {@code #p0} and {@code #a0}, and by name if the names are known. The returned function
-     * is thread-safe.
+     * Returns a thread-safe function that creates the context for each call of the method. Arguments are available as
+     * {@code #p0} and {@code #a0}, and by name if the parameter names are known.
      */
     static Function<MethodInvocation, EvaluationContext> forCallsOf(
             Method method, @Nullable String @Nullable [] names, BeanFactory beans, TypeConverter typeConverter) {

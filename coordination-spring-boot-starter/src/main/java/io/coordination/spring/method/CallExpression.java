@@ -74,12 +74,12 @@ record CallExpression(
         }
     }
 
-    /** Evaluates an expression that yields a single value. */
+    /** Evaluates an expression that yields a single value, and returns that value as a string. */
     String text(MethodInvocation invocation) {
         return textOf(expression.getValue(context.apply(invocation)));
     }
 
-    /** Evaluates an expression that yields any number of values. */
+    /** Evaluates an expression that yields any number of values, and returns them as strings. */
     List<String> texts(MethodInvocation invocation) {
         Object value = expression.getValue(context.apply(invocation));
         if (value instanceof Optional<?> optional) {
@@ -91,7 +91,8 @@ record CallExpression(
     /** Evaluates a lock key, which is a single value or the elements of a collection or array. */
     List<String> keys(MethodInvocation invocation) {
         Object value = ObjectUtils.unwrapOptional(expression.getValue(context.apply(invocation)));
-        // These arrays are single values without a string form, such as a hash, and are rejected
+        // A byte or char array, such as a hash, is treated as a single value and rejected, because it has no string
+        // form
         return value instanceof byte[] || value instanceof char[] ? List.of(textOf(value)) : textsOf(value);
     }
 

@@ -5,8 +5,9 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 
 /**
- * Thrown when a thread is interrupted while waiting for the lock or the turn of a method that does not declare
- * {@link InterruptedException}. The method has not run, no lock is held, and the thread's interrupt flag is set.
+ * Thrown when a thread is interrupted while waiting for a lock or an execution slot in a call to a method that does not
+ * declare {@link InterruptedException}. The method has not run, no lock is held, and the thread's interrupt flag is
+ * set.
  */
 public final class CallInterruptedException extends CoordinationException {
 

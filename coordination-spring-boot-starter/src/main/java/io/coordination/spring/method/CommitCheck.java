@@ -10,10 +10,11 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
- * Prevents a transaction from committing under a lost lease, or in a durable operation that has been taken over. Every
- * transaction manager runs this check just before it commits, and rolls back if the check throws an exception. The
- * check thus precedes the commit even though the advice wraps the transaction. Lock managers are collected as they are
- * created, because a lookup at commit time could request a bean that the committing thread is still creating.
+ * Prevents a transaction from committing under a lost lease, or in a durable operation that another instance has taken
+ * over. Every transaction manager runs this check just before it commits, and rolls back if the check throws an
+ * exception. The check thus precedes the commit even though the advice wraps the transaction. Lock managers are
+ * collected as they are created, because a lookup at commit time could request a bean that the committing thread is
+ * still creating.
  */
 final class CommitCheck implements BeanPostProcessor {
 

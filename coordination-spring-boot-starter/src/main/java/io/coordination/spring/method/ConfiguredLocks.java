@@ -18,14 +18,14 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names,
         names = Map.copyOf(names);
     }
 
-    /** Creates settings whose names are all exact. */
+    /** Creates settings in which no lock name comes from an environment variable. */
     public ConfiguredLocks(LockSettings all, Map<String, LockSettings> names) {
         this(all, names, VariableNames.NONE);
     }
 
     /**
-     * Uses only one component: Spring hashes beans during startup, and the generated {@code hashCode} of a large record
-     * is slow to link.
+     * Uses only one record component: Spring hashes beans during startup, and the generated {@code hashCode} of a large
+     * record is slow on its first call.
      */
     @Override
     public int hashCode() {
@@ -42,8 +42,8 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names,
     }
 
     /**
-     * The settings for this name take precedence over the annotation, and both take precedence over the settings for
-     * all locks.
+     * Merges the settings for a lock. The settings for its name take precedence over the annotation, and both take
+     * precedence over the settings for all locks.
      */
     LockSettings settings(String name, LockSettings annotated) {
         return names.getOrDefault(variables.entryFor(name), LockSettings.NONE)

@@ -32,33 +32,33 @@ internal class CoroutineAdvice(
         val job = method.job()
         val scheduled = context.find<ScheduledCall>()
         if (job == null || scheduled == null || !scheduled.enter(call)) {
-            return onLeader(context, ::locked)
+            return runIfLeader(context, ::runWithLocks)
         }
-        val outcome = runCatching { onLeader(context) { claiming(job, scheduled, it) } }
+        val outcome = runCatching { runIfLeader(context) { claimTickAndRun(job, scheduled, it) } }
         scheduled.leave()
         scheduled.finish(outcome.exceptionOrNull())
         return outcome.getOrThrow()
     }
 
-    private suspend fun claiming(job: JobMethod, scheduled: ScheduledCall, context: Context): Any? {
+    private suspend fun claimTickAndRun(job: JobMethod, scheduled: ScheduledCall, context: Context): Any? {
         val tick = withContext(Dispatchers.IO) { job.begin(scheduled) } ?: return null
-        return locked(context.put(JobTick::class.java, tick))
+        return runWithLocks(context.put(JobTick::class.java, tick))
     }
 
-    private suspend fun onLeader(context: Context, inner: suspend (Context) -> Any?): Any? {
+    private suspend fun runIfLeader(context: Context, inner: suspend (Context) -> Any?): Any? {
         val leader = method.leader() ?: return inner(context)
-        val stop = CompletableFuture<Unit>()
-        val end = CompletableFuture<Unit>()
+        val stopRequested = CompletableFuture<Unit>()
+        val finished = CompletableFuture<Unit>()
         val leadership =
             try {
-                leader.coordinator().get().leadUntil(leader.group(), end) { stop.complete(Unit) }
-            } catch (elsewhere: NotLeaderException) {
-                return if (leader.elsewhere() == Elsewhere.FAIL) throw elsewhere else leader.result().skipped()
+                leader.coordinator().get().leadUntil(leader.group(), finished) { stopRequested.complete(Unit) }
+            } catch (notLeader: NotLeaderException) {
+                return if (leader.elsewhere() == Elsewhere.FAIL) throw notLeader else leader.result().skipped()
             }
         try {
-            return reportingLoss(leadership.lease()) {
+            return runAndReportLeaseLoss(leadership.lease()) {
                 val scope = currentCoroutineContext().job
-                stop.thenRun { scope.cancel() }
+                stopRequested.thenRun { scope.cancel() }
                 inner(LeaseContext.with(context, leadership.lease()))
             }
         } catch (cancelled: CancellationException) {
@@ -67,11 +67,11 @@ internal class CoroutineAdvice(
             }
             throw cancelled
         } finally {
-            end.complete(Unit)
+            finished.complete(Unit)
         }
     }
 
-    private suspend fun locked(context: Context): Any? {
+    private suspend fun runWithLocks(context: Context): Any? {
         method.operation()?.let {
             return CoroutineOperation(it, call, context).run(work)
         }
@@ -79,13 +79,13 @@ internal class CoroutineAdvice(
         val lease =
             try {
                 CoroutineLease.acquire(lock.locks().get(), lock.locksOf(call), context)
-            } catch (refused: LockNotAcquiredException) {
-                if (lock.shouldSkip(refused, call)) {
+            } catch (notAcquired: LockNotAcquiredException) {
+                if (lock.shouldSkip(notAcquired, call)) {
                     return lock.result().skipped()
                 }
-                lock.proceedOrThrow(refused)
+                lock.proceedOrThrow(notAcquired)
                 return work(context)
             }
-        return lease.hold { inside -> work(inside).also { ScheduledCall.of(call)?.workIsDone() } }
+        return lease.hold { leaseContext -> work(leaseContext).also { ScheduledCall.of(call)?.workIsDone() } }
     }
 }

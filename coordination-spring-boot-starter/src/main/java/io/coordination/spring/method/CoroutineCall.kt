@@ -21,28 +21,28 @@ import reactor.core.publisher.Mono
 import reactor.util.context.Context
 
 /**
- * Runs a suspending function, or a function that returns a Flow. For a suspending function, Spring's advice chain
- * passes a Mono or Flux.
+ * Runs a suspending function, or a function that returns a Flow. Spring's advice chain represents the result of a
+ * suspending function as a Mono or Flux.
  */
 internal object CoroutineCall {
 
     @JvmStatic
     fun of(method: Method, annotated: AnnotatedMethod): MethodCall =
         when {
-            !Signatures.isSuspending(method) -> MethodCall { collecting(annotated, it.copy()) }
+            !Signatures.isSuspending(method) -> MethodCall { runFlowFunction(annotated, it.copy()) }
             Signatures.isFlow(Signatures.returnType(method)) ->
-                MethodCall { collectingAfterSuspension(annotated, it.copy()) }
-            else -> MethodCall { suspending(annotated, it.copy()) }
+                MethodCall { runSuspendingFlowFunction(annotated, it.copy()) }
+            else -> MethodCall { runSuspendingFunction(annotated, it.copy()) }
         }
 
     /**
      * Runs the work as a child of the caller, so that a cancelled scope waits until the lock is released, even though
      * Spring resumes the caller immediately.
      */
-    private fun suspending(annotated: AnnotatedMethod, call: MethodInvocation): Mono<Any> = Mono.create { sink ->
+    private fun runSuspendingFunction(annotated: AnnotatedMethod, call: MethodInvocation): Mono<Any> = Mono.create { sink ->
         val caller = call.continuation().context
         val context = (caller[ReactorContext]?.context ?: Context.empty()).putAll(sink.contextView())
-        val advice = CoroutineAdvice(annotated, call) { inside -> AdvisedCoroutine.call(inside) { call.proceedIn(it) } }
+        val advice = CoroutineAdvice(annotated, call) { innerContext -> AdvisedCoroutine.call(innerContext) { call.proceedIn(it) } }
         val job =
             CoroutineScope(caller + ReactorContext(context)).launch(start = CoroutineStart.UNDISPATCHED) {
                 runCatching { advice.run() }.fold(sink::success, sink::error)
@@ -50,29 +50,29 @@ internal object CoroutineCall {
         sink.onCancel { job.cancel() }
     }
 
-    private fun collecting(annotated: AnnotatedMethod, call: MethodInvocation): Flow<Any?> =
-        advised(annotated, call) {
+    private fun runFlowFunction(annotated: AnnotatedMethod, call: MethodInvocation): Flow<Any?> =
+        createAdvisedFlow(annotated, call) {
             call.copy().proceed() as Flow<*>? ?: error("${call.method} returned null instead of a Flow.")
         }
 
-    private fun collectingAfterSuspension(annotated: AnnotatedMethod, call: MethodInvocation): Publisher<Any> {
+    private fun runSuspendingFlowFunction(annotated: AnnotatedMethod, call: MethodInvocation): Publisher<Any> {
         val values =
-            advised(annotated, call) { inside ->
-                val flux = call.proceedIn(Continuation(call.continuation().context + inside.toElements()) {})
+            createAdvisedFlow(annotated, call) { innerContext ->
+                val flux = call.proceedIn(Continuation(call.continuation().context + innerContext.toElements()) {})
                 (flux as Publisher<*>).asFlow()
             }
         @Suppress("UNCHECKED_CAST") // a Flux never emits null
         return (values as Flow<Any>).asFlux()
     }
 
-    /** Each collection of the Flow is a separate call. */
-    private fun advised(
+    /** Returns a Flow that applies the annotations separately to each collection. */
+    private fun createAdvisedFlow(
         annotated: AnnotatedMethod,
         call: MethodInvocation,
         source: (Context) -> Flow<Any?>,
     ): Flow<Any?> = flow {
-        CoroutineAdvice(annotated, call) { inside ->
-                inside.withElements { elements -> emitAllFrom(elements) { source(inside) } }
+        CoroutineAdvice(annotated, call) { innerContext ->
+                innerContext.withElements { elements -> emitAllFrom(elements) { source(innerContext) } }
             }
             .run()
     }
@@ -99,7 +99,7 @@ internal object CoroutineCall {
             }
         }
 
-    /** An invocation can proceed only once, and only until the advice has returned. */
+    /** Clones the invocation, because an invocation can proceed only once, and only until the advice has returned. */
     private fun MethodInvocation.copy(): MethodInvocation = (this as ProxyMethodInvocation).invocableClone()
 
     private fun MethodInvocation.continuation() = arguments.last() as Continuation<*>

@@ -21,23 +21,23 @@ internal class CoroutineLease
 private constructor(
     private val pending: SubscriptionLease,
     private val lease: Lease,
-    private val wanted: LockSet,
+    private val lockSet: LockSet,
     private val context: Context,
 ) {
 
     suspend fun <T> hold(work: suspend (Context) -> T): T {
-        val inside = LeaseContext.with(context, lease)
+        val leaseContext = LeaseContext.with(context, lease)
         try {
-            return reportingLoss(lease) {
-                if (wanted.interruptsWhenLost()) {
+            return runAndReportLeaseLoss(lease) {
+                if (lockSet.interruptsWhenLost()) {
                     val scope = currentCoroutineContext().job
                     lease.onLost { scope.cancel() }
                 }
-                work(inside)
+                work(leaseContext)
             }
         } catch (cancelled: CancellationException) {
             // The transaction of a Flow may still be about to commit
-            LeaseContext.cancel(inside)
+            LeaseContext.cancel(leaseContext)
             throw cancelled
         } finally {
             withContext(NonCancellable) { pending.release().awaitSingleOrNull() }
@@ -47,11 +47,11 @@ private constructor(
     companion object {
 
         /** Acquires the locks without blocking a thread. The caller must call [hold] afterwards. */
-        suspend fun acquire(locks: DistributedLockManager, wanted: LockSet, context: Context): CoroutineLease {
+        suspend fun acquire(locks: DistributedLockManager, lockSet: LockSet, context: Context): CoroutineLease {
             currentCoroutineContext().ensureActive()
             val pending = SubscriptionLease()
             try {
-                return CoroutineLease(pending, pending.acquire(wanted, locks, context).awaitSingle(), wanted, context)
+                return CoroutineLease(pending, pending.acquire(lockSet, locks, context).awaitSingle(), lockSet, context)
             } catch (failure: Throwable) {
                 // A lease may be granted concurrently with the cancellation
                 pending.end()
@@ -60,9 +60,9 @@ private constructor(
         }
 
         /** Implements `withLock`. */
-        suspend fun <T> run(locks: DistributedLockManager, wanted: LockSet, body: suspend (Lease) -> T): T =
-            acquire(locks, wanted, reactorContext()).hold { inside ->
-                inside.withElements { elements -> withContext(elements) { body(inside.get(Lease::class.java)) } }
+        suspend fun <T> run(locks: DistributedLockManager, lockSet: LockSet, body: suspend (Lease) -> T): T =
+            acquire(locks, lockSet, reactorContext()).hold { leaseContext ->
+                leaseContext.withElements { elements -> withContext(elements) { body(leaseContext.get(Lease::class.java)) } }
             }
     }
 }
@@ -71,7 +71,7 @@ private constructor(
  * Runs the work in a new scope, which may be cancelled if the lease is lost. The caller then receives a
  * LeaseLostException instead of a cancellation.
  */
-internal suspend fun <T> reportingLoss(lease: Lease, work: suspend () -> T): T {
+internal suspend fun <T> runAndReportLeaseLoss(lease: Lease, work: suspend () -> T): T {
     val result =
         try {
             coroutineScope { work() }

@@ -25,57 +25,57 @@ internal class CoroutineOperation(
 ) {
 
     private class Attempt(val operation: OperationContext) {
-        val end = CompletableFuture<Any?>()
+        val completion = CompletableFuture<Any?>()
 
         fun abandon() {
-            end.completeExceptionally(SubscriptionOperation.cancellation(operation))
+            completion.completeExceptionally(SubscriptionOperation.cancellation(operation))
         }
     }
 
-    private val turn = SubscriptionOperation(method, call, context)
+    private val subscription = SubscriptionOperation(method, call, context)
     private val attempts = Channel<Attempt>(Channel.UNLIMITED, onUndeliveredElement = Attempt::abandon)
-    private var hasBegun = false
+    private var hasStarted = false
 
     suspend fun run(work: suspend (Context) -> Any?): Any? {
         currentCoroutineContext().ensureActive()
-        turn.result.whenComplete { _, _ -> attempts.close() }
-        turn.submit { operation -> Attempt(operation).also { if (attempts.trySend(it).isFailure) it.abandon() }.end }
+        subscription.result.whenComplete { _, _ -> attempts.close() }
+        subscription.submit { operation -> Attempt(operation).also { if (attempts.trySend(it).isFailure) it.abandon() }.completion }
         try {
             for (attempt in attempts) {
                 run(attempt, work)
             }
         } catch (cancelled: CancellationException) {
-            turn.cancel()
+            subscription.cancel()
             attempts.cancel()
             throw cancelled
         } finally {
-            if (hasBegun) {
-                withContext(NonCancellable) { turn.whenSucceededOrRolledBack().await() }
+            if (hasStarted) {
+                withContext(NonCancellable) { subscription.whenSucceededOrRolledBack().await() }
             }
         }
-        return turn.result.await() ?: method.result().skipped()
+        return subscription.result.await() ?: method.result().skipped()
     }
 
     private suspend fun run(attempt: Attempt, work: suspend (Context) -> Any?) {
-        hasBegun = true
+        hasStarted = true
         val outcome = runCatching {
             coroutineScope {
                 val scope = coroutineContext.job
                 attempt.operation.onCancel { scope.cancel() }
-                work(turn.createContext(context, attempt.operation))
+                work(subscription.createContext(context, attempt.operation))
             }
         }
         val failure = outcome.exceptionOrNull()
         when {
-            failure == null -> attempt.end.complete(outcome.getOrNull())
-            failure !is CancellationException -> attempt.end.completeExceptionally(failure)
+            failure == null -> attempt.completion.complete(outcome.getOrNull())
+            failure !is CancellationException -> attempt.completion.completeExceptionally(failure)
             attempt.operation.isCancelled -> attempt.abandon()
-            // For example, withTimeout inside the function. In a Flow, such a cancellation means that the collector
-            // needs no more values.
+            // The function cancelled itself, for example through withTimeout. Flows are excluded: there, such a
+            // cancellation means that the collector needs no more values.
             currentCoroutineContext().job.isActive && method.result() != ReturnType.FLUX ->
-                attempt.end.completeExceptionally(failure)
+                attempt.completion.completeExceptionally(failure)
             else -> {
-                turn.cancel()
+                subscription.cancel()
                 attempt.abandon()
                 throw failure
             }

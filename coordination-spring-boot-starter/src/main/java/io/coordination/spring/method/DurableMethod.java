@@ -23,7 +23,9 @@ final class DurableMethod {
     private final DurableOperation<List<@Nullable Object>, @Nullable Object> registered;
     private volatile @Nullable String beanName;
 
-    /** The receiver of the last call, used for a bean whose class is unknown at startup. */
+    /**
+     * The target object of the most recent call. It is used for the rollback if the bean's class is unknown at startup.
+     */
     private volatile RollbackMethod.@Nullable Receiver lastReceiver;
 
     /** The parts of the annotations that the journal needs. */
@@ -35,8 +37,8 @@ final class DurableMethod {
             List<DeclaredLock> locks) {}
 
     /**
-     * Only values that a rollback or a duplicate call can use are stored, so the types of other values need not be
-     * deserializable.
+     * Registers the method with the journal. Only values that a rollback or a duplicate call can use are stored, so the
+     * types of other values need not be deserializable.
      */
     DurableMethod(Declaration declared, AnnotationAttributes attributes, DurableOperations journal) {
         RollbackMethod rollback = declared.rollback();

@@ -22,7 +22,10 @@ final class DurableMethods {
         this.journal = journal;
     }
 
-    /** Returns null if the operation is not durable, or if {@code attributes} reports problems. */
+    /**
+     * Validates and registers a durable operation. Returns null if the operation is not durable, or if
+     * {@code attributes} reports problems.
+     */
     @Nullable
     DurableMethod read(
             AtomicOperation annotation,

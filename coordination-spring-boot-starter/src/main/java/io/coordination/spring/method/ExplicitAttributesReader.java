@@ -40,8 +40,8 @@ final class ExplicitAttributesReader extends ClassVisitor {
     }
 
     /**
-     * Includes the attributes declared by composed annotations. Returns an empty set if class files are unavailable, as
-     * in a native image.
+     * Returns the names of the explicitly declared attributes, including those declared by composed annotations.
+     * Returns an empty set if class files are unavailable, as in a native image.
      */
     static Set<String> of(Method method, Class<? extends Annotation> type) {
         Set<String> names = new HashSet<>();

@@ -10,8 +10,8 @@ import java.lang.reflect.Method;
 record ExpressionText(String attribute, String owner, String text, Method method) {
 
     /**
-     * Returns the exception that fails the call. Falling back to one shared value for all such calls would be slow, or
-     * would hide a mistake.
+     * Creates the exception that fails a call whose expression has an invalid value. Falling back to one shared value
+     * for all such calls would be slow, or would hide a mistake.
      */
     IllegalArgumentException invalidValue(String problem) {
         return invalidValue(problem, "It must be a value that distinguishes calls, such as an id.");

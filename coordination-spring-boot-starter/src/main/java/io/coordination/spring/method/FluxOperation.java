@@ -32,8 +32,8 @@ record FluxOperation(OperationMethod method) implements MethodCall {
         private final CompletableFuture<@Nullable Object> end = new CompletableFuture<>();
 
         /**
-         * Whether the source that completes {@link #end} has been chosen: either the method's publisher or an earlier
-         * cancellation.
+         * Whether the source that completes {@link #completion} has been chosen: either the method's publisher or an
+         * earlier cancellation.
          */
         private final AtomicBoolean hasSource = new AtomicBoolean();
 
