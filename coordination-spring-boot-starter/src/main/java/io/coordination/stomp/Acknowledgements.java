@@ -21,7 +21,7 @@ final class Acknowledgements {
 
     private static final Pattern ID = Pattern.compile("[0-9]{1,18}/([0-9]{1,18})");
 
-    /** The highest number that has been passed to the link. */
+    /** The highest acknowledged message number that has been passed to the link. */
     private long highest;
 
     /**

@@ -10,7 +10,11 @@ final class BadInputException extends Exception {
     final Cause kind;
     final String reason;
 
-    /** @param reason the reason, which may contain arbitrary text from the remote end */
+    /**
+     * Creates an exception.
+     *
+     * @param reason the reason, which may contain arbitrary text from the remote end
+     */
     BadInputException(Cause kind, String reason) {
         super(Texts.reason(reason), null, false, false);
         this.kind = kind;

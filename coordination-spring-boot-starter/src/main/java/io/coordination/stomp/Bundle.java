@@ -57,7 +57,7 @@ final class Bundle extends WireReader {
                 + (frame instanceof Message message ? message.body().length() : 0);
     }
 
-    /** The returned body is valid only until the writer is used again. */
+    /** Encodes the frames. The returned body is valid only until the writer is used again. */
     static Body write(List<Frame> frames, WireWriter writer) {
         Destination lastDestination = null;
         for (Frame frame : frames) {

@@ -297,8 +297,9 @@ final class Connection implements SocketLoop.Socket {
     }
 
     /**
-     * The TLS channel throws unchecked exceptions for some input, such as an oversized record. This also affects
-     * writes, which read during the handshake.
+     * Wraps an unchecked exception from the TLS channel, or rethrows it if TLS is not in use. The TLS channel throws
+     * unchecked exceptions for some input, such as an oversized record. This also affects writes, which read during the
+     * handshake.
      */
     private SSLException invalidTls(RuntimeException failure) {
         if (in == socket) {

@@ -7,8 +7,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Translates between link frames and STOMP frames for one end of a pipe, independently of the socket.
- * {@link DialerConversation} is the STOMP client, and {@link HubConversation} is the server.
+ * Translates between link frames and STOMP frames for one end of a {@code Pipe} (a connection between two instances),
+ * independently of the socket. {@link DialerConversation} is the STOMP client, which opens the connection, and
+ * {@link HubConversation} is the server, which accepts it.
  *
  * <p>{@code receive} and {@code toStomp} may run concurrently with each other, but each must be called by only one
  * thread at a time.
@@ -28,13 +29,19 @@ interface Conversation {
     /** Whether the remote end has announced support for {@link Bundle}. */
     boolean supportsBundles();
 
-    /** @param body the encoded bundle of the given frames */
+    /**
+     * Creates the STOMP frame that carries a bundle.
+     *
+     * @param body the encoded bundle of the given frames
+     */
     StompFrame bundle(List<Frame> frames, Body body);
 
     /** Whether the link has been accepted. After that, larger frames are allowed and their number is not limited. */
     boolean isAccepted();
 
-    /** A bundle can contain thousands of frames, so it is rejected until the link has been accepted. */
+    /**
+     * Decodes a bundle. A bundle can contain thousands of frames, so it is rejected until the link has been accepted.
+     */
     default List<Frame> unbundle(Body body) throws BadInputException {
         if (!isAccepted()) {
             throw BadInputException.malformed("A bundle must not be sent before the link is accepted.");

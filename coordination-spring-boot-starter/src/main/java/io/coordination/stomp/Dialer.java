@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Opens pipes to the hubs of other instances. */
+/** Opens outbound connections ({@link Pipe pipes}) to the {@link Hub}, the WebSocket server, of other instances. */
 final class Dialer {
 
     private static final Set<String> SCHEMES = Set.of("ws", "wss");
@@ -53,7 +53,7 @@ final class Dialer {
     void dial(URI address, Pipe.Listener listener) {
         try {
             URI target = target(address);
-            // A slow DNS server delays only this address
+            // Resolve host names on a separate thread, so that a slow DNS server delays only this address
             Executor lookupExecutor = IP_LITERAL.matcher(target.getHost()).matches() ? Runnable::run : lookups;
             lookupExecutor.execute(() -> {
                 try {

@@ -4,7 +4,7 @@ import io.coordination.channel.Body;
 import io.coordination.channel.Frame;
 import java.util.List;
 
-/** The dialer's side of a conversation, which acts as the STOMP client. */
+/** The client side of a {@link Conversation}, used by the instance that opened the connection. */
 final class DialerConversation implements Conversation {
 
     private static final String PROOF_RECEIPT = "proof";

@@ -83,7 +83,10 @@ public final class DirectLinks implements DirectTransport {
         return addresses;
     }
 
-    /** Uses only the host and port, so that a registration can neither control the request nor disable TLS. */
+    /**
+     * Returns the addresses to dial for a registered instance. Uses only the host and port of each address, so that a
+     * registration can neither control the request nor disable TLS.
+     */
     @Override
     public List<URI> toDial(List<URI> registered) {
         StompTransport currentTransport = transport;

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 
 /**
  * Maps link frames to and from STOMP frames. Messages, pings, pongs and the dialer's refusal become SEND frames from
- * the dialer and MESSAGE frames from the hub. Greetings and proofs are carried in the headers of other frames.
+ * the dialer (the STOMP client) and MESSAGE frames from the hub (the STOMP server). The greetings and authentication
+ * proofs of the handshake are carried in the headers of other frames.
  */
 final class FrameMapper {
 
@@ -40,8 +41,8 @@ final class FrameMapper {
     private FrameMapper() {}
 
     /**
-     * The command must be SEND or MESSAGE. Throws {@link IllegalArgumentException} for frames that are valid in only
-     * one direction.
+     * Converts a link frame to a STOMP frame. The command must be SEND or MESSAGE. Throws
+     * {@link IllegalArgumentException} for frames that are valid in only one direction.
      */
     static StompFrame write(StompCommand command, Frame frame) {
         if (frame instanceof Frame.Message message) {
@@ -100,7 +101,10 @@ final class FrameMapper {
                 "There is no destination \"" + destination + "\". Destinations must start with " + ROOT + ".");
     }
 
-    /** STOMP does not escape headers in CONNECT and CONNECTED frames, so names and values are URL-encoded. */
+    /**
+     * Adds the greeting as headers. STOMP does not escape headers in CONNECT and CONNECTED frames, so names and values
+     * are URL-encoded.
+     */
     static StompFrame withGreeting(StompFrame frame, Greeting greeting) {
         StompFrame result = frame;
         for (Map.Entry<String, String> field : greeting.fields().entrySet()) {

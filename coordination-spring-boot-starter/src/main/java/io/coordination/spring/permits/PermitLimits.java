@@ -37,15 +37,17 @@ public final class PermitLimits implements LockObserver, LockNameListener {
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
     private static final Destination DESTINATION = new Destination("permits");
 
-    /** Names beyond this limit are not compared. */
+    /** The maximum number of lock names that are compared. */
     private static final int MAXIMUM_NAMES = 1_000;
 
-    /** Leaves enough space for one more entry of the maximum length. */
+    /**
+     * The body size at which no further entries are added. It leaves enough space for one entry of the maximum length.
+     */
     private static final int BODY_SIZE_THRESHOLD = Body.LONGEST - 4 * Resource.LONGEST;
 
     private static final int VARIES = 0;
 
-    /** Another instance uses {@code theirs} permits for a lock name, whereas this instance uses {@code ours}. */
+    /** A lock name for which the instance {@code node} uses a different number of permits than this instance. */
     public record Disagreement(String name, int ours, String node, int theirs) {}
 
     private final Map<String, Integer> localLimits = new ConcurrentHashMap<>();
@@ -113,7 +115,10 @@ public final class PermitLimits implements LockObserver, LockNameListener {
         }
     }
 
-    /** Sends while holding the lock, so that the last message on a link has the latest limits. */
+    /**
+     * Sends the local limits. Holds the update lock while sending, so that the last message on a link has the latest
+     * limits.
+     */
     private void sendTo(String node) {
         Channel links = Objects.requireNonNull(channel);
         updateLock.lock();

@@ -19,7 +19,7 @@ import org.springframework.util.unit.DataSize;
  */
 public final class Quantities {
 
-    /** Rejects values such as 1.500, which means 1500 in many countries. */
+    /** Matches a number and its unit. Rejects values such as 1.500, which means 1500 in many countries. */
     private static final Pattern PART =
             Pattern.compile("\\G(?![1-9]\\d{0,2}\\.\\d{3}(?!\\d))(\\d+(?:\\.\\d+)?|\\.\\d+) *([a-zµ]+) *");
 
@@ -116,7 +116,7 @@ public final class Quantities {
         return null;
     }
 
-    /** Text copied from a web page may contain non-breaking spaces. */
+    /** Strips the text and replaces non-breaking spaces, which text copied from a web page may contain. */
     private static String normalized(String text) {
         return text.replaceAll("\\h", " ").strip();
     }

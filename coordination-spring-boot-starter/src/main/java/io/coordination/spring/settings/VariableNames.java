@@ -16,6 +16,8 @@ public record VariableNames(Map<String, Variable> byLetters) {
     public static final VariableNames NONE = new VariableNames(Map.of());
 
     /**
+     * An environment variable and the map entry that it defines.
+     *
      * @param name the variable name, such as {@code COORDINATION_LOCKS_NAMES_SEND_INVOICES_LEASE}
      * @param entry the key in the map, such as {@code send-invoices}
      */

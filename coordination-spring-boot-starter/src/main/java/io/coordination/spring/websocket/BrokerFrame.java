@@ -30,7 +30,7 @@ final class BrokerFrame extends WireReader {
         super(bytes);
     }
 
-    /** Throws {@link IllegalArgumentException} if the message is too long. */
+    /** Encodes a message. Throws {@link IllegalArgumentException} if the message is too long. */
     static byte[] write(byte[] payload, MessageHeaders headers) {
         WireWriter writer = new WireWriter(MAX_LENGTH);
         writer.bytes(payload);
@@ -59,7 +59,7 @@ final class BrokerFrame extends WireReader {
         }
     }
 
-    /** The result is always of type MESSAGE, regardless of the headers. */
+    /** Decodes a message. The result is always of type MESSAGE, regardless of the headers. */
     static Message<byte[]> read(byte[] bytes) throws MalformedMessageException {
         BrokerFrame reader = new BrokerFrame(bytes);
         byte[] payload = reader.bytes(MAX_LENGTH);

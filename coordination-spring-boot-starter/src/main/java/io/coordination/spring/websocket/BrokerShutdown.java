@@ -30,8 +30,8 @@ public final class BrokerShutdown {
     }
 
     /**
-     * Closes the browser sessions, which Spring would do only after the links have closed. Then waits for the tasks
-     * that closing them has submitted to thread pools, such as {@code @Async} disconnect listeners.
+     * Closes the browser sessions, which Spring would do only after the links have closed. Then waits for the
+     * asynchronous tasks that this triggers, such as {@code @Async} disconnect listeners.
      */
     public void closeSessions() {
         Map<String, Integer> baseline = unfinishedTasks();
@@ -48,7 +48,10 @@ public final class BrokerShutdown {
         }
     }
 
-    /** Waits until the links have sent the queued frames. A closing link sends only as many as fit into its window. */
+    /**
+     * Waits until the links have sent the queued frames. A closing link sends only the frames that fit into its flow
+     * control window.
+     */
     public void flush(Channel channel) {
         if (!Polling.until(
                 deadline(),

@@ -53,7 +53,11 @@ final class DuplicateWarnings {
         return MessageBuilder.createMessage(frame.getPayload(), headers.getMessageHeaders());
     }
 
-    /** @param sender the sending process, or null for this instance */
+    /**
+     * Logs a warning if another instance has already sent a frame for the same listener, message and destination.
+     *
+     * @param sender the sending process, or null for this instance
+     */
     void check(MessageHeaders headers, @Nullable ProcessId sender) {
         if (headers.get(LISTENER) instanceof String listener
                 && headers.get(MESSAGE) instanceof String message

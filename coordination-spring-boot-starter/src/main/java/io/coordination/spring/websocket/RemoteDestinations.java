@@ -48,7 +48,7 @@ final class RemoteDestinations {
         try {
             return matcher.match(pattern, destination);
         } catch (IllegalArgumentException invalidPattern) {
-            // The pattern comes from a browser, and must not block frames for other browsers
+            // The pattern comes from a browser, so an invalid pattern must not block frames for other browsers
             return false;
         }
     }

@@ -15,9 +15,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Replicates this process's set of facts to every other process, over a channel that may lose messages. Changes are
- * sent in numbered batches, and a receiver that misses a batch requests all facts again. Performs no I/O itself and is
- * not thread-safe.
+ * Replicates this process's set of facts to every other process, over a channel that may lose messages. A fact is a
+ * short list of strings, called its words, that describes a destination, a session or a subscription. Changes are sent
+ * in numbered batches, and a receiver that misses a batch requests all facts again. Performs no I/O itself and is not
+ * thread-safe.
  */
 final class ReplicatedSet {
     /** The maximum total number of characters in the words of a fact. */
@@ -36,7 +37,7 @@ final class ReplicatedSet {
     private static final long RESYNC_REQUEST = -1;
 
     interface Callbacks {
-        /** Returns false if the channel currently has no capacity. */
+        /** Sends a batch or a resync request. Returns false if the channel currently has no capacity. */
         boolean send(ProcessId to, Body body);
 
         void added(ProcessId owner, List<String> fact);
@@ -99,7 +100,10 @@ final class ReplicatedSet {
         }
     }
 
-    /** A change and its inverse cancel out, which bounds the backlog for a slow process. */
+    /**
+     * Queues a change of the fact for every replica. A change and its inverse cancel out, which bounds the backlog for
+     * a slow process.
+     */
     private void toggle(List<String> fact) {
         for (Replica replica : replicas.values()) {
             if (!replica.unsent.remove(fact)) {

@@ -74,7 +74,10 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
         subscriptionWait.begin();
     }
 
-    /** Blocks in the same way as a sender after {@link #expectSubscriptions}. Logs a warning on timeout. */
+    /**
+     * Blocks until the subscriptions of the other instances are known, or until the timeout started by
+     * {@link #expectSubscriptions} expires. Logs a warning on timeout.
+     */
     public void awaitSubscriptions() {
         subscriptionWait.await();
     }
@@ -131,7 +134,10 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
         }
     }
 
-    /** A broker without prefixes may also ignore user destinations. Spring keeps that rule private, so the receiving broker applies it. */
+    /**
+     * Returns whether the destination matches the broker's prefixes. A broker without prefixes may also ignore user
+     * destinations. Spring does not expose that rule, so it is left to the receiving broker.
+     */
     private boolean isForBroker(String destination) {
         Collection<String> prefixes = broker.getDestinationPrefixes();
         return prefixes.isEmpty() || prefixes.stream().anyMatch(destination::startsWith);

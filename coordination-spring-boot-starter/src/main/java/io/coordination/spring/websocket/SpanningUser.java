@@ -19,9 +19,11 @@ final class SpanningUser implements SimpUser {
     private final Map<String, SimpSession> sessions = new HashMap<>();
 
     /**
+     * Creates a snapshot.
+     *
      * @param local the local user, or null if the user has no session on this instance
-     * @param facts the facts from other instances. Each contains a user and a session, optionally followed by the id
-     *     and destination of a subscription
+     * @param facts the {@link ReplicatedSet} entries from other instances. Each contains a user name and a session id,
+     *     optionally followed by the id and destination of a subscription
      */
     SpanningUser(String name, @Nullable SimpUser local, Stream<List<String>> facts) {
         this.name = name;

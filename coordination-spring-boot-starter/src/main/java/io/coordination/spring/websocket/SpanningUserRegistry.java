@@ -69,8 +69,8 @@ public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplic
     }
 
     /**
-     * Returns the facts from which other instances build a {@link SpanningUser}, or an empty set if the session has
-     * ended.
+     * Returns the facts ({@link ReplicatedSet} entries) from which other instances build a {@link SpanningUser}, or an
+     * empty set if the session has ended.
      */
     Set<List<String>> factsOf(String name, String id) {
         SimpUser user = local.getUser(name);

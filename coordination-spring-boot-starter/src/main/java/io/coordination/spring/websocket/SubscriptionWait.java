@@ -19,7 +19,10 @@ import org.slf4j.Logger;
 final class SubscriptionWait {
     private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
 
-    /** Every instance that announces its receivers announces this destination. Version 0.2 announces none. */
+    /**
+     * A destination that every instance announces if it announces its receivers at all. Release 0.2 announces no
+     * receivers.
+     */
     private static final Destination MESSAGES = new Destination("messages");
 
     private final Channel channel;
@@ -39,7 +42,10 @@ final class SubscriptionWait {
         isWaiting.set(true);
     }
 
-    /** Does not block if {@link #begin} has not been called yet, or if the wait has already ended for any thread. */
+    /**
+     * Waits for the subscriptions. Does not block if {@link #begin} has not been called yet, or if the wait has already
+     * ended for any thread.
+     */
     void await() {
         if (!isWaiting.get()) {
             return;
@@ -62,7 +68,7 @@ final class SubscriptionWait {
     }
 
     private boolean isComplete() {
-        // Read this first, so that a link that opens in between is included in the members
+        // Read this flag before the members, so that they include a link that opens between the two reads
         boolean expectsLinks = channel instanceof PeerChannel links && links.expectsLinks();
         List<Member> members = channel.members();
         if (!expectsLinks) {

@@ -22,16 +22,17 @@ import java.util.concurrent.atomic.LongAdder;
 import org.springframework.util.PathMatcher;
 
 /**
- * Announces the local destinations and users to other instances, and receives those of the other instances. A fact with
- * a single word is a destination.
+ * Announces the local destinations and users to other instances, and receives those of the other instances. Both are
+ * stored as facts of a {@link ReplicatedSet}: a fact with a single element is a destination, and a longer fact
+ * describes a user session.
  */
 final class Subscriptions implements ReplicatedSet.Callbacks {
     static final Destination DESTINATION = new Destination("browser-subscriptions");
     private static final long HEARTBEAT_INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
 
     /**
-     * The first batch is lost if a better link replaces the initial one. This timeout detects the loss earlier than the
-     * next heartbeat.
+     * The time after which the first batch is requested again. That batch is lost if a better link replaces the initial
+     * link, and this timeout detects the loss earlier than the next heartbeat.
      */
     private static final long FIRST_BATCH_TIMEOUT = Duration.ofMillis(500).toNanos();
 
@@ -55,7 +56,7 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
         this.remote = new RemoteDestinations(matcher);
     }
 
-    /** Runs until the scheduler is closed. */
+    /** Starts the exchange of subscriptions, which runs until the scheduler is closed. */
     void start(TimeSource time, Scheduler scheduler) {
         users.onChange = (user, session) -> change(() -> update(user, session));
         // A dropped batch is requested again
@@ -90,8 +91,8 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
     }
 
     /**
-     * A subscription id may have two destinations: a user destination and Spring's translation of it. Which one the
-     * broker keeps depends on its prefixes and on thread timing, so both are announced.
+     * Records a subscription. A subscription id may have two destinations: a user destination and Spring's translation
+     * of it. Which one the broker keeps depends on its prefixes and on thread timing, so both are announced.
      */
     void subscribed(String session, String id, String destination) {
         change(() -> {
