@@ -20,8 +20,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process's part in the causal broadcast protocol. A pure state machine: each step receives the current time, and
- * sends its effects to an {@link BroadcastEffects}. Not thread-safe.
+ * The causal broadcast protocol as run by a single process. A pure state machine: each step receives the current time,
+ * and sends its effects to {@link BroadcastEffects}. Not thread-safe.
  *
  * <p>Each process retains all messages until every process has handled them, so it can retransmit a message after the
  * sender has died.
@@ -95,8 +95,8 @@ final class Broadcast {
     // ---- publishing
 
     /**
-     * Returns whether this process may publish. It may not while it lacks messages that are contained in the state it
-     * took over: other processes may lack them too, and would receive its later messages without them.
+     * Returns whether this process may publish. It may not while its restored state includes messages that it has not
+     * received: other processes may lack those messages too, and would receive its later messages without them.
      */
     boolean mayPublish() {
         return joinProtocol.isJoined() && processes.ahead().isEmpty();
@@ -286,8 +286,8 @@ final class Broadcast {
         if (remote.isJoined()) {
             awaited.onDigest(from, digest);
         } else if (remote.phase == Phase.RESYNCING) {
-            // The donor of the remote process may have no link to this process. Without this wait, the remote process
-            // could lack messages again after each cut
+            // The process that supplies the remote process with a cut may have no link to this process. Without this
+            // wait, the remote process could lack messages again after each cut
             awaited.add(from.nodeId(), now);
         }
         remote.departed.removeIf(process -> !remote.waitsFor(process));
@@ -304,7 +304,7 @@ final class Broadcast {
         }
     }
 
-    /** Processes another process's report that a sender has published messages. */
+    /** Handles another process's report that a sender has published messages. */
     private void applyProgress(RemoteProcess from, Progress progress, long now) {
         ProcessId sender = progress.process();
         if (sender.equals(processes.self)) {
@@ -351,7 +351,7 @@ final class Broadcast {
         }
     }
 
-    // ---- time
+    // ---- timers
 
     /**
      * Runs the timers that are due.
