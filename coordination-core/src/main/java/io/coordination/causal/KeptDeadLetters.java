@@ -55,7 +55,7 @@ public final class KeptDeadLetters {
         this.capacity = capacity;
     }
 
-    /** Includes the given stored letters in the list, and makes them available for redelivery. */
+    /** Includes the given stored letters in {@link #letters}, and makes them available for redelivery. */
     public void include(Stored source) {
         stored = source;
     }

@@ -19,7 +19,10 @@ final class KnownProcesses {
     /** The number of departed processes that are remembered in order to recognize their late messages. */
     private static final int MAX_DEPARTED = 4_096;
 
-    /** The maximum total size of all names in bytes, so that a digest with all of them fits into one message. */
+    /**
+     * The maximum total size of all names in bytes, so that a digest (a process's progress report) with all of them
+     * fits into one message.
+     */
     private static final int MAX_NAME_BYTES = 24 << 10;
 
     final ProcessId self;
@@ -186,7 +189,7 @@ final class KnownProcesses {
 
     /**
      * Returns, for each sender, the last message that a process joining now does not need. The result is causally
-     * closed: it includes every message that happened before those messages.
+     * closed: it covers every causal predecessor of those messages.
      */
     Map<ProcessId, Long> startingPoint() {
         boolean isAllRetained = logs.values().stream().allMatch(log -> log.discarded() == log.forgotten());
@@ -197,8 +200,8 @@ final class KnownProcesses {
     }
 
     /**
-     * Records that this process has skipped messages. Processes that join later do not receive the messages that
-     * happened before them either.
+     * Records that this process has skipped messages. Processes that join later also skip the causal predecessors of
+     * those messages.
      */
     void recordSkip() {
         deliveredAtLastSkip.putAll(numbers(SenderLog::delivered));
@@ -224,7 +227,10 @@ final class KnownProcesses {
         });
     }
 
-    /** Returns the last messages that are included in subscriber state but have not been delivered yet. */
+    /**
+     * Returns, for each sender, the last message that is included in restored subscriber state but has not been
+     * delivered yet.
+     */
     Map<ProcessId, Long> ahead() {
         if (!ahead.isEmpty()) {
             ahead.entrySet().removeIf(entry -> {
@@ -235,7 +241,10 @@ final class KnownProcesses {
         return ahead;
     }
 
-    /** Returns the last messages known to subscribers, either through delivery or through restored state. */
+    /**
+     * Returns, for each sender, the last message known to subscribers, either through delivery or through restored
+     * state.
+     */
     Map<ProcessId, Long> reached() {
         Map<ProcessId, Long> reached = numbers(SenderLog::delivered);
         ahead().forEach((sender, last) -> reached.merge(sender, last, Math::max));

@@ -21,8 +21,8 @@ final class MembershipTracker {
     private long nextCheckAt = Alarm.NEVER;
 
     /**
-     * The time since which the same message has blocked the window. A process that was idle before that time is not
-     * considered behind.
+     * The time since which the same message has blocked the publish window. A process that was idle before that time is
+     * not considered behind.
      */
     private long fullSince = Alarm.NEVER;
 
@@ -83,10 +83,10 @@ final class MembershipTracker {
     }
 
     /**
-     * Returns whether progress may now be possible, because a process is no longer waited for or missing messages were
-     * skipped.
+     * Evicts unresponsive processes and checks for departed senders, if a check is due. Returns whether progress may
+     * now be possible, because a process is no longer waited for or missing messages were skipped.
      *
-     * @param isFull whether the window has no capacity for a pending message
+     * @param isFull whether the publish window has no capacity for a pending message
      */
     boolean tick(boolean isFull, long now) {
         if (nextCheckAt > now) {
@@ -146,7 +146,10 @@ final class MembershipTracker {
                 : null;
     }
 
-    /** Returns whether the sender has departed. */
+    /**
+     * Marks the sender as departed if it is gone and all its messages have been handled. Returns whether it has
+     * departed.
+     */
     private boolean checkDeparture(SenderLog log, long now) {
         if (log == processes.ownLog || !isGone(log.sender)) {
             log.goneSince = Alarm.NEVER;

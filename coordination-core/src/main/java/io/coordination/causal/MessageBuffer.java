@@ -37,7 +37,7 @@ final class MessageBuffer {
         size++;
     }
 
-    /** Returns the removed message. */
+    /** Removes and returns the message with the given number, or returns null if there is none. */
     @Nullable
     Published remove(long number) {
         Published message = get(number);

@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
-/** Logs each decision at DEBUG, and problems at higher levels. */
+/** Logs routine messaging events at DEBUG, and problems at higher levels. */
 final class MessageLog implements MessageObserver {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
@@ -108,8 +108,7 @@ final class MessageLog implements MessageObserver {
 
     @Override
     public void leftEarly() {
-        log.warn("This instance is shutting down before other instances have confirmed its last messages."
-                + " They may miss some.");
+        log.warn("This instance is shutting down before other instances have confirmed its last messages." + " Those instances may miss some of the messages.");
     }
 
     @Override

@@ -11,43 +11,51 @@ import java.time.Duration;
  */
 public interface MessageObserver {
 
-    /** This process has published a message with a payload of the given size. */
+    /** Called when this process has published a message with a payload of the given size. */
     default void published(String topic, MessageId id, int bytes) {}
 
-    /** This process has refused to publish a message. */
+    /** Called when this process has refused to publish a message. */
     default void refused(String topic, MessageRefusedException.Reason reason) {}
 
-    /** A message arrived too early, and is held back until another message arrives. */
+    /**
+     * Called when a message has arrived before a causal predecessor, and is held back until that predecessor arrives.
+     */
     default void heldBack(MessageId id, MessageId waitsFor) {}
 
-    /** A subscriber has handled a message. */
+    /** Called when a subscriber has handled a message. */
     default void handled(String subscriber, MessageId id, Duration duration) {}
 
-    /** A handler has failed. Attempts are numbered from 1, and the handler is called again if any attempts remain. */
+    /**
+     * Called when a handler has failed. Attempts are numbered from 1, and the handler is called again if any attempts
+     * remain.
+     */
     default void failed(String subscriber, MessageId id, int attempt, Duration duration, Throwable cause) {}
 
-    /** A subscriber has given up on a message. */
+    /** Called when a subscriber has given up on a message, which has become a dead letter. */
     default void deadLetter(DeadLetter letter) {}
 
-    /** {@link DeadLetters#take} has failed, and the message is lost. */
+    /** Called when {@link DeadLetters#take} has failed to accept a dead letter. The message is lost. */
     default void deadLetterNotTaken(DeadLetter letter, Throwable failure) {}
 
-    /** A message from another process was dropped. */
+    /** Called when a message from another process has been dropped. */
     default void dropped(DropReason reason) {}
 
-    /** A missing message was received after being requested. */
+    /** Called when a missing message has been received after a retransmission request. */
     default void repaired(MessageId id) {}
 
-    /** Subscribers of this process will not receive messages that other processes received. */
+    /**
+     * Called when messages that other processes received are skipped. The subscribers of this process will not receive
+     * them.
+     */
     default void skipped(MessagesSkipped skipped) {}
 
-    /** This process no longer waits for another process. */
+    /** Called when this process stops waiting for another process. */
     default void left(MemberLeft left) {}
 
-    /** This process has joined or rejoined. */
+    /** Called when this process has joined or rejoined. */
     default void joined() {}
 
-    /** This process is closing before the other processes have confirmed receipt of all its messages. */
+    /** Called when this process closes before the other processes have confirmed receipt of all its messages. */
     default void leftEarly() {}
 
     enum DropReason {

@@ -38,8 +38,8 @@ record MessageReceiver(BiConsumer<ProcessId, List<SyncMessage>> receiver) implem
     }
 
     /**
-     * A message retains the whole array in which it arrived, so it is copied unless the messages in that array fill
-     * most of it.
+     * Copies the body unless the received messages fill most of its backing array, because a retained message keeps
+     * that whole array in memory.
      */
     private static Body compactIfNeeded(Body body, int totalBytes) {
         return 4L * totalBytes >= 3L * body.array().length ? body : Body.of(body.bytes());

@@ -97,8 +97,8 @@ record MessageTransmitter(KnownProcesses processes, BroadcastEffects effects) {
     }
 
     /**
-     * Relays a message to the processes that have no link to its sender, if this is the first process by name that can
-     * do so.
+     * Relays a message to the processes that have no link to its sender, unless a process that sorts before this one by
+     * id can relay it.
      */
     void relay(Published message) {
         ProcessId sender = message.id().sender();

@@ -38,8 +38,8 @@ public interface Outbox {
     void remove(Collection<String> keys);
 
     /**
-     * {@return the processes that have messages in the outbox, each with the time of its oldest message} The times of a
-     * process are increasing.
+     * {@return the processes that have messages in the outbox, each with the timestamp of its oldest message} The
+     * timestamps of a process's messages increase in write order.
      */
     Map<ProcessId, Long> owners();
 

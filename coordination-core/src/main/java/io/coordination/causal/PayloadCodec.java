@@ -38,17 +38,20 @@ public interface PayloadCodec {
     }
 
     /**
-     * Distinguishes two kinds of payload in one topic. A subscriber does not receive payloads of another subscriber's
-     * kind.
+     * Distinguishes two payload types that are used in the same topic, so that a subscriber does not receive payloads
+     * of another subscriber's type.
      *
-     * @return a fast test for payloads that are of the other type and not of the declared type, or null if there is no
-     *     such test
+     * @return a fast predicate that matches payloads of the other type but not of the declared type, or null if there
+     *     is no such predicate
      */
     default @Nullable Predicate<Body> otherKind(Type declared, Type other) {
         return null;
     }
 
-    /** {@return a test for payloads that are not of the declared type, but of another type used in the same topic} */
+    /**
+     * {@return a predicate that matches payloads that are not of the declared type, but of another type used in the
+     * same topic}
+     */
     default Predicate<Body> otherKinds(Type declared, List<Type> topicTypes) {
         List<Type> rawTypes = List.of(Body.class, Envelope.class);
         return topicTypes.stream()

@@ -22,7 +22,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Drives a {@link Broadcast} by running its steps one at a time. An {@link EffectRunner} carries out their effects. */
+/**
+ * Drives a {@link Broadcast} by running its steps (state changes under one lock) one at a time. An {@link EffectRunner}
+ * carries out their effects.
+ */
 final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     /** The shutdown timeout for messages that need no confirmation, such as the last report of a connection. */
@@ -245,7 +248,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private void onMemberChanged(MemberChange change) {
         ProcessId unlinked = change.unlinked();
         ProcessId linked = change.linked();
-        // The stop notice or goodbye of the process may be lost, and releases 0.1 and 0.2 send no notice
+        // The process's stop notice or leave announcement may be lost, and releases 0.1 and 0.2 send no stop notice
         ProcessId stopped = change.stopped();
         stepper.act(now -> {
             if (isStarted && unlinked != null) {

@@ -34,7 +34,8 @@ record PendingMessage(
     }
 
     /**
-     * Returns the failure for the stage if this process does not publish the message. A durable message is not lost.
+     * Returns the exception with which the stage fails if this process does not publish the message. For a durable
+     * message, the exception explains that the message is not lost.
      */
     Throwable notPublished(Throwable failure) {
         MessageId id = row == null ? null : row.id();

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * This process's messages that are waiting for capacity, in order, and those that other processes have not yet
- * confirmed. Call only within a step; the synchronizer completes the returned publications after the step.
+ * confirmed. Call only while holding the synchronizer's lock; the synchronizer completes the returned publications
+ * after releasing it.
  *
  * <p>A handler never waits here, because capacity may not become available until handlers finish.
  */
@@ -124,7 +125,10 @@ final class Publications {
         return unconfirmed.computeIfAbsent(guarantee, ignored -> new ArrayDeque<>());
     }
 
-    /** Returns the publications that are confirmed now that the guarantee is satisfied up to the given number. */
+    /**
+     * Removes and returns the publications that are confirmed now that the guarantee is satisfied up to the given
+     * number.
+     */
     List<Publication> confirmed(Guarantee guarantee, long number) {
         Deque<Publication> pending = unconfirmed(guarantee);
         if (pending.isEmpty() || pending.element().id().number() > number) {
@@ -137,7 +141,7 @@ final class Publications {
         return confirmed;
     }
 
-    /** Returns the publications that were not confirmed in time, or all of them for {@link Alarm#NEVER}. */
+    /** Removes and returns the publications that were not confirmed in time, or all of them for {@link Alarm#NEVER}. */
     List<Publication> expired(long now) {
         if (confirmBy > now) {
             return List.of();

@@ -7,7 +7,8 @@ import java.util.Objects;
  * Options for publishing a message.
  *
  * @param guarantee the guarantee that holds when publishing completes
- * @param waitAtMost how long the caller waits if other instances are behind; zero to be refused immediately
+ * @param waitAtMost how long the caller waits if other instances are behind; with zero, the message is refused
+ *     immediately in that case
  * @param confirmWithin how long other instances may take to confirm the guarantee; the message is still sent after
  *     that. If zero, an instance that is shutting down waits only 250 ms for delivery
  */

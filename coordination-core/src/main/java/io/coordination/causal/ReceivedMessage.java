@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clock the vector clock, which counts this message and all messages known to its publisher, per process.
  *     Messages from before this process joined may be missing. If this process has skipped messages from the publisher,
- *     the clock also counts the messages that those may have depended on
+ *     the clock also counts the messages that the skipped messages may have depended on
  * @param attempt 1 for the first call of the handler, incremented after each failure
  * @param toPrevious {@link ClockOrder#AFTER} if this message happened after the subscriber's previous message,
  *     {@link ClockOrder#CONCURRENT} if not, or null for the first message

@@ -25,9 +25,12 @@ public sealed interface Reception<M> {
     enum Why {
         /** Too many messages are held back. */
         NO_ROOM,
-        /** The sender is unknown or has left, or the stamp names a member that was never known. */
+        /** The sender is unknown or has left, or the message's vector clock names a member that was never known. */
         UNKNOWN_MEMBER,
-        /** The stamp does not count the message itself, or counts messages that this member has not sent. */
+        /**
+         * The message's vector clock does not count the message itself, or counts messages that this member has not
+         * sent.
+         */
         IMPOSSIBLE
     }
 }

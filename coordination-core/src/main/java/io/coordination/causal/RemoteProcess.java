@@ -14,10 +14,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Another process that is or was recently linked to this one, and the contents of its last digest. */
+/**
+ * Another process that is or was recently linked to this one, and the contents of its last digest (its periodic
+ * progress report).
+ */
 final class RemoteProcess {
 
-    /** A process with pending work sends two to four digests within this time. */
+    /**
+     * The time without a digest after which a process counts as stalled, in nanoseconds. A process with pending work
+     * sends two to four digests within this time.
+     */
     static final long STALL_TIMEOUT = 1_000_000_000;
 
     final ProcessId process;
@@ -74,7 +80,7 @@ final class RemoteProcess {
     private final Progress noProgress;
     private Map<ProcessId, Progress> progress = Map.of();
 
-    /** The cut that was sent to the process, until it reports that it has joined. */
+    /** The starting position that was sent to the process. Kept until the process reports that it has joined. */
     private @Nullable Map<ProcessId, Progress> startingPoint;
 
     RemoteProcess(ProcessId process, long now) {

@@ -10,7 +10,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Transfers subscriber state to joining processes, and restores it there. Call only within a step. */
+/**
+ * Transfers subscriber state to joining processes, and restores it there. Call only while holding the synchronizer's
+ * lock.
+ */
 record StateTransfers(ProcessId self, PayloadSerializer payloads) {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");

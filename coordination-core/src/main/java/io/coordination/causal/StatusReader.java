@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Collects the {@link MessagesStatus} of this process. Call only within a step, while holding the synchronizer's lock.
- */
+/** Collects the {@link MessagesStatus} of this process. Call only while holding the synchronizer's lock. */
 record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
 
     MessagesStatus read(boolean isStarted, long now) {

@@ -45,8 +45,8 @@ sealed interface StopNotice {
     }
 
     /**
-     * Follows a digest whose {@code handledAround} is held back by a stopped process. It confirms messages, but does
-     * not allow the receiver to discard them.
+     * Follows a digest in which a stopped process keeps the reported minimum of handled messages from advancing. It
+     * confirms messages, but does not allow the receiver to discard them.
      *
      * @param to the incarnation of the receiver
      * @param number the number up to which the sender, and the running processes that it reports for, have handled the
