@@ -9,9 +9,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses STOMP frames from byte chunks of any size and passes them to a conversation. It buffers no more than
- * {@link Limits} allows and examines each byte once. After invalid input it stops reading, unless the only problem was
- * an unknown destination.
+ * Parses STOMP frames from byte chunks of any size and passes them to a {@link Conversation}, which handles the STOMP
+ * protocol for one connection. It buffers no more than {@link Limits} allows and examines each byte once. After invalid
+ * input it stops reading, unless the only problem was an unknown destination.
  *
  * <p>Not thread-safe: use from one thread at a time.
  */
@@ -34,7 +34,7 @@ final class FrameReader {
     private boolean isAccepted;
     private boolean isStopped;
 
-    /** Buffers the head of a frame, and the body if its length is unknown. */
+    /** Buffers the head (command and headers) of a frame, and the body if its length is unknown. */
     private byte[] buffer = new byte[INITIAL_BUFFER_SIZE];
 
     private int size;

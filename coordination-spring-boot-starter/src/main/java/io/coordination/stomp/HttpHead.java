@@ -43,7 +43,10 @@ record HttpHead(String firstLine, List<String> headers) {
                 .toList();
     }
 
-    /** Reads one head from byte chunks of any size. Until the head is complete, it stores only the raw bytes. */
+    /**
+     * Reads the first line and headers of one message from byte chunks of any size. Until they are complete, it stores
+     * only the raw bytes.
+     */
     static final class Reader {
 
         /** The lines read so far, each terminated by a bare line feed. */

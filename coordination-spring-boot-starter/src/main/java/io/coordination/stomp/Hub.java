@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens on a port and opens a pipe for each connection that requests a WebSocket upgrade. */
+/**
+ * The server side of the transport. It listens on a port and opens a {@link StompPipe}, which is a two-way stream of
+ * frames, for each connection that requests a WebSocket upgrade.
+ */
 final class Hub {
 
     static final String PATH = "/coordination";
@@ -182,7 +185,7 @@ final class Hub {
                 refuse("503 Service Unavailable");
             } else {
                 respond(HttpUpgrade.response(request));
-                // A pipe opened now would never be notified that this write failed
+                // If the write failed, a pipe opened now would never be notified of the failure
                 if (!connection.isClosed()) {
                     pipes.open(new StompPipe(connection, false, new HubConversation(), acceptor.accept(), loop), rest);
                 }

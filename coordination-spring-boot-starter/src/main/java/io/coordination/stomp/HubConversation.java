@@ -14,7 +14,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The hub's side of a conversation. It acts as the STOMP server, for instances and for any other client. */
+/**
+ * Handles the STOMP protocol on the accepting side of a connection (the {@link Hub}). It acts as the STOMP server, for
+ * instances and for any other client.
+ */
 final class HubConversation implements Conversation {
 
     private static final Pattern HEART_BEAT = Pattern.compile("[0-9]{1,9},[0-9]{1,9}");
@@ -22,7 +25,7 @@ final class HubConversation implements Conversation {
     /** @param lastDataNumber the number of the last data message sent to this subscription, or 0 */
     private record Subscription(String id, AtomicLong lastDataNumber) {}
 
-    /** Keyed by destination. */
+    /** The subscriptions, keyed by destination. */
     private final Map<String, Subscription> subscriptions = new ConcurrentHashMap<>();
 
     private final Acknowledgements acknowledgements = new Acknowledgements();
@@ -50,7 +53,8 @@ final class HubConversation implements Conversation {
                 subscribe(requireConnected(frame));
                 sendReceipt(frame, listener);
                 if (frame.name("destination").equals(Bundle.DESTINATION)) {
-                    // Signals to the client that this hub supports bundles
+                    // An empty bundle signals to the client that this server supports bundles (several frames in one
+                    // STOMP frame)
                     listener.reply(bundle(List.of(), StompFrame.EMPTY));
                 }
             }
@@ -93,7 +97,7 @@ final class HubConversation implements Conversation {
         }
     }
 
-    /** Returns the interval at which the hub sends heartbeats to this client, or zero for none. */
+    /** Returns the interval at which this server sends heartbeats to this client, or zero for none. */
     static Duration heartBeat(StompFrame connect) throws BadInputException {
         String value = connect.header("heart-beat").orElse("0,0");
         if (!HEART_BEAT.matcher(value).matches()) {

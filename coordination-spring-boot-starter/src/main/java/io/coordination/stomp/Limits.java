@@ -4,15 +4,19 @@ import io.coordination.channel.Body;
 import java.time.Duration;
 
 /**
- * All limits of this package. {@code docs/wire.md} lists them and describes what happens when they are exceeded. It
- * also totals the memory used by unauthenticated connections, and {@code MemoryBoundTests} verifies that total.
+ * The size limits and timeouts of the STOMP transport. {@code docs/wire.md} lists them and describes what happens when
+ * they are exceeded. It also totals the memory used by unauthenticated connections, and {@code MemoryBoundTests}
+ * verifies that total.
  */
 final class Limits {
 
     static final int BYTES_BEFORE_ACCEPTANCE = 8 * 1024;
     static final int FRAMES_BEFORE_ACCEPTANCE = 8;
 
-    /** Includes pings, heartbeats and WebSocket framing. */
+    /**
+     * The maximum number of bytes received before the link is accepted, including pings, heartbeats and WebSocket
+     * framing.
+     */
     static final int TOTAL_BYTES_BEFORE_ACCEPTANCE = FRAMES_BEFORE_ACCEPTANCE * BYTES_BEFORE_ACCEPTANCE;
 
     static final int HEAD_BYTES = 8 * 1024;
@@ -29,21 +33,25 @@ final class Limits {
     static final int NAME_CHARACTERS = 128;
     static final int PENDING_REPLIES = 256;
 
-    /** A hub with this many accepted links rejects new requests. Handshakes in progress may still result in a link. */
+    /**
+     * The maximum number of accepted links. At this limit, the server rejects new requests, although handshakes in
+     * progress may still result in a link.
+     */
     static final int LINKS = 128;
 
-    /** The maximum number of incoming and dialed connections whose links are not yet accepted. */
+    /** The maximum number of incoming and outgoing connections whose links are not yet accepted. */
     static final int PENDING_CONNECTIONS = 64;
 
     /** The maximum total number of bytes received by all unfinished TLS handshakes. */
     static final int TLS_HANDSHAKE_BYTES = 256 * 1024;
 
-    /** The number of connections that the operating system queues until the hub accepts them. */
+    /** The number of connections that the operating system queues until the server accepts them. */
     static final int BACKLOG = 512;
 
     /**
      * An incoming connection does not evict a connection younger than this. A full backlog of idle clients therefore
-     * delays an instance by {@code GRACE * BACKLOG / PENDING_CONNECTIONS}, which must stay well below {@link #CONNECT_TIMEOUT}.
+     * delays an instance by {@code EVICTION_GRACE_PERIOD * BACKLOG / MAX_PENDING_CONNECTIONS}, which must stay well
+     * below {@link #CONNECT_TIMEOUT}.
      */
     static final Duration GRACE = Duration.ofMillis(250);
 

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Selects the addresses to register and to dial. Host names are avoided, because other machines may be unable to
- * resolve them.
+ * Selects the addresses that this instance registers and the addresses that it connects to. Host names are avoided,
+ * because other machines may be unable to resolve them.
  *
  * @param hosts this machine's non-loopback addresses in URI host form, IPv4 first
  */
@@ -62,8 +62,9 @@ record MachineAddresses(List<String> hosts) {
     }
 
     /**
-     * Omits addresses that this machine also has, such as that of a Docker bridge. If none remain, both instances run
-     * on this machine.
+     * Returns the registered addresses of another instance that are worth connecting to. Omits addresses that this
+     * machine also has, such as that of a Docker bridge. If none remain, both instances run on this machine, and the
+     * loopback address is returned.
      */
     List<URI> toDial(List<URI> registered) {
         if (registered.size() <= 1) {

@@ -22,9 +22,9 @@ final class MessagePacker {
     }
 
     /**
-     * Returns messages whose bytes are valid until the next call.
+     * Packs the frames into messages, whose bytes are valid until the next call.
      *
-     * @throws IllegalArgumentException for a frame that this end never sends
+     * @throws IllegalArgumentException if this side of the connection never sends such a frame
      */
     List<Packed> pack(List<Frame> frames, boolean asText) {
         List<Packed> messages = new ArrayList<>(1);

@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Tracks the pipes of a dialer or hub until their listeners have been notified of the close.
+ * Tracks the open pipes (WebSocket connections that carry frames) of a {@link Dialer} or {@link Hub} until their
+ * listeners have been notified of the close.
  *
  * <p>Thread-safe.
  */
@@ -19,12 +20,16 @@ final class OpenPipes {
     private final Set<StompPipe> pipes = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    /** Whether a hub must currently reject new pipes. */
+    /** Whether the maximum number of accepted links has been reached, so that new connections must be rejected. */
     boolean isFull() {
         return pipes.stream().filter(pipe -> pipe.conversation.isAccepted()).count() >= Limits.LINKS;
     }
 
-    /** @param initialBytes bytes that have already been received */
+    /**
+     * Registers and opens a pipe.
+     *
+     * @param initialBytes bytes that have already been received
+     */
     void open(StompPipe pipe, ByteBuffer initialBytes) {
         pipes.add(pipe);
         if (closed) {
@@ -34,7 +39,7 @@ final class OpenPipes {
         pipe.open(initialBytes);
     }
 
-    /** Closes all pipes, waits briefly for the responses, and then aborts the remaining pipes. */
+    /** Closes all pipes, waits briefly for the remote ends to confirm, and then aborts the remaining pipes. */
     void close() {
         closed = true;
         List<StompPipe> open = List.copyOf(pipes);

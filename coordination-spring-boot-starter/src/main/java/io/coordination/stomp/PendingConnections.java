@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Tracks a transport's incoming and dialed connections whose links are not yet accepted. Both their number and their
+ * Tracks a transport's incoming and outgoing connections whose links are not yet accepted. Both their number and their
  * memory are bounded; see {@link Limits}.
  *
- * <p>A new connection evicts an old one, so that idle clients cannot lock an instance out. The address with the most
- * connections loses its oldest connection. Dialed connections are evicted last, so that this instance can still dial
- * while its port is flooded.
+ * <p>At the limit, a new connection evicts an old one, so that idle clients cannot lock an instance out. The address
+ * with the most connections loses its oldest connection. Outgoing connections are evicted last, so that this instance
+ * can still connect to other instances while its port is flooded.
  *
- * <p>Confined to the loop thread.
+ * <p>Confined to the event loop thread.
  */
 final class PendingConnections {
 
@@ -33,10 +33,13 @@ final class PendingConnections {
     private static final String ADVICE =
             ". If this continues, restrict access to coordination.peers.port to the instances.";
 
-    /** @param source the remote address, or empty for a dialed connection */
+    /** @param source the remote address, or empty for an outgoing connection */
     private record Pending(Connection connection, MeteredSocket socket, Optional<InetAddress> source, long since) {}
 
-    /** Ordered oldest first. An entry is removed by the thread that ends its connection. */
+    /**
+     * The pending connections, oldest first. An entry is removed by the thread that closes its connection or accepts
+     * its link.
+     */
     private final List<Pending> connections = new CopyOnWriteArrayList<>();
 
     private final RefusalListener refusals;
@@ -50,7 +53,10 @@ final class PendingConnections {
         return new MeteredSocket(socket, this::limitHandshakes);
     }
 
-    /** {@return how long the hub must wait before accepting a connection, or zero} A wait is counted as a refusal. */
+    /**
+     * {@return how long the server must wait before accepting a connection, or zero} A nonzero wait is reported as a
+     * refusal.
+     */
     Duration timeUntilCapacity() {
         List<Pending> snapshot = List.copyOf(connections);
         if (snapshot.size() < Limits.PENDING_CONNECTIONS) {
@@ -69,7 +75,7 @@ final class PendingConnections {
     /**
      * Tracks the connection until it is accepted or closed. Evicts another connection if the limit has been reached.
      *
-     * @param source the remote address, or empty for a dialed connection
+     * @param source the remote address, or empty for an outgoing connection
      */
     void add(Connection connection, MeteredSocket socket, Optional<InetAddress> source) {
         List<Pending> snapshot = List.copyOf(connections);
@@ -87,7 +93,11 @@ final class PendingConnections {
                 indexToClose(candidates.stream().map(Pending::source).toList()));
     }
 
-    /** @param sources the sources of the connections, oldest first */
+    /**
+     * Returns the index of the oldest connection from the address with the most connections.
+     *
+     * @param sources the remote addresses of the connections, oldest first
+     */
     static int indexToClose(List<Optional<InetAddress>> sources) {
         Map<InetAddress, Integer> counts = new HashMap<>();
         sources.forEach(source -> source.ifPresent(address -> counts.merge(address, 1, Integer::sum)));
@@ -98,8 +108,8 @@ final class PendingConnections {
     }
 
     /**
-     * Closes the largest handshakes. The JDK parses their lists into many small objects, so limiting the number of
-     * handshakes is not enough to bound memory.
+     * Closes the connections with the largest TLS handshakes until the total is within the limit. The JDK parses the
+     * lists in a handshake into many small objects, so limiting the number of handshakes is not enough to bound memory.
      */
     private void limitHandshakes(MeteredSocket currentSocket) throws IOException {
         List<Pending> largestFirst = new ArrayList<>(connections);

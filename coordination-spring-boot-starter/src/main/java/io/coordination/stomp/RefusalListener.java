@@ -2,7 +2,10 @@ package io.coordination.stomp;
 
 import io.coordination.channel.Cause;
 
-/** Counts and logs refusals that are not reported through a pipe. Called on the loop thread. */
+/**
+ * Counts and logs refused connections that have no {@link StompPipe} whose listener could be notified. Called on the
+ * event loop thread.
+ */
 @FunctionalInterface
 interface RefusalListener {
 

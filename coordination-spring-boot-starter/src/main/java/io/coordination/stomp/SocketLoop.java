@@ -99,7 +99,7 @@ final class SocketLoop implements Executor, AutoCloseable {
         }
     }
 
-    /** Must be called on the loop thread. */
+    /** Registers a channel with the selector. Must be called on the loop thread. */
     SelectionKey register(SelectableChannel channel, int interest, Socket socket) throws ClosedChannelException {
         return channel.register(selector, interest, socket);
     }
@@ -137,7 +137,7 @@ final class SocketLoop implements Executor, AutoCloseable {
         try {
             while (!closed || !tasks.isEmpty()) {
                 waitForSockets();
-                // Limit the batch, so that sockets are read in between
+                // Limit the number of tasks per iteration, so that tasks cannot starve the sockets
                 runTasks(MAX_TASKS_PER_ITERATION);
                 runDueTimers();
             }

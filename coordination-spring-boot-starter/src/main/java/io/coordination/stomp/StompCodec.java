@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes STOMP 1.2 frames and parses their heads. */
+/** Encodes STOMP 1.2 frames and parses their command and headers (the head). */
 final class StompCodec {
 
     private static final String ESCAPED = "\\\r\n:";
@@ -33,7 +33,11 @@ final class StompCodec {
         return target.put(head).put(body.buffer()).put((byte) 0);
     }
 
-    /** @throws IllegalArgumentException if the headers are longer than allowed */
+    /**
+     * Encodes the command and the headers.
+     *
+     * @throws IllegalArgumentException if the headers are longer than allowed
+     */
     static byte[] head(StompFrame frame) {
         StringBuilder text = new StringBuilder(128).append(frame.command()).append('\n');
         frame.headers().forEach((name, value) -> {
@@ -65,7 +69,11 @@ final class StompCodec {
         target.append(text.substring(unescaped));
     }
 
-    /** @param head the command and header lines, including their line terminators */
+    /**
+     * Parses a frame.
+     *
+     * @param head the command and header lines, including their line terminators
+     */
     static StompFrame read(String head, Body body) throws BadInputException {
         int line = head.indexOf('\n');
         StompCommand command = command(stripCarriageReturn(head.substring(0, line)));

@@ -6,7 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** @param headers the unescaped names and values, in order; if a header is repeated, the first value wins */
+/**
+ * A STOMP frame.
+ *
+ * @param headers the unescaped names and values, in order; if a header is repeated, the first value wins
+ */
 record StompFrame(StompCommand command, Map<String, String> headers, Body body) {
 
     static final Body EMPTY = Body.of(new byte[0]);

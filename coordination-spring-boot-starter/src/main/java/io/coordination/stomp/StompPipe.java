@@ -17,11 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A pipe that uses STOMP over a WebSocket. Incoming bytes pass through {@link WebSocketCodec}, {@link FrameReader} and
- * {@link Conversation} to the listener. Outgoing frames pass through {@link MessagePacker}.
+ * A {@link Pipe} (a two-way stream of frames between two instances) that uses STOMP over a WebSocket. Incoming bytes
+ * pass through {@link WebSocketCodec}, {@link FrameReader} and {@link Conversation} to the listener. Outgoing frames
+ * pass through {@link MessagePacker}.
  *
- * <p>The listener is called on the loop thread. Its {@code closed} callback runs as a separate task, because the caller
- * of {@link #close} may hold locks.
+ * <p>The listener is called on the event loop thread. It is notified of the close in a separate task, because the
+ * caller of {@link #close} may hold locks.
  */
 final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listener, Conversation.Listener {
 
@@ -57,7 +58,11 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     // Confined to the loop thread
     private long bytesBeforeAcceptance;
 
-    /** @param isClient whether this instance dialed the connection */
+    /**
+     * Creates a pipe for an upgraded connection.
+     *
+     * @param isClient whether this instance initiated the connection
+     */
     StompPipe(
             Connection connection,
             boolean isClient,
@@ -114,8 +119,8 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     }
 
     /**
-     * A dialer calls this only after its listener has checked the hub's frames, because any server can claim
-     * acceptance.
+     * Records that the link has been accepted. The client side calls this only after its listener has verified the
+     * server's frames, because any server can claim acceptance.
      */
     private void recordAcceptance() {
         if (!connection.acceptedOrClosed.isDone() && conversation.isAccepted() && !closing.get()) {

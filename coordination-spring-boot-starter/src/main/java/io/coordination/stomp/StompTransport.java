@@ -44,7 +44,8 @@ public final class StompTransport implements Transport {
     }
 
     /**
-     * Notified of each connection that is refused before a pipe exists, or is evicted in favor of another connection.
+     * Notified of each connection that is refused before its WebSocket upgrade has completed, or is evicted in favor of
+     * another connection.
      *
      * <p>Called on the transport's thread. Implementations must not block or throw exceptions.
      */
@@ -68,7 +69,7 @@ public final class StompTransport implements Transport {
     private volatile @Nullable Hub hub;
 
     /**
-     * Creates an idle transport.
+     * Creates a transport that is not yet listening or connected.
      *
      * @throws LinkException if the SSL bundle has no key store or no trust store
      */

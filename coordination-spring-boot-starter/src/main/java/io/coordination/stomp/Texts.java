@@ -16,7 +16,7 @@ final class Texts {
         return LogText.of(truncate(text, Limits.REASON_CHARACTERS));
     }
 
-    /** Never splits a surrogate pair. */
+    /** Truncates the text to the given length without splitting a surrogate pair. */
     static String truncate(String text, int characters) {
         if (text.length() <= characters) {
             return text;

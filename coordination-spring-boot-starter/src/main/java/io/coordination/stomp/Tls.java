@@ -11,7 +11,7 @@ import tlschannel.ClientTlsChannel;
 import tlschannel.ServerTlsChannel;
 import tlschannel.TlsChannel;
 
-/** TLS for connections. */
+/** The TLS configuration of the links. Creates TLS channels for outgoing and incoming connections. */
 record Tls(SSLContext context, SslOptions options) {
 
     /** Creates a mutual TLS configuration, in which each end presents a certificate and verifies the other's. */

@@ -201,7 +201,11 @@ final class WebSocketCodec {
         }
     }
 
-    /** @param payload the payload of a close frame: empty, or a code optionally followed by text */
+    /**
+     * Parses a close frame and describes why the connection was closed.
+     *
+     * @param payload the payload of a close frame: empty, or a code optionally followed by text
+     */
     private static String closeReason(byte[] payload) throws ProtocolViolationException {
         require(payload.length != 1, "a close frame has an incomplete code");
         ByteBuffer bytes = ByteBuffer.wrap(payload);
@@ -221,7 +225,7 @@ final class WebSocketCodec {
         return (code >= 1000 && code <= 1003) || (code >= 1007 && code <= 1014) || (code >= 3000 && code <= 4999);
     }
 
-    /** A character may span two chunks. */
+    /** Validates a chunk of a text message. A character may span two chunks. */
     private void requireText(ByteBuffer chunk) throws ProtocolViolationException {
         CharBuffer scratch = CharBuffer.allocate(DECODE_BUFFER_SIZE);
         while (partialCharacter.position() > 0 && chunk.hasRemaining()) {
