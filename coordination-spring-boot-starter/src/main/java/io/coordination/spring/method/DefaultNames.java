@@ -54,9 +54,9 @@ final class DefaultNames {
             String name = MethodNames.name(method);
             Usage other = findConflict(locks, name, usage);
             if (other != null && other.waits() && usage.waits()) {
-                log.warn("{}: {}", location, conflictMessage("lock", name, other, "each method waits while the other one runs"));
+                log.warn("{}: {}", location, conflictMessage("lock", name, other, "one waits while the other runs"));
             } else if (other != null) {
-                problems.add(conflictMessage("lock", name, other, "one method is skipped while the other one runs"));
+                problems.add(conflictMessage("lock", name, other, "one is skipped while the other runs"));
             }
         }
         OperationMethod operation = annotated.operation();
