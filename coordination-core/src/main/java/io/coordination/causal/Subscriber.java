@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  * The handler of a topic, with its name and options.
  *
  * @param name the name used in logs, meters and the inbox; must be unique within the process
- * @param stateType the type of the state for {@code transfer}, or null if there is none
- * @param transfer transfers the state to processes that start late, or null if there is no state
+ * @param stateType the type of the state for {@code transfer}, or null if the subscriber has no state
+ * @param transfer the callback that transfers the subscriber's state to instances that join later, or null if the
+ *     subscriber has no state
  */
 public record Subscriber<T>(
         String name,
@@ -41,7 +42,10 @@ public record Subscriber<T>(
         return new Subscriber<>(name, topic, type, handler, value, stateType, transfer);
     }
 
-    /** {@return a copy that transfers its state, which is read as the given type} */
+    /**
+     * {@return a copy of this subscriber that transfers its state to instances that join later} The state is
+     * deserialized as the given type.
+     */
     public <S> Subscriber<T> withTransfer(Class<S> newStateType, StateTransfer<S> value) {
         return new Subscriber<>(name, topic, type, handler, options, newStateType, value);
     }

@@ -23,7 +23,10 @@ public record SubscriberOptions(
         Duration timeout,
         @Nullable Inbox inbox) {
 
-    /** The maximum {@link #concurrency}. */
+    /**
+     * The maximum value of {@link #concurrency}, that is, the maximum number of messages that a subscriber may handle
+     * concurrently.
+     */
     public static final int MOST_AT_ONCE = 1_024;
 
     private static final int MAXIMUM_DOUBLINGS = 20;
@@ -72,7 +75,11 @@ public record SubscriberOptions(
         return new SubscriberOptions(concurrency, attempts, firstBackoff, longestBackoff, timeout, value);
     }
 
-    /** {@return the delay before the next attempt} The number of failures must be at least 1. */
+    /**
+     * {@return the backoff delay before the next attempt}
+     *
+     * @param failures the number of failed attempts so far; must be at least 1
+     */
     public Duration pauseAfter(int failures) {
         long factor = 1L << Math.min(failures - 1, MAXIMUM_DOUBLINGS);
         return firstBackoff.compareTo(longestBackoff.dividedBy(factor)) > 0

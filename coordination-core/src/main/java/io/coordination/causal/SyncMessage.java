@@ -20,7 +20,9 @@ sealed interface SyncMessage {
     int MAX_PART_BYTES = 48 << 10;
     int MAX_PARTS = 342;
 
-    /** About 16 MiB. */
+    /**
+     * The maximum size of an encoded {@link Cut}, the snapshot from which a process starts or resumes: about 16 MiB.
+     */
     int MAX_CUT_BYTES = MAX_PARTS * MAX_PART_BYTES;
 
     /**
@@ -122,9 +124,9 @@ sealed interface SyncMessage {
     /**
      * Requests a part of a {@link Cut}.
      *
-     * @param attempt echoed in the response
-     * @param delivered the messages delivered to the requester. The responder waits for a limited time until it has
-     *     delivered as many
+     * @param attempt the number of the requester's attempt, which is echoed in the response
+     * @param delivered the last message of each process that was delivered to the requester. The responder waits for a
+     *     limited time until it has delivered these messages too
      */
     record CutRequest(long attempt, int part, Map<ProcessId, Long> delivered) implements SyncMessage {}
 

@@ -112,8 +112,9 @@ public final class SynchronizerBuilder {
     }
 
     /**
-     * Sets how long {@link CrossInstanceSynchronizer#close} waits for the other instances to receive all messages; 5 s
-     * by default. For durable messages, which remain in the outbox, it waits only a fifth of this time.
+     * Sets the shutdown timeout: how long {@link CrossInstanceSynchronizer#close} waits for the other instances to
+     * receive all messages; 5 s by default. For durable messages, which remain in the outbox, it waits only a fifth of
+     * this time.
      */
     public SynchronizerBuilder farewell(Duration value) {
         farewell = Objects.requireNonNull(value, "farewell");
@@ -130,7 +131,8 @@ public final class SynchronizerBuilder {
     }
 
     /**
-     * Like {@link #publishing(Map, Transactions)}, for entries that apply to several spellings of a topic.
+     * Like {@link #publishing(Map, Transactions)}, but normalizes a topic name before looking it up, so that one entry
+     * can match several spellings of the name.
      *
      * @param keyResolver maps a topic to its key in {@code byTopic}; called on the publisher's thread
      */

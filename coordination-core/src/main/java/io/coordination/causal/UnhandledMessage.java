@@ -10,8 +10,8 @@ final class UnhandledMessage {
     final VectorClock clock;
 
     /**
-     * The number of subscribers that have not handled the message. It is one higher until the message is queued, so
-     * that the message does not count as handled too early.
+     * The number of subscribers that have not handled the message, plus one until the message has been queued, so that
+     * it does not count as handled too early.
      */
     int subscribers = 1;
 

@@ -40,8 +40,8 @@ public final class VectorClock {
     }
 
     /**
-     * {@return a clock with a count of 0 for the given members} Clocks derived from it share the names of these
-     * members.
+     * {@return a clock with a count of 0 for the given members} Clocks derived from it share its array of member names,
+     * which makes comparing and merging them faster.
      */
     public static VectorClock among(Collection<String> members) {
         String[] names = members.stream()

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VectorClockManager<M> {
 
-    /** The default maximum number of messages that are held back. */
+    /** The default capacity, that is, the maximum number of messages that are held back. */
     public static final int USUAL_ROOM = 1_024;
 
     private final String self;

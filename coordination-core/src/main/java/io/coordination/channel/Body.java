@@ -7,7 +7,7 @@ import java.util.Objects;
 /** The bytes of a message. Arrays are passed in and out without copying, and must not be modified afterwards. */
 public final class Body {
 
-    /** The maximum size of a message in bytes. */
+    /** The maximum length of a message in bytes. */
     public static final int LONGEST = 64 * 1024;
 
     final byte[] array;

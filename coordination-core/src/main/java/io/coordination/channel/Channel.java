@@ -27,8 +27,8 @@ public interface Channel {
 
     /**
      * {@return whether a linked instance had a receiver for a destination when its link opened} An instance logs a
-     * warning if it has no receiver for a message. Versions 0.1 and 0.2 do not announce their receivers, so use this
-     * method only for destinations that those versions do not have. The default implementation returns true.
+     * warning if it has no receiver for a message. Releases 0.1 and 0.2 do not announce their receivers, so use this
+     * method only for destinations that those releases do not have. The default implementation returns true.
      */
     default boolean hasReceiver(String node, Destination destination) {
         return true;
@@ -44,8 +44,8 @@ public interface Channel {
     List<Member> members();
 
     /**
-     * {@return whether members are discovered} If so, an instance without members is alone and need not wait for
-     * others.
+     * {@return whether members are discovered at runtime rather than configured} If so, an instance without members is
+     * the only one and need not wait for others.
      */
     default boolean discovers() {
         return false;

@@ -13,7 +13,10 @@ public final class ChannelCounts {
 
     ChannelCounts() {}
 
-    /** {@return the number of links and pipes that this instance has refused for the given cause} */
+    /**
+     * {@return the number of links, and of their underlying connections (pipes), that this instance has refused for the
+     * given cause}
+     */
     public long refused(Cause cause) {
         return count(cause).sum();
     }

@@ -12,18 +12,18 @@ public sealed interface Encryption {
     record Tls(TlsPeer peer) implements Encryption {}
 
     /**
-     * The cipher of version 0.2, for an instance running that version. The link is refused if the remote end announces
+     * The cipher of release 0.2, for an instance running that release. The link is refused if the remote end announces
      * TLS support.
      *
      * @param needsCertificates whether the link must use a connection with mutual TLS
      */
     record Legacy(boolean needsCertificates) implements Encryption {}
 
-    /** The cipher of version 0.2, for a program that creates its own contacts and secrets. */
+    /** The cipher of release 0.2, for a program that creates its own contacts and secrets. */
     record SharedSecret() implements Encryption {}
 
     /**
-     * No link may be established.
+     * Encryption is not possible, so no link may be established.
      *
      * @param reason a human-readable explanation
      */

@@ -3,9 +3,9 @@ package io.coordination.channel;
 import java.util.Objects;
 
 /**
- * A frame of the link protocol. The dialer sends {@link Hello}, the acceptor replies with {@link Welcome}, the dialer
- * sends {@link Proof}, and {@link Accepted} establishes the link. Either end may send {@link Refused} at any time and
- * then close the link.
+ * A frame of the link protocol. The dialer (the end that opens the connection) sends {@link Hello}, the acceptor
+ * replies with {@link Welcome}, the dialer sends {@link Proof}, and {@link Accepted} establishes the link. Either end
+ * may send {@link Refused} at any time and then close the link.
  */
 public sealed interface Frame {
 

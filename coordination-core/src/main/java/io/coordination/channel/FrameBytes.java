@@ -7,20 +7,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes link frames, for TLS and for pipes through the store; see {@code docs/wire.md}. For internal use
- * only.
+ * Encodes and decodes link frames, for TLS and for connections that are tunneled through the store; see
+ * {@code docs/wire.md}. For internal use only.
  */
 public final class FrameBytes extends WireReader {
-    /** The maximum length of a group of frames. A single write of a link is always smaller. */
+    /** The maximum length of a group of frames in bytes. A link never writes this much in a single write. */
     public static final int LONGEST = 512 << 10;
 
     /**
-     * A single write of a link always has fewer frames. Without this limit, each byte of input could allocate an
-     * object.
+     * The maximum number of frames in a group. A link always writes fewer in a single write. Without this limit, each
+     * byte of input could allocate an object.
      */
     private static final int MAXIMUM_FRAMES = 4_096;
 
-    /** Enough for the kind, number, destination and length of a message. */
+    /** An upper bound for the header of a message frame: its kind, number, destination and length. */
     private static final int HEADER_BYTES = 48;
 
     private static final int MAX_TEXT_LENGTH = 8_192;

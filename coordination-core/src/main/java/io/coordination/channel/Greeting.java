@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The first thing that each end of a link sends: named fields that describe the sender. All fields are preserved as
+ * The opening message of each end of a link: named fields that describe the sender. All fields are preserved as
  * received, because proofs also cover fields added by later versions.
  *
  * @param fields the fields, sorted by name; names and values must not contain control characters
@@ -62,7 +62,11 @@ public record Greeting(SortedMap<String, String> fields) {
         }
     }
 
-    /** @param parser throws {@link NumberFormatException} if it cannot read the field */
+    /**
+     * Returns the parsed value of a required field.
+     *
+     * @param parser throws {@link NumberFormatException} if it cannot parse the field
+     */
     <T> T required(String name, Function<String, T> parser) throws LinkRefusedException {
         try {
             return parser.apply(required(name));

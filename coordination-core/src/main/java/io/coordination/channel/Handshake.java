@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies that the remote end of a pipe belongs to this cluster. Each proof covers both greetings, and therefore a
- * nonce from the other end, so a proof for one pipe is invalid on any other.
+ * Verifies that the remote end of a connection belongs to this cluster. Each proof covers both greetings, and therefore
+ * a nonce from the other end, so a proof for one connection is invalid on any other.
  */
 final class Handshake {
 
@@ -45,7 +45,7 @@ final class Handshake {
         this.secret = local.secret();
     }
 
-    /** Refuses a pipe that has neither certificates nor a secret. */
+    /** Refuses a connection that is authenticated by neither certificates nor a secret. */
     void requireAuthentication(boolean certified) throws LinkRefusedException {
         isCertified = certified;
         if (secret == null && local.contacts() == null && !certified) {
@@ -212,7 +212,7 @@ final class Handshake {
                             .collect(Collectors.joining(",")));
         }
         if (isLegacy()) {
-            // Version 0.2 ignores this field. The proofs cover it, so two newer instances detect a downgrade to the
+            // Release 0.2 ignores this field. The proofs cover it, so two newer instances detect a downgrade to the
             // legacy cipher.
             fields.put(Greeting.TLS, "1.3");
         }
@@ -265,6 +265,8 @@ final class Handshake {
     }
 
     /**
+     * Refuses a remote end whose clock differs too much from the local clock.
+     *
      * @param requestedAt the time at which the remote clock was requested, or null if it was not, in which case only a
      *     clock that is ahead can be detected
      */
