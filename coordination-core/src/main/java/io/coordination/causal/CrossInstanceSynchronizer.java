@@ -61,8 +61,10 @@ public interface CrossInstanceSynchronizer extends AutoCloseable {
     MessagesStatus status();
 
     /**
-     * {@return a stage that completes when the running handlers have ended} No more messages are delivered to
-     * subscribers; such messages stay unhandled. Publishing remains possible until {@link #close}.
+     * Stops delivering messages to subscribers; undelivered messages stay unhandled. Publishing remains possible until
+     * {@link #close}.
+     *
+     * @return a stage that completes when the running handlers have ended
      */
     default CompletionStage<@Nullable Void> finish() {
         return CompletableFuture.completedFuture(null);
@@ -70,7 +72,7 @@ public interface CrossInstanceSynchronizer extends AutoCloseable {
 
     /**
      * Waits briefly until the other processes have received all messages of this process, notifies them that it is
-     * leaving, and interrupts running handlers. Messages that are not confirmed by then fail. Idempotent.
+     * leaving, and interrupts running handlers. The stages of messages that are not confirmed by then fail. Idempotent.
      */
     @Override
     void close();

@@ -4,8 +4,9 @@ import io.coordination.ProcessId;
 import java.util.Map;
 
 /**
- * A consistent cut from which a process can start. If {@code begin} or {@code delivered} contains a message, it also
- * contains all messages that happened before it, except those of terminated processes.
+ * A consistent cut: a position in the messages of every sender, from which a joining process can start. If
+ * {@code begin} or {@code delivered} contains a message, it also contains all messages that happened before it, except
+ * those of terminated processes.
  *
  * @param begin for each process, the last message that is no longer delivered because all processes have handled it
  * @param terminated for each process that has left permanently, its last message, which all processes have handled

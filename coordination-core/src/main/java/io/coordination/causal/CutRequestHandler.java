@@ -26,7 +26,10 @@ final class CutRequestHandler {
      */
     private static final long MAX_CATCH_UP_WAIT = 2_000_000_000;
 
-    /** A process that does not request the next part within this time is assumed to have found another donor. */
+    /**
+     * A process that does not request the next part within this time is assumed to have obtained a cut from another
+     * process.
+     */
     private static final long REQUEST_TIMEOUT = 10_000_000_000L;
 
     private final KnownProcesses processes;

@@ -4,6 +4,6 @@ package io.coordination.causal;
 @FunctionalInterface
 public interface DeadLetters {
 
-    /** Receives a dead letter. Later messages wait until this method returns or throws. An exception is logged. */
+    /** Handles a dead letter. Later messages wait until this method returns or throws. An exception is logged. */
     void take(DeadLetter letter) throws Exception;
 }

@@ -60,7 +60,7 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
         return dependencies;
     }
 
-    /** Called when subscribers have taken over state that contains messages from these senders. */
+    /** Called when subscribers have restored state that includes messages from these senders. */
     void addDependencies(Set<ProcessId> senders) {
         recentSenders.addAll(senders);
         recentSenders.remove(processes.self);

@@ -10,8 +10,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Reports this process's progress to the other processes: immediately if a sender is waiting for it, soon after a
- * change, and otherwise at increasing intervals in case a digest was lost.
+ * Sends digests, which report this process's progress to the other processes: immediately if a sender is waiting for
+ * one, soon after a change, and otherwise at increasing intervals in case a digest was lost.
  */
 final class DigestSender {
 

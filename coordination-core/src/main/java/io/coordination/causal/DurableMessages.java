@@ -51,7 +51,7 @@ final class DurableMessages extends CommittedMessages {
      */
     private final ConcurrentSkipListMap<Long, String> published = new ConcurrentSkipListMap<>();
 
-    /** The number of messages that this process has assigned an id and that are still in the outbox. */
+    /** The number of messages to which this process has assigned an id and that are still in the outbox. */
     private final AtomicInteger pendingCount = new AtomicInteger();
 
     private final AtomicBoolean isRemoving = new AtomicBoolean();

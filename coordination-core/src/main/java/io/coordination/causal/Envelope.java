@@ -47,7 +47,7 @@ public record Envelope(MessageId id, Body payload, @Nullable String request) {
         return (id.sender().incarnation() & OUTBOX_BIT) != 0;
     }
 
-    /** {@return the process that corresponds to the sender in a message id} */
+    /** {@return the process that published a message, given the sender in the message's id} */
     public static ProcessId process(ProcessId sender) {
         return new ProcessId(sender.nodeId(), sender.incarnation() & ~OUTBOX_BIT);
     }

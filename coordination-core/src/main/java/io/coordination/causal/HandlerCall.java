@@ -30,7 +30,10 @@ record HandlerCall(
         return Boolean.TRUE.equals(HANDLING.get());
     }
 
-    /** Returns true if the message was handled or became a dead letter, and so must not be retried. */
+    /**
+     * Invokes the subscriber's handler. Returns true if the message was handled or became a dead letter, and so must
+     * not be retried.
+     */
     <T> boolean call(
             Subscriber<T> subscriber,
             Predicate<Body> otherKinds,

@@ -9,7 +9,7 @@ import java.util.Set;
  *
  * <p>Methods may be called from any thread, concurrently for different senders, and may block. After an exception,
  * neither the record nor the effects remain. The messages of one sender arrive sequentially, with increasing numbers.
- * An inbox does not track time.
+ * Records do not expire.
  */
 public interface Inbox {
 

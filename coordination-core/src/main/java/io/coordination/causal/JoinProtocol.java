@@ -33,12 +33,12 @@ final class JoinProtocol {
      */
     private static final long LINK_WAIT = 5 * DISCOVERY_WAIT;
 
-    /** A linked process that sends no digest within this time is assumed not to take part. */
+    /** A linked process that sends no digest within this time is assumed not to take part in messaging. */
     private static final long DIGEST_TIMEOUT = 3 * DISCOVERY_WAIT;
 
     private static final long RETRY_INTERVAL = 200_000_000;
 
-    /** After this many unanswered requests, the next process is tried with twice the limit. */
+    /** After this many unanswered requests, the cut is requested from the next process, and the limit doubles. */
     private static final int INITIAL_REQUEST_LIMIT = 15;
 
     private static final int MAX_REQUEST_LIMIT = 20 * INITIAL_REQUEST_LIMIT;
@@ -53,7 +53,7 @@ final class JoinProtocol {
     private long startedAt = Alarm.NEVER;
     private long nextRequestAt = Alarm.NEVER;
 
-    /** The process from which a cut is requested. */
+    /** The donor, which is the process from which a cut is requested. */
     private @Nullable ProcessId donor;
 
     private long attempt;
@@ -144,7 +144,7 @@ final class JoinProtocol {
         effects.scheduleTick(nanos);
     }
 
-    /** Returns the next process that could respond, after the given one that did not. */
+    /** Returns the next process that could supply a cut, after the given process has failed to respond. */
     private @Nullable ProcessId next(@Nullable ProcessId previous) {
         NavigableSet<ProcessId> candidates = processes.remotes.values().stream()
                 .filter(remote -> remote.linked && remote.phase != null && remote.phase != Phase.JOINING)
