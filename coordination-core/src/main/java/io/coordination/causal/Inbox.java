@@ -9,7 +9,7 @@ import java.util.Set;
  *
  * <p>Methods may be called from any thread, concurrently for different senders, and may block. After an exception,
  * neither the record nor the effects remain. The messages of one sender arrive sequentially, with increasing numbers.
- * Records do not expire.
+ * An inbox needs no clock.
  */
 public interface Inbox {
 
