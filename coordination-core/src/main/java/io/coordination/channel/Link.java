@@ -9,16 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protocol state machine for one end of a link, from the opening of its pipe until it ends. It performs no I/O: the
- * time is passed in with every event, {@link #next} returns the frames to write, and {@link #nextTickAt} returns the
- * time of the next {@link #tick}. Not thread-safe.
+ * The protocol state machine for one end of a link, from the opening of its connection ({@link Pipe}) until it ends. It
+ * performs no I/O: the time is passed in with every event, {@link #next} returns the frames to write, and
+ * {@link #nextTickAt} returns the time of the next {@link #tick}. Not thread-safe.
  */
 final class Link {
 
     private static final long NANOS_PER_MICRO = 1_000;
     private static final double NANOS_PER_SECOND = 1_000_000_000;
 
-    /** The link is refused after this many consecutive measurements of an excessive clock difference. */
+    /** The link is closed after this many consecutive measurements of an excessive clock difference. */
     private static final int MAX_CLOCK_VIOLATIONS = 3;
 
     /** Called synchronously while the link processes an event. */

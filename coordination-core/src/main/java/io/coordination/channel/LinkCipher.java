@@ -2,10 +2,10 @@ package io.coordination.channel;
 
 import java.util.List;
 
-/** Encrypts and decrypts frames between a link and its pipe. Not thread-safe. */
+/** Encrypts and decrypts the frames that pass between a link and its connection ({@link Pipe}). Not thread-safe. */
 interface LinkCipher {
 
-    /** No encryption. Used for listed instances, whose pipes use TLS if the operator configures it. */
+    /** No encryption. Used for listed instances, whose connections use TLS if the operator configures it. */
     LinkCipher NONE = new LinkCipher() {
         @Override
         public List<Frame> encrypt(List<Frame> frames) {

@@ -27,7 +27,10 @@ final class LinkLimits {
     /** Replaces {@link #MAX_RETRY_DELAY} for direct addresses while a link through the store exists. */
     static final Duration MAX_RETRY_DELAY_WITH_STORE_LINK = Duration.ofSeconds(30);
 
-    /** How much earlier the end with the smaller node id dials, per discovered process. See {@link Peer}. */
+    /**
+     * How much earlier the end with the smaller node id dials, multiplied by the number of discovered processes. See
+     * {@link Peer}.
+     */
     static final Duration HEAD_START = Duration.ofMillis(20);
 
     /** The delay between the first attempts at consecutive addresses of an instance. */

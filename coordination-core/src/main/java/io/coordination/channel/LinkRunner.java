@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a {@link Link} over a {@link Pipe}. Each step of the link runs under a lock. After releasing the lock, the
- * runner writes the link's frames, one write at a time, and calls the listener in step order.
+ * Runs a {@link Link} over a connection ({@link Pipe}). Each step of the link runs under a lock. After releasing the
+ * lock, the runner writes the link's frames, one write at a time, and calls the listener in step order.
  */
 final class LinkRunner implements Pipe.Listener, Link.Listener {
 
