@@ -50,7 +50,7 @@ public enum ConnectionState {
     @Nullable
     ConnectionState nextStateForLinks(List<Member> members, boolean usesDiscovery) {
         boolean allGone = members.stream().allMatch(member -> member.state() == MemberState.GONE);
-        // The only instance of an application is not missing any link
+        // An instance that runs alone counts as linked, because it has no other instance to link with
         boolean isLinked =
                 members.stream().anyMatch(member -> member.state() == MemberState.UP) || allGone && usesDiscovery;
         ConnectionState withoutLink = allGone ? FAILED : null;

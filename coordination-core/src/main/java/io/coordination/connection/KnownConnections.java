@@ -29,13 +29,20 @@ final class KnownConnections {
     interface Callbacks {
         void received(ReceivedReport received);
 
-        /** May be followed by {@link KnownConnections#refused}. */
+        /**
+         * Publishes a report. If the message is refused, the implementation calls
+         * {@link KnownConnections#onPublishRefused}.
+         */
         void publish(Report report);
     }
 
     private record Owner(ProcessId process, Map<String, ReceivedReport> connections) {}
 
-    /** @param receivedAt the time of receipt, in nanoseconds */
+    /**
+     * A report and its time of receipt.
+     *
+     * @param receivedAt the time of receipt, in nanoseconds
+     */
     record ReceivedReport(Report report, long receivedAt) {}
 
     KnownConnections(Callbacks callbacks) {
@@ -54,7 +61,7 @@ final class KnownConnections {
         publishAt = Math.min(publishAt, now + RETRY_DELAY_NANOS);
     }
 
-    /** Returns the time at which the next tick is due. */
+    /** Publishes the pending reports if they are due, and returns the time of the next attempt. */
     long tick(long now) {
         if (publishAt <= now) {
             publishAt = Alarm.NEVER;
@@ -64,7 +71,7 @@ final class KnownConnections {
         return publishAt;
     }
 
-    /** Drops the report if it is stale or a limit has been reached. */
+    /** Records a report, or drops it if it is stale or a limit has been reached. */
     void receive(Report report, long now) {
         String node = report.owner().nodeId();
         Owner owner = owners.get(node);
@@ -72,7 +79,7 @@ final class KnownConnections {
             if (owner == null && owners.size() >= MAX_OWNERS) {
                 return;
             }
-            // A new process of the instance discards the connections of its predecessor
+            // A restart of the instance discards the connections of its previous process
             owner = new Owner(report.owner(), new TreeMap<>());
             owners.put(node, owner);
         }

@@ -164,7 +164,10 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         }
     }
 
-    /** Loops, because the links may have changed again in the meantime. */
+    /**
+     * Updates the state of the {@link #INSTANCES} connection. Loops, because the links may have changed again in the
+     * meantime.
+     */
     private void updateLinkState(AtomicStateManager<ConnectionState, Void> links) {
         try {
             ConnectionState next = next(links.state());

@@ -17,7 +17,11 @@ record Report(ProcessId owner, String name, long version, ConnectionState state)
                 + owner.nodeId().length() + " " + owner.nodeId() + name;
     }
 
-    /** @throws IllegalArgumentException if the text is not a valid report */
+    /**
+     * Parses one line.
+     *
+     * @throws IllegalArgumentException if the text is not a valid report
+     */
     static Report parse(String text) {
         String[] fields = text.split(" ", 5);
         if (fields.length < 5) {

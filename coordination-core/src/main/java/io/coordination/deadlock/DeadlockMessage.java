@@ -8,7 +8,7 @@ import java.util.Map;
 /** A message between two detectors. */
 sealed interface DeadlockMessage {
 
-    /** Queries which of these resources are held by threads that have a long wait. */
+    /** Asks which of these resources are held by threads that have themselves been waiting for a long time. */
     record HoldsRequest(long round, List<Resource> resources) implements DeadlockMessage {}
 
     /**

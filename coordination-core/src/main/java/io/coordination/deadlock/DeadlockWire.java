@@ -51,7 +51,10 @@ final class DeadlockWire {
         });
     }
 
-    /** An entry is never split, and is omitted if it is too long. At worst, this hides a deadlock. */
+    /**
+     * Distributes the entries over message bodies. An entry is never split, and is omitted if it is too long. At worst,
+     * this hides a deadlock.
+     */
     private static <T> List<Body> split(
             Collection<T> entries, BiConsumer<WireWriter, T> write, Consumer<WireWriter> header) {
         List<WireWriter> bodies = new ArrayList<>();

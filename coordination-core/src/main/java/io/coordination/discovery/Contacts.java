@@ -36,7 +36,7 @@ final class Contacts {
     private final DirectTransport direct;
     private final LinkSecurity security;
 
-    /** Cached because creating a contact is expensive. */
+    /** The contacts by registration, cached because creating a contact is expensive. */
     private final Map<Registration, Contact> cache = new HashMap<>();
 
     Contacts(ProcessKey key, String mailbox, DirectTransport direct, LinkSecurity security) {

@@ -36,7 +36,7 @@ public record LinkSecurity(
         return certificates != null && legacyCipher == null;
     }
 
-    /** Omits the secret. */
+    /** Returns only the type name, so that the secret is never logged. */
     @Override
     public String toString() {
         return "LinkSecurity";

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Carries short text messages between processes through a store.
+ * Transports short text messages between processes through a store.
  *
  * <p>{@link #send} is called by one thread at a time, and {@link #poll} by another thread. Both may block for a bounded
  * time, and may throw any unchecked exception. Messages from one sender to one address keep their order, but may be

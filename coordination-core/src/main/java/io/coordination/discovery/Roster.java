@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines from the registry which processes this process links with, whether it must refrain from linking, and how
- * often it renews. Performs no I/O.
+ * The list of other instances that this process links with, computed from the registry. Also determines whether this
+ * process must refrain from linking, and how often it renews its registration. Performs no I/O.
  */
 final class Roster {
-    /** Equal to the maximum number of links that a hub accepts. */
+    /** Equal to the maximum number of links that one instance accepts. */
     static final int MAX_INSTANCES = 128;
 
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
@@ -64,7 +64,10 @@ final class Roster {
         }
     }
 
-    /** Only a renewal proves that a process is alive, because the entry of a killed process remains for a while. */
+    /**
+     * Returns whether the entry was renewed since it was first read. Only a renewal proves that a process is alive,
+     * because the entry of a killed process remains for a while.
+     */
     private boolean hasRenewed(Entry entry) {
         return expiryOfSameNodeId.computeIfAbsent(entry.details(), details -> entry.until()) != entry.until();
     }

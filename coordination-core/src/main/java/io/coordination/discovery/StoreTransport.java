@@ -33,8 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Extends a transport with pipes through the store. A pipe numbers its packets and breaks if one is lost, so links can
- * treat it like a socket. A polled mailbox is read only while such a pipe exists.
+ * Extends a transport with pipes (bidirectional connections that carry frames) that are routed through the store. A
+ * pipe numbers its packets and breaks if one is lost, so links can treat it like a socket. A polled mailbox is read
+ * only while such a pipe exists.
  *
  * <p>Packets are not authenticated here, so all memory that they can make this process retain is bounded. Listeners run
  * on a worker, because a handshake must not block the timer or the thread that also receives wake-ups.
@@ -144,7 +145,9 @@ final class StoreTransport implements Transport {
         events.add(new Event(() -> listener.opened(pipe), () -> {}));
     }
 
-    /** Leaves the pipes open: each link closes its own pipe after sending its shutdown notice. */
+    /**
+     * Closes the transport, but leaves the pipes open: each link closes its own pipe after sending its shutdown notice.
+     */
     @Override
     public void close() {
         stepper.act(now -> isClosed = true);

@@ -30,17 +30,26 @@ final class UnreachableInstances {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
 
-    /** A killed instance stays registered for three intervals, and a new instance may need a second handshake. */
+    /**
+     * The number of renewal intervals before an instance counts as unreachable. A killed instance stays registered for
+     * three intervals, and a new instance may need a second handshake.
+     */
     private static final int GRACE_INTERVALS = 5;
 
     private Map<ProcessId, Duration> unlinkedFor = Map.of();
 
-    /** A killed instance may have registered when there were more instances, and therefore with a longer lifetime. */
+    /**
+     * The longest renewal interval so far. A killed instance may have registered when there were more instances, and
+     * therefore with a longer lifetime.
+     */
     private Duration maxInterval = Duration.ZERO;
 
     private volatile Set<String> unreachable = Set.of();
 
-    /** Must be called after each renewal, with the entries of the other instances that were just read. */
+    /**
+     * Updates the set of unreachable instances. Must be called after each renewal, with the entries of the other
+     * instances that were just read.
+     */
     void update(Collection<Entry> registered, List<Member> members, Duration interval) {
         maxInterval = interval.compareTo(maxInterval) > 0 ? interval : maxInterval;
         Duration grace = maxInterval.multipliedBy(GRACE_INTERVALS);

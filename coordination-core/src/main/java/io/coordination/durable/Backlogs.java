@@ -83,7 +83,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
         return topics.hasTables() ? store.cursors().look("", List.of()) : List.of();
     }
 
-    /** Returns empty if the topic has no such listener. */
+    /** Returns the progress of the topic, or empty if the topic has no such listener. */
     private Optional<TopicProgress> progressOf(String topic, String listener) {
         return progress().stream()
                 .filter(candidate -> candidate.topic().equals(topic)
@@ -113,8 +113,8 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     }
 
     /**
-     * Returns the key of the message in the log, or null if the letter no longer exists or is already being
-     * redelivered.
+     * Redelivers a dead letter. Returns the key of the message in the log, or null if the dead letter no longer exists
+     * or is already being redelivered.
      */
     private @Nullable String redeliver(StoredDeadLetter letter) {
         TopicProgress progress = progressOf(letter.topic(), letter.listener())
@@ -129,7 +129,10 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
         return key;
     }
 
-    /** Prefers the instance on which the letter failed, then this instance, then any running instance. */
+    /**
+     * Selects the instance that receives a redelivery. Prefers the instance on which the message failed, then this
+     * instance, then any running instance.
+     */
     private String receiverOf(StoredDeadLetter letter, TopicProgress progress) {
         List<String> running =
                 progress.running(letter.listener()).stream().map(Cursor::node).toList();
@@ -211,8 +214,8 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     }
 
     /**
-     * Stores a letter again that the application may have retained elsewhere. This is rejected for a listener that runs
-     * once, which may have handled the message in the meantime.
+     * Restores a dead letter that is no longer stored, but that the application may have retained elsewhere. This is
+     * rejected for a once-per-application listener, which may have handled the message in the meantime.
      */
     private StoredDeadLetter storeAgain(DeadLetter letter) {
         boolean isOnce = progressOf(letter.topic(), letter.subscriber())

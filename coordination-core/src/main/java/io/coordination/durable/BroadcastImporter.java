@@ -30,7 +30,7 @@ final class BroadcastImporter implements MessageHandler<Envelope> {
 
     private final LocalTopics topics;
 
-    /** Accessed only by the subscriber's thread. */
+    /** The senders that are known to write their own messages to the log. Accessed only by the subscriber's thread. */
     private final Set<ProcessId> writers = new HashSet<>();
 
     private BroadcastImporter(LocalTopics topics) {

@@ -13,7 +13,10 @@ public record Cursor(Kind kind, String topic, String listener, String node, long
     public enum Kind {
         /** The last position that was assigned. */
         HEAD,
-        /** Messages up to this position may be deleted. The first listener of a topic starts after it. */
+        /**
+         * The start of the log: messages up to this position may be deleted. The first listener of a topic starts after
+         * it.
+         */
         START,
         /**
          * A listener that runs on each instance. Every message up to this position has been handled by at least one

@@ -21,7 +21,7 @@ public interface Cursors {
     /**
      * Changes the cursors of a topic, creating the topic if necessary. Changes to one topic run sequentially.
      *
-     * @param decision computes the changes; may be called several times
+     * @param changeFunction computes the changes; may be called several times
      * @return the changes that were made
      */
     Changes change(String topic, Function<TopicProgress, Changes> decision);

@@ -16,14 +16,16 @@ public interface Deliveries {
     /** {@return the string under which a listener's key is stored} Does not block. */
     String keyOf(ListenerName listener, String key);
 
-    /** Runs steps in one transaction, which may be retried. The transactions of one listener run sequentially. */
+    /**
+     * Runs the callback in one transaction, which may be retried. The transactions of one listener run sequentially.
+     */
     <T> T exclusively(ListenerName listener, Function<KeyTransaction, T> steps);
 
     /**
      * Handles a message and deletes its delivery in one transaction.
      *
-     * @param timeout the listener's timeout. A connection that does not respond for much longer than this fails,
-     *     because an interrupt cannot end that wait
+     * @param timeout the listener's timeout. The call fails if the database connection does not respond for much longer
+     *     than this, because an interrupt cannot end that wait
      * @return false if the delivery no longer existed, in which case the transaction is rolled back
      * @throws Exception if the transaction was not committed, or may not have been
      */
