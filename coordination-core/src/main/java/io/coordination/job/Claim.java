@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The right of one process to run one tick.
+ * The right of one process to run one tick (one scheduled execution) of a job.
  *
  * @param owner identifies one job in one process, and is never reused
  * @param number distinguishes the claims of an owner

@@ -22,7 +22,10 @@ public sealed interface Ending {
          * the tick is due.
          */
         DECLINED,
-        /** The call never requested its tick, so its effects are unknown. This instance waits for the next tick. */
+        /**
+         * The call did not reach the point at which it claims its tick, so its effects are unknown. This instance waits
+         * for the next tick.
+         */
         NOT_REACHED
     }
 }

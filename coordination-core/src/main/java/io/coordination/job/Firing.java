@@ -30,8 +30,8 @@ public final class Firing {
     }
 
     /**
-     * Ends this call if this instance has stopped or knows that the tick has been claimed, and returns whether it did
-     * so. This matters because the call may have waited a long time for a thread.
+     * Ends this call if this instance has stopped or knows that the tick has been claimed, and returns whether the call
+     * was ended. The check is needed because the call may have waited a long time for a thread.
      */
     public boolean endIfAlreadyClaimed() {
         if (worker.locked(now -> !worker.isStopped() && job.isDue(now))) {
@@ -73,7 +73,7 @@ public final class Firing {
     private void onClaimResponse(Change change, Now now) {
         tick = job.onClaimResponse(change, isClaimed, now);
         if (!isClaimed) {
-            // One read saves the calls queued behind this one from making claims that would also fail
+            // Re-read the rows once, so that the calls queued behind this one do not make claims that would also fail
             worker.jobs.values().stream()
                     .filter(JobStateMachine::isDispatched)
                     .forEach(waiting -> waiting.refresh(now));
@@ -112,7 +112,10 @@ public final class Firing {
         return worker.locked(now -> worker.whenEndStored(job));
     }
 
-    /** A failure during shutdown counts as a crash, because a shutdown interrupts jobs and closes their resources. */
+    /**
+     * Determines the outcome of a run. A failure during shutdown counts as a crash, because a shutdown interrupts jobs
+     * and closes their resources.
+     */
     private Outcome outcome(Ending.Ran ran) {
         if (ran.failure() == null) {
             return Outcome.SUCCEEDED;

@@ -3,7 +3,7 @@ package io.coordination.job;
 import java.time.Duration;
 
 /**
- * The hold limits of the lock under which a job runs.
+ * The minimum and maximum hold times of the lock under which a job runs.
  *
  * @param minimum the time during which the job is not considered overdue
  * @param maximum the duration after which a run makes the job overdue

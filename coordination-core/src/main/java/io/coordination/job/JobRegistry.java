@@ -101,7 +101,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
         worker.update(now -> worker.clock.shiftBy(shift));
     }
 
-    /** Sets the {@linkplain #currentTick() tick} of the calling thread, or removes it. */
+    /** Sets the {@linkplain #currentTick() tick} of the calling thread, or removes it if the argument is null. */
     public void setCurrentTick(@Nullable JobTick tick) {
         if (tick == null) {
             current.remove();
@@ -117,7 +117,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
         worker.update(now -> worker.setStopped(true));
     }
 
-    /** Like {@link #stop}, but permanent. A run whose outcome cannot be stored then counts as crashed. */
+    /** Like {@link #stop}, but permanent. After this call, a run whose outcome cannot be stored counts as crashed. */
     @Override
     public void close() {
         worker.update(now -> worker.close());

@@ -32,10 +32,10 @@ final class JobStateMachine {
     /** An action requested by a step. */
     sealed interface Effect {}
 
-    /** Write a change, and report the result with {@link #written} or {@link #unreachable}. */
+    /** Requests a write. The caller must report the result with {@link #written} or {@link #unreachable}. */
     record Write(Change change) implements Effect {}
 
-    /** Call the job. The call continues with {@link #claim}, {@link #dismiss} or {@link #decline}. */
+    /** Requests a call of the job. The call continues with {@link #claim}, {@link #dismiss} or {@link #decline}. */
     record Dispatch(Runnable dispatcher) implements Effect {}
 
     private enum Phase {
@@ -147,7 +147,10 @@ final class JobStateMachine {
         return prepared.equals(state) ? dispatchIfDue(state, now) : write(prepared, "", now);
     }
 
-    /** A run that was presumed crashed reclaims the job, unless another run has started. */
+    /**
+     * Sends a heartbeat for the local run. A run that was presumed crashed reclaims the job, unless another run has
+     * started.
+     */
     private @Nullable Effect sendHeartbeat(LocalRun run, JobState state, Now now) {
         nextStepAt = now.nanos() + heartbeat;
         if (run.sendsHeartbeats(now)
@@ -327,7 +330,7 @@ final class JobStateMachine {
     /** Ends the call without a claim, although a tick is due. */
     void decline(Ending reason, Now now) {
         if (requestedAt != null) {
-            log.warn("The job {} was not started on request: this instance is currently not running that job.", name);
+            log.warn("The requested run of the job {} was not started, because this instance does not currently" + " run that job.", name);
             requestedAt = null;
         }
         timetable.markMissedUntil(now.time());

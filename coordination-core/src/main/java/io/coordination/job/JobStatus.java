@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastSuccess the end of the last successful run on any instance, or null if there was none
  * @param failures the number of runs that have failed or crashed since then
  * @param overdue whether a tick has been due for more than a minute without a run. While the job is running, this
- *     applies only after its maximum hold
+ *     applies only after its maximum hold time
  */
 public record JobStatus(
         String name,

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * The storage format of states and histories: lines of ASCII words, with times and durations in milliseconds. A later
- * version may add lines, and may append words to a line.
+ * The storage format of states and histories: lines of space-separated ASCII fields, with times and durations in
+ * milliseconds. A later release may add lines, and may append fields to a line.
  */
 final class JobText {
 
@@ -157,7 +157,10 @@ final class JobText {
                 .collect(Collectors.joining(" ", "", "\n"));
     }
 
-    /** Shortens informational text to one word. Keeps the end, which is what distinguishes instance and class names. */
+    /**
+     * Converts informational text to a single field of limited length. Keeps the end, which distinguishes instance and
+     * class names.
+     */
     private static String word(String text, int maxLength) {
         return text.substring(Math.max(0, text.length() - maxLength)).replaceAll("[^!-~]", "?");
     }

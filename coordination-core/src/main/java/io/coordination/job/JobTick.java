@@ -3,7 +3,7 @@ package io.coordination.job;
 import java.time.Instant;
 
 /**
- * The tick to which a run belongs.
+ * A tick: one point in time at which a job is due. Every run belongs to a tick.
  *
  * @param time the time at which the run was due, according to the store's clock. A retry has the time of the crashed
  *     run

@@ -30,8 +30,8 @@ final class JobView {
     }
 
     /**
-     * Time without a change counts only while this instance reads the row regularly. During an outage or a pause of all
-     * processes, the owner of a run could not have written either.
+     * Records the row as read from the store. Time without a change counts only while this instance reads the row
+     * regularly: during an outage or a pause of all processes, the owner of a run could not have written either.
      */
     void read(@Nullable Row row, Now now) {
         long stored = row == null ? 0 : row.version();
@@ -51,7 +51,10 @@ final class JobView {
         return unchangedNanos >= lease;
     }
 
-    /** Versions are derived from the clock, so that they keep increasing even if the store loses the row. */
+    /**
+     * Creates a change that replaces the row. Versions are derived from the clock, so that they keep increasing even if
+     * the store loses the row.
+     */
     Change change(JobState next, String history, Now now) {
         long nextVersion = Math.max(version + 1, now.time().toEpochMilli());
         return new Change(job, version, new Row(nextVersion, JobText.format(next)), history);

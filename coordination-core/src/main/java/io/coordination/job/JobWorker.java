@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Drives the {@link JobStateMachine} of every job on an instance. Jobs that are due at the same time share one read and one
- * write. This object's monitor guards all watches, and is never held while calling the store or a job.
+ * Drives the {@link JobStateMachine} of every job on an instance. In each round, the jobs that are due share one read
+ * and one write. This object's monitor guards all state machines, and is never held while calling the store or a job.
  */
 final class JobWorker {
 
@@ -76,14 +76,14 @@ final class JobWorker {
         return Objects.requireNonNull(store.get(), "The store is not available until the first job has been added.");
     }
 
-    /** Reads or changes the watches without requesting a round. */
+    /** Reads or changes the state machines without requesting a round. */
     <T extends @Nullable Object> T locked(Function<Now, T> action) {
         synchronized (this) {
             return action.apply(clock.at(time.nanos()));
         }
     }
 
-    /** Changes the watches and requests a round. */
+    /** Changes the state machines and requests a round. */
     void update(Consumer<Now> action) {
         synchronized (this) {
             action.accept(clock.at(time.nanos()));
@@ -168,7 +168,7 @@ final class JobWorker {
         return isClosed && job.hasUnwrittenEnd() && job.isStoreUnavailable();
     }
 
-    /** Returns whether the store responded. */
+    /** Reads the rows of the given jobs. Returns whether the store responded. */
     private boolean read(List<DueJob> unread, List<DueJob> due, List<Runnable> calls) {
         long sentAt = time.nanos();
         Rows response;
@@ -241,7 +241,7 @@ final class JobWorker {
         }
     }
 
-    /** Returns the time until the next round. */
+    /** Completes the futures of stored run ends, discards removed jobs, and returns the time until the next round. */
     private long finishRound(List<Runnable> calls, Now now) {
         unwrittenEnds
                 .entrySet()

@@ -49,7 +49,7 @@ final class LocalRun {
     }
 
     /**
-     * Whether a busy lock causes the tick to be skipped. The lock may be held by an instance of version 0.2 that is
+     * Whether a busy lock causes the tick to be skipped. The lock may be held by an instance of release 0.2 that is
      * running the same tick.
      */
     boolean isSkippedByBusyLock(JobState state, Now now) {

@@ -101,8 +101,8 @@ final class Timetable {
     }
 
     /**
-     * Returns the first tick that this instance loses if it keeps missing ticks, or {@link Instant#MAX} if there is
-     * none.
+     * Returns the first tick that will never run if this instance keeps missing ticks, or {@link Instant#MAX} if there
+     * is none.
      */
     Instant firstLostTick(JobState state, Now now) {
         Instant after = state.running() == null
@@ -114,7 +114,10 @@ final class Timetable {
                 .reduce(Instant.MAX, Now::earlier);
     }
 
-    /** Before the first response from the store, ticks were marked as missed using a wall clock that may be ahead. */
+    /**
+     * Limits the missed ticks to the given time. Before the first response from the store, ticks are marked as missed
+     * using a wall clock that may be ahead.
+     */
     void capMissedUntil(Instant time) {
         missedUntil = Now.earlier(missedUntil, time);
     }

@@ -10,24 +10,25 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner's view of an attempt. A pure state machine: it is notified of writes and reads, and decides which rollbacks
- * may run and how the attempt is closed. The owner never undoes a step that may be part of a committed success, and
- * tracks every step that has begun until it is kept or undone.
+ * The owner's view of an attempt, which is one execution of a durable operation with its nested steps. A pure state
+ * machine: it is notified of writes and reads, and decides which rollbacks may run and how the attempt is closed. The
+ * owner never undoes a step that may be part of a committed success, and tracks every step that has begun until it is
+ * kept or undone.
  */
 final class Attempt {
 
-    /** The verdict, as far as the owner knows. */
+    /** The verdict (the final outcome of the attempt in the journal), as far as the owner knows. */
     enum Verdict {
-        /** No success can be committed unless the owner sends one. */
+        /** No success record can be committed unless the owner sends one. */
         OPEN,
-        /** A success was inserted in a transaction whose outcome is unknown. */
+        /** A success record was inserted in a transaction whose outcome is unknown. */
         IN_TRANSACTION,
-        /** A success was sent together with its commit and may still arrive. */
+        /** A success record was sent together with its commit and may still reach the database. */
         UNANSWERED,
         SUCCESS,
         /** An instance has taken over the attempt. */
         ABORTED,
-        /** A success was sent, but the journal no longer contains the attempt. */
+        /** A success record was sent, but the journal no longer contains the attempt. */
         FORGOTTEN
     }
 
@@ -85,7 +86,7 @@ final class Attempt {
         return verdict;
     }
 
-    /** Whether the root is in the journal. */
+    /** Whether the root step is in the journal. */
     boolean hasBegun() {
         return hasBegun(rootId());
     }
@@ -144,7 +145,7 @@ final class Attempt {
     }
 
     /**
-     * Records that a success is about to be written. Returns false if it must not be written.
+     * Records that a success record is about to be written. Returns false if it must not be written.
      *
      * @param pendingVerdict {@link Verdict#IN_TRANSACTION} or {@link Verdict#UNANSWERED}
      */
@@ -158,8 +159,8 @@ final class Attempt {
     }
 
     /**
-     * Records that the success was sent together with the commit and no response arrived, so the end of the transaction
-     * cannot be awaited.
+     * Records that the success record was sent together with the commit and no response arrived, so the end of the
+     * transaction cannot be awaited.
      */
     void markUnanswered() {
         if (verdict == Verdict.IN_TRANSACTION) {

@@ -50,7 +50,11 @@ final class AttemptCloser {
         this.retryTask = context.task("Closing a durable operation", this::retry);
     }
 
-    /** @param success a verdict that has yet to be written, or null if there is none */
+    /**
+     * Closes the attempt, retrying in the background if that fails.
+     *
+     * @param success a verdict that has yet to be written, or null if there is none
+     */
     void close(RunningAttempt attempt, @Nullable End success) {
         if (!attempt.queryState(Attempt::hasBegun)) {
             // If an unconfirmed intent is committed later, recovery finds it
@@ -78,8 +82,7 @@ final class AttemptCloser {
             }
             if (attempt.queryState(Attempt::isTakenOver)) {
                 log.warn(
-                        "The operation {} is undone although its caller's transaction was committed:"
-                                + " an instance took it over first.",
+                        "The operation {} will be rolled back although its caller's transaction was" + " committed, because an instance had already taken it over for recovery.",
                         attempt.operationId());
             }
         }
@@ -134,7 +137,7 @@ final class AttemptCloser {
         }
     }
 
-    /** If a write fails, recovery finds and closes the attempts. */
+    /** Closes the queued successful attempts in batches. If a write fails, recovery finds and closes the attempts. */
     private void writeSuccesses() {
         List<Success> batch = new ArrayList<>();
         while (successes.drainTo(batch, BATCH_SIZE) > 0) {

@@ -19,7 +19,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class AttemptLocks {
 
     /**
-     * Leader leases are excluded. They are held too long to wait for, and a new leader must not wait for a rollback.
+     * The name of the leader leases, which are excluded: they are held too long to wait for, and a new leader must not
+     * wait for a rollback.
      */
     private static final String LEADERSHIP = "leader";
 

@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 record CallArguments(Definition definition, String json, Supplier<String> fingerprint) {
 
-    /** @param hasId whether the call already has an id; false even if it gets one later */
+    /**
+     * Takes a snapshot of the arguments.
+     *
+     * @param hasId whether the call already has an id; false if it is assigned one only later
+     */
     static CallArguments of(Definition definition, List<@Nullable Object> values, boolean hasId) {
         String json = definition.writeArguments(values);
         if (!hasId && !json.isEmpty()) {

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** A write to one step. It is skipped if the step no longer exists. */
 public record Change(Intent step, Kind kind) {
 
-    /** The kinds of change. All except the first also detach the step from its locks. */
+    /** The kinds of change. All except {@link #UNDONE} also detach the step from its locks. */
     public enum Kind {
         /**
          * The step's rollback has run and is not needed again. Unless the step is a root, its operation id is released.

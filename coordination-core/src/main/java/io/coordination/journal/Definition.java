@@ -19,7 +19,7 @@ record Definition(
         ValueCodec codec,
         int maximumSize) {
 
-    /** Returns an empty string if no rollback needs the arguments. */
+    /** Serializes the arguments, or returns an empty string if no rollback needs them. */
     String writeArguments(List<? extends @Nullable Object> arguments) {
         return rollback == null ? "" : write("arguments", () -> codec.write(arguments, argumentTypes));
     }

@@ -20,7 +20,7 @@ record DuplicateHandler(
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(10);
     private static final Duration MAX_BACKOFF = Duration.ofMillis(250);
 
-    /** Returns null if the body may run. */
+    /** Commits the intent. Returns null if the body may run, or the stored result of an earlier call. */
     OperationInterceptor.@Nullable Result begin(Intent intent) throws InterruptedException {
         while (true) {
             String formerStepId = intent.hasId() ? stepWithFormerId(intent) : null;
@@ -50,7 +50,10 @@ record DuplicateHandler(
                 .orElse(null);
     }
 
-    /** Returns the step once it has succeeded, or null once it has released the id. */
+    /**
+     * Waits for the earlier call with the same id. Returns its step once it has succeeded, or null once it has released
+     * the id.
+     */
     private @Nullable StoredStep await(String holder, Intent intent) throws InterruptedException {
         Duration backoff = INITIAL_BACKOFF;
         while (true) {
@@ -86,7 +89,10 @@ record DuplicateHandler(
         }
     }
 
-    /** Recovers the attempt directly, because background recovery may be waiting for the turn that the caller holds. */
+    /**
+     * Recovers the earlier attempt directly, because background recovery may be waiting for the execution slot that the
+     * caller occupies. Returns whether the id is now free.
+     */
     private boolean isFreedByRecovery(StoredAttempt earlierAttempt) throws InterruptedException {
         if (!earlierAttempt.isOpen()) {
             // A paused owner inserted this step after the takeover, and its body never ran
