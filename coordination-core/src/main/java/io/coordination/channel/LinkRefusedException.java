@@ -36,7 +36,9 @@ final class LinkRefusedException extends Exception {
                         + " who has access to the store.");
     }
 
-    /** Sanitizes a reason that anyone could have sent, so that it cannot be mistaken for the shutdown of a process. */
+    /**
+     * Sanitizes a reason from an unauthenticated source, so that it cannot be mistaken for the shutdown of a process.
+     */
     static String sanitizeUnauthenticated(String reason) {
         return isShutdown(reason) ? TEMPORARY_PREFIX + "the other end has closed the connection." : reason;
     }

@@ -4,7 +4,7 @@ import java.util.Set;
 
 /** The states of a link, and the frames that the remote end may send in each state. Any other frame closes the link. */
 enum LinkState {
-    /** There is no pipe yet. */
+    /** The connection is not open yet. */
     OPENING(Set.of()),
     /** The dialer has sent {@link Frame.Hello}. */
     GREETED(Set.of(Frame.Welcome.class, Frame.Refused.class)),

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Signals that another instance has changed its state, has linked with a different process, or is now reached by a
  * different route.
+ *
+ * @param before the member before the change
+ * @param now the member after the change
  */
 public record MemberChange(Member before, Member now) {
 

@@ -141,7 +141,7 @@ final class Membership {
         }
     }
 
-    /** Returns whether the problem is new. */
+    /** Records a failed attempt to dial an instance. Returns whether the problem is new. */
     boolean dialFailed(Route route, String problem, Moment now) {
         Peer peer = peers.get(route.node);
         Duration maxRetryDelay =
@@ -185,7 +185,8 @@ final class Membership {
     }
 
     /**
-     * A handshake counts as busy until it completes, because it is slow only if one of the ends is short of CPU time.
+     * Returns whether new dial attempts must wait. A handshake delays them until it completes, because it is slow only
+     * if one of the ends is short of CPU time.
      */
     private boolean isBusy() {
         return listedCount == 0
@@ -203,7 +204,7 @@ final class Membership {
                         .orElse(Long.MAX_VALUE);
     }
 
-    /** Thread-safe. */
+    /** Returns the active link to an instance, or null if there is none. Thread-safe. */
     @Nullable
     LinkRunner link(String node) {
         return links.get(node);

@@ -7,8 +7,9 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames that one end of a link has yet to send, in two bounded lanes. Control frames take priority over data. Only
- * a small amount of data is in flight at a time, so that control frames are not stuck behind it in network buffers.
+ * The frames that one end of a link has yet to send, in two bounded queues (lanes), one for control frames and one for
+ * data. Control frames take priority over data. Only a small amount of data is in flight at a time, so that control
+ * frames are not stuck behind it in network buffers.
  */
 final class OutgoingFrames {
 

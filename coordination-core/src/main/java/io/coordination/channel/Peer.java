@@ -145,7 +145,7 @@ final class Peer {
         return link != null && link.rank >= Route.THROUGH_STORE;
     }
 
-    /** Returns whether the problem is new. */
+    /** Records a failed dial attempt and schedules the next one. Returns whether the problem is new. */
     boolean dialFailed(Route route, String reason, Duration maxRetryDelay, Moment now) {
         route.dialLater(self, link == null ? maxRetryDelay : LinkLimits.MAX_RETRY_DELAY_WITH_STORE_LINK, now);
         if (link != null && (!isThroughStore() || route.isThroughStore())) {

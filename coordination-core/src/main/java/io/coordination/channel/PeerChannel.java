@@ -169,7 +169,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
                 .sum();
     }
 
-    /** Returns the views of the links that are up. Must not be called while holding the lock. */
+    /** Returns the statistics of the links that are up. Must not be called while holding the lock. */
     private Map<LinkRunner, Link.View> views() {
         Map<LinkRunner, Link.View> views = new HashMap<>();
         for (LinkRunner link : links) {

@@ -53,8 +53,8 @@ public final class PeerChannelBuilder {
     }
 
     /**
-     * Links with the processes passed to {@link PeerChannel#discovered} instead of with listed instances. Messages are
-     * encrypted. Without TLS, they must be 16 bytes shorter than {@link Body#LONGEST}.
+     * Enables discovery: the channel links with the processes passed to {@link PeerChannel#discovered} instead of with
+     * listed instances. Messages are encrypted. Without TLS, they must be 16 bytes shorter than {@link Body#LONGEST}.
      *
      * @param onUnknown called when an unknown process dials; must not block
      */

@@ -3,7 +3,7 @@ package io.coordination.channel;
 import java.util.List;
 
 /**
- * A connection that carries frames in order until it breaks.
+ * A low-level connection to another process, such as a WebSocket, that carries frames in order until it breaks.
  *
  * <p>{@code write} is called by one thread at a time, and not again until {@code written} has run. {@code close} may be
  * called by any thread at any time. No method blocks. A failed write closes the pipe and notifies the listener.

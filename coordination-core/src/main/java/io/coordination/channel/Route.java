@@ -30,7 +30,7 @@ final class Route {
     @Nullable
     String problem;
 
-    /** Whether the latest attempt has a pipe, but no link yet. */
+    /** Whether the latest attempt has an open connection whose handshake has not completed yet. */
     volatile BooleanSupplier awaitsProof = () -> false;
 
     boolean isDialing;

@@ -42,7 +42,7 @@ public final class Secret {
         return Base64.getEncoder().encodeToString(computeMac("coordination link", role, dialer, acceptor));
     }
 
-    /** Codes for different purposes are independent of each other. */
+    /** Computes a message authentication code. Codes for different purposes are independent of each other. */
     byte[] computeMac(String purpose, Role role, Greeting dialer, Greeting acceptor) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);

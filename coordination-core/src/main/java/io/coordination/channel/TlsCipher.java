@@ -10,8 +10,9 @@ import java.util.Map;
 import javax.net.ssl.SSLException;
 
 /**
- * Carries the frames of a link inside TLS, and the TLS records as messages on the pipe. Only the dialer's hello is sent
- * outside TLS, because the acceptor needs it to choose which key to pin. The proofs cover the hello.
+ * Sends the frames of a link inside TLS, and the TLS records as messages on the underlying connection ({@link Pipe}).
+ * Only the dialer's hello is sent outside TLS, because the acceptor needs it to choose which key to pin. The
+ * authentication proofs cover the hello.
  *
  * <p>A pipe expects its own handshake before it carries large messages. Both ends therefore also send an empty welcome,
  * an empty proof and an acceptance outside TLS. The link ignores these frames.

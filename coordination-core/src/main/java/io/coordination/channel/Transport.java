@@ -3,7 +3,7 @@ package io.coordination.channel;
 import java.net.URI;
 
 /**
- * Opens pipes to other processes and accepts pipes from them.
+ * Opens connections ({@link Pipe pipes}) to other processes and accepts connections from them.
  *
  * <p>Thread-safe. {@code listen} blocks until the port is bound, {@code close} blocks briefly, and {@code dial} never
  * blocks.

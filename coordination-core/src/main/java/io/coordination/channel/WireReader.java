@@ -104,13 +104,13 @@ public class WireReader {
         }
         String text = new String(bytes, next, size, StandardCharsets.UTF_8);
         if (text.length() > maxCharacters) {
-            throw malformed("a text has " + text.length() + " characters, but the maximum is " + maxCharacters);
+            throw malformed("a string has " + text.length() + " characters, but the maximum is " + maxCharacters);
         }
         // Decoding replaces invalid UTF-8 with this character
         if (text.indexOf(REPLACEMENT) >= 0
                 && !Arrays.equals(
                         text.getBytes(StandardCharsets.UTF_8), Arrays.copyOfRange(bytes, next, next + size))) {
-            throw malformed("a text is not valid UTF-8");
+            throw malformed("a string is not valid UTF-8");
         }
         next += size;
         return text;
