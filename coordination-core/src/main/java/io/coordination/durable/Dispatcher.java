@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For one instance of a listener that runs once per application, decides when to poll for keys and which message to
- * handle next. A pure state machine.
+ * Decides when to poll for message keys and which message to handle next, for a once-per-application listener on one
+ * instance. A pure state machine.
  *
  * <p>The next message of a key starts only after this instance has committed the previous one. After any other outcome,
  * the key is released and its messages are read again. The order is therefore preserved even if two instances work on
@@ -36,12 +36,12 @@ final class Dispatcher {
     private static final long RENEW_AFTER = LEASE / 4;
 
     /**
-     * A key is released after this time, so that slow messages do not hold back others that an idle instance could
+     * A key is released after this time, so that slow messages do not delay other messages that an idle instance could
      * handle.
      */
     private static final long TIME_SLICE = Duration.ofSeconds(1).toNanos();
 
-    /** The instance prefetches as many keys as it has finished within this time. */
+    /** The instance prefetches as many keys as it has finished processing within this sliding window. */
     private static final long WINDOW = Duration.ofMillis(100).toNanos();
 
     private static final long RETRY_AFTER = Duration.ofMillis(250).toNanos();
@@ -85,7 +85,7 @@ final class Dispatcher {
         this.options = options;
     }
 
-    /** Signals that the log or the keys may have work. */
+    /** Signals that there may be new messages or claimable keys. */
     void wake(long now) {
         workAt = Math.min(workAt, now);
     }
@@ -176,7 +176,7 @@ final class Dispatcher {
             if (claim.messages().isEmpty()) {
                 release(Release.of(claim.key()), now);
             } else {
-                // Measure the lease from the time before its request was sent
+                // Measure the lease from the moment just before the poll was sent
                 waiting.add(new ClaimedKey(
                         claim, Math.min(now + TIME_SLICE, polledAt + LEASE - MARGIN), polledAt + RENEW_AFTER));
             }
@@ -187,7 +187,7 @@ final class Dispatcher {
         }
     }
 
-    /** Any keys that the poll has claimed become free again when their leases expire. */
+    /** Records that the poll has failed. Any keys that it has claimed become free again when their leases expire. */
     void pollFailed(long now) {
         Poll poll = Objects.requireNonNull(polling);
         polling = null;
@@ -201,7 +201,7 @@ final class Dispatcher {
         }
     }
 
-    /** Starts no more calls, and releases all keys. */
+    /** Stops starting new calls, and releases all keys. */
     void stop(long now) {
         isStopped = true;
         releaseDeadline = releases.isEmpty() ? Alarm.NEVER : now;

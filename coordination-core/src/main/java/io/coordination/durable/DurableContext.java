@@ -15,11 +15,10 @@ import java.util.function.Supplier;
 /**
  * The dependencies and settings of the durable topic listeners on one instance.
  *
- * @param tableProblem supplies the reason why the store cannot be used, with a remedy, or empty if it is usable; throws
- *     an exception while that is unknown
- * @param handlers runs the listeners
- * @param patience how long messages that other instances have handled are retained for an unresponsive
- *     instance
+ * @param tableProblem supplies the reason why the store cannot be used, with a remedy, or an empty value if it is
+ *     usable; throws an exception while the database is unavailable
+ * @param handlers the executor that runs the listeners
+ * @param patience how long messages that other instances have handled are retained for an unresponsive instance
  * @param retention how long messages are retained on a topic without listeners
  */
 public record DurableContext(

@@ -4,8 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The registered listeners of durable topics across the whole application, and their dead letters. Every instance
- * returns the same results, even an instance without listeners. If the tables are missing, the lists are empty.
+ * Provides access to the registered listeners of durable topics across the whole application, and to their dead
+ * letters. Every instance returns the same results, even an instance without listeners. If the tables are missing, the
+ * lists are empty.
  *
  * <p>Thread-safe. Each method blocks while it queries the database. Database exceptions are propagated to the caller.
  */
@@ -21,7 +22,7 @@ public interface DurableListeners {
      * {@return the stored dead letters, oldest first}
      *
      * @param listener the listener name, or {@code null} for all listeners
-     * @param maximum the maximum number of letters, between 1 and 1,000
+     * @param maximum the maximum number of dead letters, between 1 and 1,000
      */
     List<StoredDeadLetter> deadLetters(@Nullable String listener, int maximum);
 
@@ -29,7 +30,7 @@ public interface DurableListeners {
      * Queues a dead letter for redelivery to its listener, with its attempts reset. One instance handles it, either now
      * or when an instance with that listener starts.
      *
-     * @param id the {@link StoredDeadLetter#id} of the letter
+     * @param id the {@link StoredDeadLetter#id} of the dead letter
      * @return false if there is no such dead letter
      * @throws IllegalStateException if its listener has been retired
      */
@@ -43,7 +44,8 @@ public interface DurableListeners {
     boolean discard(String id);
 
     /**
-     * Stops retaining messages for a listener, and deletes its backlog. Its dead letters remain.
+     * Retires a listener that has been removed from the application: stops retaining messages for it, and deletes its
+     * backlog. Its dead letters remain.
      *
      * @return false if the topic has no such listener
      * @throws IllegalStateException if a running instance has the listener

@@ -132,11 +132,14 @@ final class DurableTopic {
         }
     }
 
-    /** Returns the new start of the log, or 0 if it has not moved. */
+    /**
+     * Advances the start position of the log past the handled messages. Returns the new start position, or 0 if it has
+     * not moved.
+     */
     private long advanceStart(TopicProgress snapshot, long instanceTimeout) {
         boolean isUnclaimed = snapshot.listeners().isEmpty() && snapshot.head() > snapshot.start();
-        // An instance of release 0.2 may have listeners, which must not receive these messages again after it is
-        // updated
+        // An instance running release 0.2 may have listeners, which must not receive these messages again after the
+        // upgrade
         boolean isOnlyBroadcast = isUnclaimed && links.hasInstanceOfEarlierRelease();
         long expired = isOnlyBroadcast ? snapshot.head() : isUnclaimed ? lastExpired(snapshot) : 0;
         if (Retention.cleanUp(snapshot, instanceTimeout, expired).equals(Changes.NONE)) {

@@ -37,7 +37,9 @@ public final class DurableTopics {
         return outbox;
     }
 
-    /** {@return a synchronizer whose subscribers of durable topics read the log} */
+    /**
+     * {@return a synchronizer that decorates the given one, so that subscribers of durable topics read from the log}
+     */
     public CrossInstanceSynchronizer around(CrossInstanceSynchronizer broadcast, KeptDeadLetters kept) {
         if (topics.lacksTables()) {
             return broadcast;
@@ -47,29 +49,31 @@ public final class DurableTopics {
     }
 
     /**
-     * {@return a future that completes when the running messages have been handled and the other instances have been
-     * notified} Stops reading the log, as at shutdown.
+     * Stops reading the log, as at shutdown.
+     *
+     * @return a future that completes when the in-flight messages have been handled and the other instances have been
+     *     notified
      */
     public CompletableFuture<@Nullable Void> pause() {
         return topics.lacksTables() ? CompletableFuture.completedFuture(null) : topics.pause();
     }
 
     /**
-     * Resumes if paused. The listeners continue like those of a new instance. Blocks until they are registered or the
-     * database has failed.
+     * Resumes reading the log if it is paused. The listeners continue as if the instance had just started. Blocks until
+     * they are registered or the database call has failed.
      */
     public void resume() {
         topics.resume();
     }
 
-    /** {@return the view for operators} */
+    /** {@return the management view of all listeners and their dead letters} */
     public DurableListeners listeners() {
         return backlogs;
     }
 
     /**
-     * {@return the reason why the tables cannot be used, with a remedy, or {@code null} unless the database has
-     * reported a problem} Does not block.
+     * {@return the reason why the tables cannot be used, with a remedy, or {@code null} if no problem is known} Does
+     * not block.
      */
     public @Nullable String tableProblem() {
         return topics.tableProblem();

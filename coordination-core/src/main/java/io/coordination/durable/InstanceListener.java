@@ -29,8 +29,8 @@ final class InstanceListener<T> implements LogListener {
     private static final int MAX_CLOCK_SENDERS = 512;
 
     /**
-     * After a kill, an instance repeats the messages handled within this interval, and the message that was in
-     * progress.
+     * How often the cursor is saved. After a crash, the messages handled within this interval and the message that was
+     * in progress are redelivered.
      */
     private static final long RECORD_INTERVAL = Duration.ofMillis(100).toNanos();
 
@@ -128,7 +128,7 @@ final class InstanceListener<T> implements LogListener {
         return remaining > 0 || task.isStopped();
     }
 
-    /** Returns whether there may be more to do. */
+    /** Handles one page of the log, and returns whether more messages may remain. */
     private boolean handlePage(Start currentStart) {
         List<LogEntry> page = context.store().log().read(calls.name.topic(), position, failures > 0 ? 1 : PAGE_SIZE);
         boolean hasMore = page.size() == PAGE_SIZE || (failures > 0 && !page.isEmpty());
@@ -167,7 +167,7 @@ final class InstanceListener<T> implements LogListener {
                 && (node.isEmpty() || node.equals(context.self().nodeId()));
     }
 
-    /** Returns whether the message is handled or stored as a dead letter. */
+    /** Returns whether the message was handled or stored as a dead letter. */
     private boolean handle(LogEntry entry, Start currentStart) {
         int attempt = failures + 1;
         VectorClock next = clockOf(entry.id());
@@ -211,7 +211,7 @@ final class InstanceListener<T> implements LogListener {
             calls.call(message);
             return;
         }
-        // This instance may have recorded a message from release 0.2 under the message's own id
+        // This instance may already have recorded a message from release 0.2 in its inbox, under the message's own id
         boolean hasOwnId = entry.redelivery() == null && Envelope.isDurable(entry.id());
         MessageId id = hasOwnId ? entry.id() : new MessageId(currentStart.sender(), entry.position());
         if (!inbox.handleOnce(calls.name.name(), id, () -> calls.call(message))) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Executes one {@link Poll}: releases keys, groups new messages by key, and leases the keys that are due. The outcome
- * depends only on the results of its transaction.
+ * depends only on the data that the transaction reads.
  */
 final class KeyAssignment {
 
@@ -50,7 +50,11 @@ final class KeyAssignment {
         snapshot.named().forEach(row -> rows.put(row.key(), row));
     }
 
-    /** @param keyExtractor returns the stored key of a message, or null if the message is not for this listener */
+    /**
+     * Executes the poll within the given transaction.
+     *
+     * @param keyExtractor returns the stored key of a message, or null if the message is not for this listener
+     */
     static Poll.Result execute(
             Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {
         List<String> requestedKeys = Stream.concat(poll.releases().stream().map(Release::key), poll.renew().stream())

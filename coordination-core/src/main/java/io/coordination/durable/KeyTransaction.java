@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The steps of a transaction on the keys of one listener, in call order. Each step is a single round trip if the
- * database allows it.
+ * The steps of a transaction on the message keys of one listener, declared in the order in which they are called. Each
+ * step is a single round trip if the database allows it.
  */
 public interface KeyTransaction {
 
@@ -30,7 +30,11 @@ public interface KeyTransaction {
      */
     Stored read(List<String> candidateKeys, List<String> claimed, int deliveriesPerKey);
 
-    /** @param deliveries the deliveries by key, each list ordered by position */
+    /**
+     * The result of {@link #read}.
+     *
+     * @param deliveries the pending deliveries by key, each list ordered by position
+     */
     record Stored(Set<String> existing, Map<String, List<LogEntry>> deliveries) {}
 
     /**
@@ -42,7 +46,7 @@ public interface KeyTransaction {
     void write(long cursor, Map<Long, String> deliveries, List<KeyRow> put, List<String> delete);
 
     /**
-     * A key that has deliveries, or had some when it was claimed.
+     * The row of a key that has pending deliveries, or had some when it was claimed.
      *
      * @param owner the process that holds the lease, or empty if there is none
      * @param dueAt when the lease or the backoff after a failure ends

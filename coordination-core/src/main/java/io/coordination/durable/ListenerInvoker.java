@@ -55,7 +55,8 @@ final class ListenerInvoker<T> {
     }
 
     /**
-     * Returns false for another listener's dead letter, and for a payload of a kind that another listener has declared.
+     * Returns whether the entry is meant for this listener. It is not if it redelivers another listener's dead letter,
+     * or if its payload type belongs to another listener.
      */
     boolean accepts(LogEntry entry) {
         if (entry.redelivery() != null) {
@@ -106,7 +107,7 @@ final class ListenerInvoker<T> {
         return !running.isEmpty();
     }
 
-    /** A handler that has called {@link System#exit} never returns. */
+    /** Returns whether a handler has called {@link System#exit}, in which case it never returns. */
     boolean isExiting() {
         return running.stream().anyMatch(RunningBody::isExiting);
     }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Manages the durable topics on this instance: the check for their tables, their registration, and the heartbeat.
- * Thread-safe.
+ * Manages the durable topics on this instance: checks that their tables exist, registers their listeners, and runs the
+ * heartbeat. Thread-safe.
  */
 final class LocalTopics {
 
@@ -89,7 +89,9 @@ final class LocalTopics {
         }
     }
 
-    /** Throws while the database is unavailable. */
+    /**
+     * Returns whether the tables exist. Throws an exception if this is not yet known and the database is unavailable.
+     */
     boolean hasTables() {
         Boolean known = hasTables;
         if (known == null) {
@@ -177,15 +179,15 @@ final class LocalTopics {
     }
 
     /**
-     * Completes when this instance's departure has been recorded for the other instances, or the database write has
-     * failed.
+     * Deregisters this instance. The future completes when its departure has been recorded for the other instances, or
+     * the database write has failed.
      */
     CompletableFuture<@Nullable Void> leave() {
         confirmations.close();
         return leaveAfter(CompletableFuture.completedFuture(null));
     }
 
-    /** Stops the listeners, and then leaves in the same way as on shutdown. */
+    /** Stops the listeners, and then deregisters this instance as on shutdown. */
     CompletableFuture<@Nullable Void> pause() {
         isPaused.set(true);
         return leaveAfter(

@@ -14,7 +14,7 @@ public record LogEntry(
         long position, MessageId id, Body payload, @Nullable Redelivery redelivery) {
 
     /**
-     * Addresses a dead letter to the listener that failed to handle it.
+     * Marks an entry as the redelivery of a dead letter to the listener that failed to handle it.
      *
      * @param node the node id, or empty for any instance
      */

@@ -14,7 +14,7 @@ final class LogLinks {
 
     private static final Destination WAKE_UPS = new Destination("durable-topics");
 
-    /** Every release has this receiver, but 0.1 and 0.2 do not advertise it. */
+    /** All releases receive on this destination, but releases 0.1 and 0.2 do not advertise it. */
     private static final Destination MESSAGES = new Destination("messages");
 
     private final @Nullable Channel channel;
@@ -24,7 +24,8 @@ final class LogLinks {
     }
 
     /**
-     * Must be called before the links open. The receiver signals to other instances that this instance reads the log.
+     * Registers the receiver of wake-ups. Must be called before the links open, because its presence signals to other
+     * instances that this instance reads the log.
      */
     void receive(Consumer<String> topics) {
         if (channel != null) {

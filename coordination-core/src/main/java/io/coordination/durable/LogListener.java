@@ -15,13 +15,14 @@ sealed interface LogListener permits InstanceListener, SharedListener {
     /** Called when the log has new messages. */
     void wake();
 
-    /** Finds work whose wake-up was lost. */
+    /** Checks the topic's progress for pending work, in case a wake-up was lost. */
     void check(TopicProgress progress);
 
     SubscriberProgress progress();
 
     /**
-     * Stops starting new messages. Completes when the running messages have finished and their outcomes are recorded.
+     * Stops handling new messages. The future completes when the in-flight messages have finished and their outcomes
+     * are recorded.
      */
     CompletableFuture<@Nullable Void> pause();
 

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the subscribers of durable topics from the log, and delegates everything else to the broadcast. The broadcast
- * also serves subscribers added after startup, whose names may never be used again, and subscribers with a
- * {@link StateTransfer}, whose snapshots are tied to the broadcast.
+ * Serves the subscribers of durable topics from the log, and delegates everything else to the broadcast synchronizer.
+ * That synchronizer also serves subscribers added after startup, whose names may never be used again, and subscribers
+ * with a {@link StateTransfer}, whose snapshots are tied to the broadcast.
  */
 final class LogSynchronizer implements CrossInstanceSynchronizer {
 

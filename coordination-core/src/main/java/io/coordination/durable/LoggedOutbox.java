@@ -49,7 +49,8 @@ final class LoggedOutbox implements Outbox {
     }
 
     /**
-     * Announces this process first, because receivers would copy the messages of an unknown process into the log again.
+     * Announces this process first. Otherwise, receivers would treat it as unknown and add its messages to the log a
+     * second time.
      */
     @Override
     public Set<String> claim(List<Row> messages, ProcessId owner, List<MessageId> ids) {

@@ -14,7 +14,7 @@ public interface OncePerApplication<T> extends MessageHandler<T> {
 
     /**
      * The default options: four concurrent messages per instance, and attempts that span about 15 minutes, which is
-     * longer than a server restart.
+     * long enough to outlast a server restart.
      */
     SubscriberOptions DEFAULTS = SubscriberOptions.defaults()
             .withConcurrency(4)

@@ -19,9 +19,9 @@ record Poll(String owner, List<Release> releases, Set<String> held, List<String>
     static final Duration LEASE = Duration.ofSeconds(10);
 
     /**
-     * Releases a key.
+     * A request to release a key.
      *
-     * @param position the position of the failed message that must wait, or 0 if none has failed
+     * @param position the position of the failed message that must wait for its retry, or 0 if none has failed
      * @param attempts how many times that message has failed
      */
     record Release(String key, long position, int attempts, Duration pause) {
@@ -35,6 +35,8 @@ record Poll(String owner, List<Release> releases, Set<String> held, List<String>
     record Claim(String key, List<LogEntry> messages, int attempts) {}
 
     /**
+     * The result of a poll.
+     *
      * @param next the time until another poll may find work, or null if there is no work until a new message arrives
      * @param needsLargerPage whether the log may have more keys beyond the page that was read
      */

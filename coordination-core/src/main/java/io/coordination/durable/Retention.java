@@ -76,7 +76,7 @@ final class Retention {
     }
 
     /**
-     * Advances the start past the messages that all listeners and instances have handled.
+     * Advances the start position of the log past the messages that all listeners and instances have handled.
      *
      * @param evictionTimeout the microseconds after which an instance without a heartbeat is evicted
      * @param expired the position up to which messages may be deleted even though the topic has no listener

@@ -16,8 +16,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A listener that runs once for the application. It drives the steps of a {@link Dispatcher}, and executes its polls
- * and calls.
+ * A listener that runs once for the whole application. It drives a {@link Dispatcher}, and executes the polls and calls
+ * that the dispatcher requests.
  */
 final class SharedListener<T> implements LogListener {
 
@@ -30,10 +30,10 @@ final class SharedListener<T> implements LogListener {
     private final Outage callOutage;
     private final Stepper stepper;
 
-    /** Accessed only within steps. */
+    /** Accessed only within {@link Stepper} steps, which never run concurrently. */
     private final Dispatcher dispatcher;
 
-    /** Accessed only within steps. */
+    /** Accessed only within {@link Stepper} steps. */
     private CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
 
     private volatile boolean isRegistered;
@@ -121,7 +121,10 @@ final class SharedListener<T> implements LogListener {
         stepper.act(now -> dispatcher.polled(result, now));
     }
 
-    /** A message without a key is assigned a unique key. */
+    /**
+     * Returns the stored key of a message, or null if the message is not for this listener. A message without a key is
+     * assigned a unique key.
+     */
     private @Nullable String keyOf(LogEntry entry) {
         if (!calls.accepts(entry)) {
             return null;
@@ -160,7 +163,10 @@ final class SharedListener<T> implements LogListener {
         }
     }
 
-    /** Throws if no transaction can be started, or if a dead letter cannot be stored. */
+    /**
+     * Makes one attempt to handle a message. Throws an exception if no transaction can be started, or if a dead letter
+     * cannot be stored.
+     */
     private Outcome handle(LogEntry entry, int attempt) throws Exception {
         ReceivedMessage<T> message;
         try {

@@ -35,16 +35,16 @@ public interface TopicLog {
      * increasing number order.
      *
      * @param sender the process that numbered the message
-     * @return false if the sender has {@linkplain #announce announced} itself, so that none of its messages needs this
-     *     call
+     * @return false if the sender has {@linkplain #announce announced} itself, in which case it writes its own messages
+     *     to the log
      */
     boolean accept(String topic, ProcessId sender, MessageId id, Body payload);
 
     /**
      * Adds the messages that a terminated process wrote only to the outbox, unless they were already added.
      *
-     * @param logOnlyTopics the topics whose messages are removed from the outbox. Messages of other topics stay there and
-     *     are broadcast from it
+     * @param logOnlyTopics the topics whose messages are removed from the outbox. Messages of other topics stay in the
+     *     outbox to be broadcast
      */
     void adopt(ProcessId owner, Set<String> logOnlyTopics);
 

@@ -60,7 +60,10 @@ public record TopicProgress(
         return cursors.stream().filter(Cursor::isListener).toList();
     }
 
-    /** Returns the cursor of a listener on an instance or, if the node id is empty, the cursor of the listener name. */
+    /**
+     * Returns the cursor of a listener on one instance or, if the node id is empty, the application-wide cursor of that
+     * listener.
+     */
     Optional<Cursor> find(String listener, String node) {
         return cursors.stream()
                 .filter(cursor ->
@@ -68,7 +71,7 @@ public record TopicProgress(
                 .findFirst();
     }
 
-    /** Returns the running instances that have the listener. */
+    /** Returns the cursors of the running instances that have the listener. */
     List<Cursor> running(String listener) {
         return cursors.stream()
                 .filter(cursor -> cursor.isInstance() && cursor.listener().equals(listener))
