@@ -15,12 +15,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the elections that this process holds, one at a time: the lock, the responses and the outcome. */
+/** Tracks the election that this process is currently running: the election lock, the responses and the outcome. */
 final class Ballot {
 
     /**
-     * Orders by highest priority, then most knowledge, then lowest process id. A process that knows strictly more than
-     * another has the larger sum, so the order is total and respects causality.
+     * Orders candidates by highest priority, then by most messages seen, then by lowest process id. A process whose
+     * vector clock is strictly ahead of another's has the larger message count, so the order is total and respects
+     * causality.
      */
     private static final Comparator<Candidate> ORDER = Comparator.comparingInt(Candidate::priority)
             .reversed()
@@ -114,8 +115,8 @@ final class Ballot {
     }
 
     /**
-     * Counts only processes that appear in all clocks, because some candidates may have forgotten a process that has
-     * left.
+     * Returns the number of messages that a candidate has seen. Counts only processes that appear in all clocks,
+     * because some candidates may have removed a departed process from their clock.
      */
     private static long knowledge(VectorClock clock, List<SortedMap<String, Long>> allClocks) {
         return clock.entries().entrySet().stream()

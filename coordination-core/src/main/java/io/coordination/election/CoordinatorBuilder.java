@@ -54,8 +54,8 @@ public final class CoordinatorBuilder {
     }
 
     /**
-     * Sets the links to the other instances, which must be started afterwards. Without links, the first instance to
-     * acquire the lease becomes the leader.
+     * Sets the channel to the other instances. The channel must be started after the coordinator has been built.
+     * Without a channel, the first instance to acquire the lease becomes the leader.
      */
     public CoordinatorBuilder channel(Channel value) {
         channel = Objects.requireNonNull(value, "channel");

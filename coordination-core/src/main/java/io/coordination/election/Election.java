@@ -13,15 +13,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Elects the leader of one group, from the point of view of one process. A pure state machine: {@link #at} sets the
- * time of the steps that follow,
- * and effects go to an {@link ElectionEffects}. Not thread-safe.
+ * time of the steps that follow, and effects go to an {@link ElectionEffects}. Not thread-safe.
  *
- * <p>FOLLOWER: another process leads or is about to. Becomes CANDIDATE if there is no leader after the backoff,
- * or DECIDED on a handover to this process. <p>CANDIDATE: waits for the election lock. Becomes VOTING once it holds
- * the lock, or FOLLOWER if the lock is refused or another process holds it. <p>VOTING: collects responses. Becomes
- * DECIDED when all have arrived or on timeout, or FOLLOWER if there is no candidate. <p>DECIDED: the winner acquires
- * the lease. Becomes LEADER if this process acquires it, or FOLLOWER if another process does or on timeout. <p>LEADER:
- * holds the lease. Becomes STEPPING_DOWN on request or when a better candidate joins, or FOLLOWER if the lease is lost.
+ * <p>FOLLOWER: another process leads or is about to. Becomes CANDIDATE if there is no leader after the backoff, or
+ * DECIDED on a handover to this process.
+ *
+ * <p>CANDIDATE: waits for the election lock. Becomes VOTING once it holds the lock, or FOLLOWER if the lock cannot be
+ * acquired or another process holds it.
+ *
+ * <p>VOTING: collects responses. Becomes DECIDED when all have arrived or on timeout, or FOLLOWER if there is no
+ * candidate.
+ *
+ * <p>DECIDED: the winner acquires the lease. Becomes LEADER if this process acquires it, or FOLLOWER if another process
+ * does or on timeout.
+ *
+ * <p>LEADER: holds the lease. Becomes STEPPING_DOWN on request or when a better candidate joins, or FOLLOWER if the
+ * lease is lost.
+ *
  * <p>STEPPING_DOWN: ends its work and elects a successor. Becomes FOLLOWER when the lease is released or lost.
  *
  * <p>An election only chooses which process requests the lease, so a lost or incorrect message causes a delay but never
@@ -48,7 +56,7 @@ final class Election {
     /** While this process is stepping down, the process that it was asked to hand over to. */
     private @Nullable ProcessId successor;
 
-    /** While this process is stepping down, the result of the election that it held in the meantime. */
+    /** While this process is stepping down, the ranked candidates of the election that it ran to find a successor. */
     private List<Candidate> elected = List.of();
 
     Election(String group, GroupSettings settings, ProcessId self, ElectionEffects outlet) {
@@ -70,7 +78,11 @@ final class Election {
         return this;
     }
 
-    /** @param knowsAllProcesses whether all processes are known, so that no other is about to link */
+    /**
+     * Starts participating in elections.
+     *
+     * @param knowsAllProcesses whether all processes are already known, so that no further link is expected
+     */
     void start(boolean knowsAllProcesses, boolean hasOthers) {
         view.start(knowsAllProcesses, now);
         backoff.start(knowsAllProcesses && !hasOthers, now);
@@ -122,7 +134,7 @@ final class Election {
         return mayLead && phase != Phase.STEPPING_DOWN && !backoff.isCoolingDown(now) ? settings.priority() : null;
     }
 
-    // ---- holding an election
+    // ---- running an election
 
     private void begin() {
         backoff.reserve(null, now);
@@ -135,7 +147,7 @@ final class Election {
         }
     }
 
-    /** The fencing token of the lock serves as the election number. */
+    /** Called when the election lock has been acquired. The fencing token of the lock serves as the election number. */
     void onLockAcquired(long token) {
         if (phase == Phase.CANDIDATE) {
             ballot.markLocked(now);
@@ -150,7 +162,7 @@ final class Election {
         countResponses();
     }
 
-    /** Called when the lock was refused or lost. */
+    /** Called when the election lock could not be acquired or was lost. */
     void onLockLost() {
         if (ballot.isLocked()) {
             failElection(ElectionOutcome.LOCK_LOST, "the election lock was lost");
@@ -223,7 +235,7 @@ final class Election {
         backoff.reserve(null, now);
     }
 
-    // ---- ending a leadership
+    // ---- stepping down
 
     /**
      * Starts ending the leadership of this process. The next leader is the successor or, if there is none, the winner
@@ -234,7 +246,7 @@ final class Election {
             successor = next;
             transitionTo(Phase.STEPPING_DOWN, reason);
             if (next == null && !view.linked().isEmpty()) {
-                // No lock is needed, because only the leader does this
+                // No lock is needed, because only the leader can start this election
                 vote(number + 1);
             }
             outlet.stop();
@@ -259,7 +271,7 @@ final class Election {
         }
     }
 
-    /** Called when the lease was refused or lost. */
+    /** Called when the lease could not be acquired or was lost. */
     void onLeaseLost() {
         if (hasLease()) {
             long term = view.term();

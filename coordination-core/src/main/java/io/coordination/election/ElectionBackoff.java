@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ElectionBackoff {
 
-    /** At startup, another process may already be the leader, and links take a moment to open. */
+    /**
+     * The delay before the first election. At startup, another process may already be the leader, and links take a
+     * moment to open.
+     */
     private static final long STARTUP_DELAY = Duration.ofSeconds(1).toNanos();
 
     private static final int MAX_DOUBLINGS = 10;
@@ -62,8 +65,8 @@ final class ElectionBackoff {
     }
 
     /**
-     * Reserves the lease for the winner. The previous leader's lease may still be valid, and expires later in the store
-     * than it does for its holder.
+     * Reserves the lease for the winner. The reservation outlasts the previous leader's lease, which may still be valid
+     * and expires later in the store than it does for its holder.
      */
     void reserve(@Nullable ProcessId process, long now) {
         winner = process;
@@ -84,7 +87,10 @@ final class ElectionBackoff {
         return winnerUntil;
     }
 
-    /** After stepping down, this process leaves the leadership to other processes for one lease duration. */
+    /**
+     * Starts the cooldown after stepping down, during which this process is not a candidate. It lasts for one lease
+     * duration.
+     */
     void startCooldown(long now) {
         cooldownUntil = now + lease;
     }

@@ -22,7 +22,7 @@ sealed interface ElectionMessage {
             implements ElectionMessage {}
 
     /**
-     * The result of the election with this number, with the winner first. {@code ending} is the term that the sender
+     * The result of the election with this number, with the winner first. {@code endedTerm} is the term that the sender
      * has given up, or 0 if there is none.
      */
     record Decided(long number, List<Candidate> candidates, long ending) implements ElectionMessage {

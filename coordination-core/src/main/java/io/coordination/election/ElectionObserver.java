@@ -10,21 +10,21 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ElectionObserver {
 
-    /** The phase of this instance has changed. The reason is a human-readable description. */
+    /** Called when the phase of this instance has changed. The reason is a human-readable description. */
     default void phase(String group, Phase previous, Phase current, String reason) {}
 
-    /** The leader of the group has changed. {@code leader} is null if the group has none. */
+    /** Called when the leader of the group has changed. {@code leader} is null if the group has no leader. */
     default void leader(String group, @Nullable Leader leader) {}
 
-    /** An election held by this instance has ended. */
+    /** Called when an election run by this instance has ended. */
     default void ended(String group, ElectionOutcome outcome, Duration duration) {}
 
-    /** A winner was announced, by this instance or another one. */
+    /** Called when this instance or another instance has announced the winner of an election. */
     default void decided(String group, ElectionResult result) {}
 
     /**
-     * A leader's work did not end in time, so the given numbers of calls and listeners keep running concurrently with
-     * the next leader. The term fences their writes.
+     * Called when a leader's work did not stop in time. The given numbers of calls and listeners keep running
+     * concurrently with the next leader. The term serves as the fencing token for their writes.
      */
     default void notStopped(String group, Leader leader, int bodies, int listeners) {}
 }

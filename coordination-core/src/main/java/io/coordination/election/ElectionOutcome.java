@@ -1,6 +1,6 @@
 package io.coordination.election;
 
-/** How an election ended for the instance that held it. */
+/** The outcome of an election, as seen by the instance that ran it. */
 public enum ElectionOutcome {
     /** The winner became the leader. */
     ELECTED,

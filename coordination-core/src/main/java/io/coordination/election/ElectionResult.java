@@ -7,7 +7,8 @@ import java.util.List;
  * The result of an election.
  *
  * @param number increases with each election of a group
- * @param candidates the candidates that responded in time, with the winner first; at most {@link #MOST_CANDIDATES}
+ * @param candidates the candidates that responded in time, with the winner first; the maximum number is
+ *     {@link #MOST_CANDIDATES}
  */
 public record ElectionResult(long number, ProcessId decidedBy, ProcessId winner, List<Candidate> candidates) {
 

@@ -21,16 +21,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * This instance's membership in one group. Executes the effects of its {@link Election}, and stops the leader's work.
- * Only {@link #term} is used outside of steps.
+ * Except for {@link #term}, it is accessed only within a step of the {@link Stepper}.
  */
 final class GroupMember implements ElectionEffects {
 
     static final Destination ELECTION = new Destination("election");
 
-    /** A process that crashes while holding an election delays the next election by this time. */
+    /**
+     * The lease of the election lock. If a process crashes while running an election, the next election is delayed by
+     * this time.
+     */
     private static final Duration LOCK_LEASE = Duration.ofSeconds(2);
 
-    /** Short, because few processes wait at a time and the group has no leader in the meantime. */
+    /**
+     * The retry interval for the lock and the lease. It is short, because few processes wait at a time and the group
+     * has no leader in the meantime.
+     */
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(10);
 
     private static final long LEADER_POLL_INTERVAL = Duration.ofSeconds(1).toNanos();
@@ -88,7 +94,7 @@ final class GroupMember implements ElectionEffects {
         return election.view.status(election.phase, now);
     }
 
-    /** Returns the time at which the next action is due. */
+    /** Performs the actions that are due, and returns the time at which the next action is due. */
     long tick(long now) {
         if (election.nextDeadline() <= now) {
             election.at(now).tick();
@@ -139,7 +145,7 @@ final class GroupMember implements ElectionEffects {
 
     // ---- the leader's work
 
-    /** Returns whether work may begin in this term. */
+    /** Registers work with the term. Returns false if the term has already ended. */
     boolean enter(LeaderTerm leaderTerm, LeaderWork body) {
         return term == leaderTerm && leaderTerm.isHeld() && leaderTerm.bodies.add(body);
     }

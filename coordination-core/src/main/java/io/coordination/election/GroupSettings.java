@@ -36,8 +36,8 @@ public record GroupSettings(
         /** The current leader, until it stops. */
         STICKY,
         /**
-         * The instance with the highest priority. The leader hands over once that instance has been present for a
-         * while.
+         * The instance with the highest priority. The leader hands over once that instance has been linked for a few
+         * seconds.
          */
         PRIORITY
     }
@@ -68,7 +68,10 @@ public record GroupSettings(
         return group;
     }
 
-    /** {@return the defaults: priority 0, sticky; a window of 500 ms, a lease of 10 s, 30 s to stop} */
+    /**
+     * {@return the defaults: priority 0, {@link Preference#STICKY}, a window of 500 ms, a lease of 10 s, and a stop
+     * timeout of 30 s}
+     */
     public static GroupSettings defaults() {
         return DEFAULTS;
     }

@@ -109,7 +109,7 @@ final class GroupView {
         return leader() != null;
     }
 
-    /** Records that this process is the leader until {@link #ended} is called. */
+    /** Records that this process is the leader until {@link #recordTermEnd} is called. */
     void lead(long leaderTerm, long now) {
         leader = self;
         term = leaderTerm;
@@ -265,7 +265,11 @@ final class GroupView {
         linked.keySet().forEach(process -> effects.send(process, message));
     }
 
-    /** @param localPriority the priority of this process, or null if it is not a candidate */
+    /**
+     * Sends a {@link LeaderReport} to a process.
+     *
+     * @param localPriority the priority of this process, or null if it is not a candidate
+     */
     void sendStatus(ProcessId to, @Nullable Integer localPriority, long now) {
         ProcessId currentLeader = leader();
         boolean seesLeader = currentLeader != null && (currentLeader.equals(self) || linked.containsKey(currentLeader));

@@ -96,7 +96,10 @@ public interface InstanceCoordinator extends AutoCloseable {
      */
     CompletionStage<@Nullable Void> shutDown();
 
-    /** Like {@link #shutDown}, but waits for completion, at most for the time that work is allowed for stopping. */
+    /**
+     * Like {@link #shutDown}, but blocks until the shutdown has completed or the stop timeout
+     * ({@link GroupSettings#stopWithin()}) has elapsed.
+     */
     @Override
     void close();
 

@@ -14,7 +14,10 @@ final class LeaderTerm implements Leadership {
     private final String group;
     private final Lease lease;
 
-    /** The calls that are still running. Like {@link #listeners}, accessed only within a step of the state machine. */
+    /**
+     * The calls that are still running. Like {@link #pendingListeners}, accessed only within a step of the state
+     * machine.
+     */
     final Set<LeaderWork> bodies = new HashSet<>();
 
     /** The listeners that were notified of the end of the term and have not returned yet. */
@@ -59,7 +62,10 @@ final class LeaderTerm implements Leadership {
         return lease;
     }
 
-    /** Work that has called {@link System#exit} counts as finished. */
+    /**
+     * Returns whether all calls and listeners have finished. Work that has called {@link System#exit} counts as
+     * finished.
+     */
     boolean isIdle() {
         return bodies.stream().allMatch(body -> body.isExiting.getAsBoolean())
                 && listeners.stream().allMatch(LeadershipListeners.Registration::isExiting);

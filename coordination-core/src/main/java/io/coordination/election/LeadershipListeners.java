@@ -71,7 +71,11 @@ final class LeadershipListeners implements ElectionObserver {
             return call != null && call.isExiting();
         }
 
-        /** @param onDone always runs, either when the listener has returned or when the event is dropped */
+        /**
+         * Queues a notification for the listener.
+         *
+         * @param onDone always runs, either when the listener has returned or when the event is dropped
+         */
         void enqueue(Consumer<LeadershipListener> notification, Runnable onDone) {
             if (pendingEvents.incrementAndGet() > MAX_PENDING_EVENTS) {
                 pendingEvents.decrementAndGet();

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** An {@link InstanceCoordinator} that implements leadership with the leases of a lock manager. */
 final class LeaseCoordinator implements InstanceCoordinator {
 
-    /** How long {@link #close} waits beyond the time that work is allowed for stopping. */
+    /** How long {@link #close} waits beyond the longest stop timeout of the groups. */
     private static final Duration CLOSE_GRACE_PERIOD = Duration.ofSeconds(2);
 
     private final @Nullable Channel channel;
@@ -106,7 +106,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
                 groups.values().stream().map(member -> member.status(now)).toList());
     }
 
-    @SuppressWarnings("try") // The frame is opened only to be closed
+    @SuppressWarnings("try") // The LeaseFrame is not referenced in the try block
     @Override
     public <T extends @Nullable Object, X extends Exception> T callAsLeader(String group, LeaderBody<T, X> body)
             throws InterruptedException, X {

@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of this process that all its groups share.
+ * The dependencies that all election groups of this process share.
  *
  * @param channel the channel, or null if the process has no links
- * @param clock supplies the vector clock of the messages that the process knows about
+ * @param clock supplies the vector clock of the messages that the process has seen
  * @param load supplies the machine's load in percent, or -1 if unknown
  */
 record Participant(

@@ -27,7 +27,11 @@ final class RequestedLease {
         this.stepper = stepper;
     }
 
-    /** @param onLost called if the lease is refused or lost */
+    /**
+     * Requests the lease asynchronously.
+     *
+     * @param onLost called if the lease cannot be acquired or is lost
+     */
     void acquire(
             DistributedLockManager locks,
             Resource resource,
