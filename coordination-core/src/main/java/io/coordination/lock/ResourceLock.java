@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * state      meaning                                transitions
  * IDLE       not requested in this process          acquire -> ASKING, or HELD by the fast path
  * ASKING     waiters; one request to the store      granted -> HELD; last waiter gone -> IDLE, request withdrawn
- * HELD       a tenure, its first waiter's grant     released -> HELD by handover; released or lost -> any other state
+ * HELD       a waiter holds the lease     released -> HELD by handover; released or lost -> any other state
  * RESTING    only the minimum hold remains          hold elapsed -> as if released; shutdown -> IDLE, hold stays stored
  * </pre>
  *
@@ -81,7 +81,8 @@ final class ResourceLock {
     }
 
     /**
-     * Called when the caller has stopped waiting and has no handle to a grant that may have arrived in the meantime.
+     * Cancels a wait. Called when the caller has stopped waiting; a grant that arrived in the meantime is released,
+     * because the caller has no handle to it.
      */
     void giveUp(Waiter waiter, Moment now) {
         expireIfDue(now);
@@ -280,8 +281,8 @@ final class ResourceLock {
     }
 
     /**
-     * Completes when the store has responded to the release or minimum hold of a grant, or immediately if neither is
-     * pending.
+     * Returns a future that completes when the store has responded to the release or minimum hold of a grant, or
+     * immediately if neither is pending.
      */
     CompletableFuture<Boolean> confirmation(Grant ended) {
         return grant == ended ? MinimumHolds.confirmation(ended) : releases.confirmation(ended.tenure.ticket);
@@ -366,7 +367,10 @@ final class ResourceLock {
         }
     }
 
-    /** Called first in every step, so that a late event cannot revive an expired lease. */
+    /**
+     * Ends the grant if its lease has expired. Called first in every step, so that a late event cannot revive an
+     * expired lease.
+     */
     void expireIfDue(Moment now) {
         if (grant != null && grant.tenure.isExpired(now)) {
             lose(grant, LeaseLoss.Reason.EXPIRED, now);

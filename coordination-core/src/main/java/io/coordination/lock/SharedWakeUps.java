@@ -15,20 +15,20 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Wake-ups between processes, for stores that do not send their own. They are sent as short strings over a carrier:
- * links, a database or Redis.
+ * Wake-ups between processes, for stores that do not send their own. They are sent as short text messages over a
+ * transport: links, a database or Redis.
  *
- * <p>Thread-safe. Methods block only if the carrier does.
+ * <p>Thread-safe. Methods block only if the transport does.
  */
 public final class SharedWakeUps implements WakeUps {
 
     /** The destination of wake-ups sent over links. */
     public static final Destination DESTINATION = new Destination("wake-ups");
 
-    /** The receiver of a wake-up that notifies all processes that a resource may be free. */
+    /** The receiver name of a broadcast, which notifies all processes that a resource may be free. */
     public static final String EVERYBODY = "";
 
-    /** The processes that a carrier reaches. */
+    /** The audience of a transport: some of the processes, all of them, or all of them and also third parties. */
     private enum Reach {
         SOME,
         ALL,
@@ -43,8 +43,8 @@ public final class SharedWakeUps implements WakeUps {
     private final List<Function<String, Optional<String>>> decryptions = new CopyOnWriteArrayList<>();
 
     /**
-     * Creates wake-ups whose carrier sends each text to all processes, optionally including this one. The carrier may
-     * lose texts.
+     * Creates wake-ups whose transport sends each message to all processes, optionally including this one. The
+     * transport may lose messages.
      */
     public SharedWakeUps(ProcessId self, Consumer<String> carrier) {
         this(self, texts -> texts.forEach(carrier), Reach.ALL);
@@ -65,7 +65,8 @@ public final class SharedWakeUps implements WakeUps {
     }
 
     /**
-     * Like the constructor, but for a carrier that outsiders can read. The carrier accepts several texts in one call.
+     * Creates wake-ups for a transport that reaches all processes and that third parties can read. The transport
+     * accepts several messages in one call.
      */
     public static SharedWakeUps exposed(ProcessId self, Consumer<List<String>> carrier) {
         return new SharedWakeUps(self, carrier, Reach.OUTSIDERS_TOO);
@@ -86,16 +87,16 @@ public final class SharedWakeUps implements WakeUps {
     }
 
     /**
-     * Returns whether outsiders can read the carrier, in which case a store must encrypt its texts. {@link #free} and
-     * {@link #wanted} never encrypt.
+     * Returns whether third parties can read the transport, in which case a store must encrypt its messages.
+     * {@link #free} and {@link #wanted} never encrypt.
      */
     public boolean isExposed() {
         return reach == Reach.OUTSIDERS_TOO;
     }
 
     /**
-     * Registers a function that decrypts a store's texts. Encrypted texts must be a single line. The function must
-     * return an empty result for any other text, and must not block.
+     * Registers a function that decrypts a store's messages. An encrypted message must be a single line. The function
+     * must return an empty result for any other message, and must not block.
      */
     public void addDecryption(Function<String, Optional<String>> decryption) {
         decryptions.add(decryption);
@@ -124,14 +125,14 @@ public final class SharedWakeUps implements WakeUps {
     }
 
     /**
-     * Returns whether the carrier currently delivers to this process. If not, a local holder must assume that other
+     * Returns whether the transport currently delivers to this process. If not, a local holder must assume that other
      * processes are waiting.
      */
     public boolean isReceiving() {
         return isReceiving;
     }
 
-    /** Called by the carrier to report whether it delivers to this process. The initial value is true. */
+    /** Called by the transport to report whether it delivers to this process. The initial value is true. */
     public void setReceiving(boolean value) {
         isReceiving = value;
     }
@@ -146,7 +147,7 @@ public final class SharedWakeUps implements WakeUps {
         send(List.of(text(holder, resource)));
     }
 
-    /** Sends texts created by {@link #text}, which may be encrypted. */
+    /** Sends messages created by {@link #text}, which may be encrypted. */
     public void send(List<String> texts) {
         if (!texts.isEmpty()) {
             carrier.accept(texts);
@@ -154,8 +155,8 @@ public final class SharedWakeUps implements WakeUps {
     }
 
     /**
-     * Receives a text created by {@link #text}, which may be encrypted. Throws {@link IllegalArgumentException} if it
-     * is not a valid wake-up.
+     * Handles an incoming message created by {@link #text}, which may be encrypted. Throws
+     * {@link IllegalArgumentException} if it is not a valid wake-up.
      */
     public void received(String text) {
         String[] parts = decrypted(text).split("\n", -1);

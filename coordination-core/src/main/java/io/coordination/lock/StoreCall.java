@@ -22,7 +22,7 @@ final class StoreCall {
     final Resource resource;
     final Ticket ticket;
 
-    /** Null for a release. */
+    /** The lease request, or null for a release. */
     private @Nullable LeaseRequest request;
 
     /** The callers that have not received a response yet. Always includes the latest caller. */
@@ -32,7 +32,7 @@ final class StoreCall {
     @Nullable
     StoreCall next;
 
-    /** On the monotonic clock. */
+    /** The time at which this call was queued, on the monotonic clock. */
     long queuedAt;
 
     boolean isSent;

@@ -14,8 +14,8 @@ final class StoreRequest {
     private static final long MAX_BACKOFF_NANOS = 5_000_000_000L;
 
     /**
-     * The maximum number of wake-ups per retry interval that trigger an attempt. When several processes are woken, one
-     * is served and the others follow soon.
+     * The maximum number of wake-ups per retry interval that trigger an attempt. More than one is allowed, because when
+     * several processes are woken, only one gets the lock and the others are woken again soon.
      */
     private static final int MAX_WAKE_UPS = 16;
 
@@ -93,8 +93,8 @@ final class StoreRequest {
 
     /**
      * Called when the store has confirmed the release of a lease of this process, which may have blocked this request.
-     * This happens once per release, so it needs no limit. It must not consume the single wake-up with which a store
-     * signals that this request is next.
+     * This happens once per release, so it needs no rate limit. It must not consume the single wake-up with which a
+     * store signals that this request is next.
      */
     void onOwnLeaseReleased(Moment now) {
         if (outstanding != null) {

@@ -65,7 +65,10 @@ final class StoredHold {
         return now.nanos() < until && until - now.nanos() <= maxRenewal;
     }
 
-    /** Checks both clocks, because the monotonic clock stops while the machine is suspended. */
+    /**
+     * Whether the hold has elapsed on the monotonic clock or the wall clock. Both are checked, because the monotonic
+     * clock stops while the machine is suspended.
+     */
     boolean hasElapsedByAnyClock(Moment now) {
         return now.nanosSince(since) >= until - since.nanos();
     }
@@ -75,8 +78,8 @@ final class StoredHold {
     }
 
     /**
-     * Returns the duration to request. The retry delay grows, because a store cannot merge pending renewals of
-     * different lengths.
+     * Records an attempt and returns the duration to request. The retry delay grows, because a store cannot merge
+     * pending renewals of different lengths.
      */
     Duration attempt(Moment now) {
         nextAttempt = now.nanos() + Math.max(tenure.lease.toNanos(), now.nanos() - since.nanos()) / 12;
@@ -104,7 +107,10 @@ final class StoredHold {
         }
     }
 
-    /** A store written for release 0.1 or 0.2 may let an ordinary renewal shorten the lease. */
+    /**
+     * Discards the confirmation if the lease was renewed since, because a store written for release 0.1 or 0.2 may let
+     * an ordinary renewal shorten the lease.
+     */
     void resetConfirmationIfRenewed() {
         if (tenure.isRenewedAfter(confirmedFrom)) {
             confirmedUntil = 0;

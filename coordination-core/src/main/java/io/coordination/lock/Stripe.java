@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * A subset of a manager's resources, with the lock that guards their steps. A step runs on the thread that delivers the
- * event. A resource's effects are run by one of the stepping threads, after it has released the lock.
+ * One partition of a lock manager's resources (lock striping), with the mutex that guards their state machines. A step,
+ * which is one state transition, runs on the thread that delivers the event. The resulting effects are run by one of
+ * those threads, after it has released the mutex.
  */
 final class Stripe {
 
@@ -49,7 +50,7 @@ final class Stripe {
             : Long.compare(first.number, second.number));
     private long nextNumber;
 
-    /** A step that receives its argument as a parameter, which avoids allocating a lambda per call. */
+    /** A state transition that receives its argument as a parameter, which avoids allocating a lambda per call. */
     interface Step<A, T extends @Nullable Object> {
         T take(ResourceLock lock, A argument, Moment now);
     }
@@ -71,8 +72,8 @@ final class Stripe {
         boolean draining;
 
         /**
-         * The entry's position among the timers. It is never later than the lock's due time; firing early costs only
-         * one extra check.
+         * The time at which this entry's timer fires, which orders it among the timers. It is never later than the
+         * lock's due time; firing early costs only one extra check.
          */
         long timer = Alarm.NEVER;
 
@@ -177,8 +178,8 @@ final class Stripe {
     }
 
     /**
-     * A thread that calls {@link System#exit} within the frame of its lease never resumes. A lease without a frame is
-     * left alone, because it may have been passed to another thread.
+     * Releases the leases of threads that have called {@link System#exit} within a lease frame, because those threads
+     * never resume. A lease without a frame is not released, because it may have been passed to another thread.
      */
     void releaseLeasesOfExitingThreads() {
         List<Grant> held = new ArrayList<>();
@@ -192,7 +193,7 @@ final class Stripe {
         }
     }
 
-    /** Returns null if this stripe has no lock for the resource. */
+    /** Applies a query to the lock of the resource. Returns null if this stripe has no lock for the resource. */
     <T> @Nullable T read(Resource resource, Function<ResourceLock, @Nullable T> query) {
         acquireLock();
         try {
@@ -212,7 +213,10 @@ final class Stripe {
         }
     }
 
-    /** Spins briefly first. Steps are short, so the lock is usually free again before a thread could be parked. */
+    /**
+     * Acquires the mutex, spinning briefly first. Steps are short, so the mutex is usually free again before a thread
+     * could be parked.
+     */
     @SuppressWarnings("LockNotBeforeTry") // the try block is in the callers
     private void acquireLock() {
         if (!lock.tryLock() && !BriefSpin.until(tryLock)) {
@@ -221,8 +225,8 @@ final class Stripe {
     }
 
     /**
-     * Returns the first effect, after which this thread must run all remaining effects. Returns null if there is none
-     * or another thread is running them.
+     * Claims the entry's effects for this thread and returns the first one; this thread must then run all remaining
+     * effects. Returns null if there is none or another thread is running them.
      */
     private @Nullable Effect claim(Entry entry) {
         if (entry.draining) {

@@ -5,8 +5,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The period during which this process holds a grant from the store. It has one ticket and one token base, and serves
- * one or more waiters in turn.
+ * The period during which this process holds a lease from the store. It has one ticket and one fencing token base, and
+ * serves one or more waiters in sequence.
  */
 final class Tenure {
 
@@ -89,7 +89,10 @@ final class Tenure {
         }
     }
 
-    /** The holder may rely on the lease minus a margin, which covers the time between reading the clock and acting. */
+    /**
+     * Returns how long the holder may rely on the lease: its duration minus a margin, which covers the time between
+     * reading the clock and acting.
+     */
     private long usableNanos() {
         return lease.toNanos() - Math.min(MAX_MARGIN, lease.toNanos() / 10);
     }
@@ -106,7 +109,7 @@ final class Tenure {
 
     /**
      * Records that a renewal is being sent, and returns whether the previous renewal went unanswered. If this one is
-     * also unanswered, another follows well within the lease.
+     * also unanswered, the next renewal is sent well before the lease expires.
      */
     boolean renewalSent(Moment now) {
         boolean unanswered = renewalUnanswered;

@@ -8,12 +8,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The open frames of each thread, innermost first. Within a frame the thread may re-enter its lease. */
+/**
+ * The open {@link LeaseFrame}s of each thread, innermost first. A frame is the scope in which a thread uses a lease;
+ * within it, the thread may re-enter that lease.
+ */
 final class ThreadFrames {
 
     private final ThreadLocal<FrameStack> stacks = ThreadLocal.withInitial(FrameStack::new);
 
-    /** A transaction may keep thousands of frames and close the outermost first, so no operation scans all frames. */
+    /**
+     * The frames of one thread. A transaction may keep thousands of frames and close the outermost first, so no
+     * operation scans all frames.
+     */
     private static final class FrameStack {
         @Nullable
         Frame innermost;

@@ -30,12 +30,12 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
 
     private static final int MAX_CONCURRENT_SINGLE_CALLS = 4;
 
-    /** Each blocking batch needs its own connection. */
+    /** The limit for blocking batches is low, because each one needs its own connection. */
     private static final int MAX_CONCURRENT_BLOCKING_BATCHES = 2;
 
     /**
-     * Asynchronous batches share a connection. With fewer, the server, the network and this process wait for each
-     * other; with more, the batches get too small.
+     * Asynchronous batches share a connection. With a lower limit, the server, the network and this process wait for
+     * each other; with a higher limit, the batches become too small.
      */
     private static final int MAX_CONCURRENT_ASYNC_BATCHES = 12;
 

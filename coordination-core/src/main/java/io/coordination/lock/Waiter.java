@@ -61,8 +61,8 @@ class Waiter extends CompletableFuture<WaitOutcome> {
     }
 
     /**
-     * A waiter that tries once has no deadline of its own. It times out if the store does not respond within one lease
-     * duration.
+     * Returns the time at which this waiter times out. A single-attempt waiter has no wait time, and times out if the
+     * store does not respond within one lease duration.
      */
     long deadline() {
         return since.nanos() + (isSingleAttempt() ? options.lease().toNanos() : options.waitNanos());

@@ -14,7 +14,11 @@ final class WaitingRenewals {
 
     private record Key(Resource resource, Ticket ticket, Duration lease) {}
 
-    /** @param expiresAt an estimate, based on a lease being renewed after a third of its duration */
+    /**
+     * A renewal in the queue.
+     *
+     * @param expiresAt the estimated expiry of the lease, based on a lease being renewed after a third of its duration
+     */
     private record QueuedRenewal(StoreCall call, long expiresAt) {}
 
     private final Map<Key, StoreCall> byLease = new HashMap<>();
