@@ -3,8 +3,8 @@
  *
  * <p>Applications use {@link io.coordination.journal.DurableOperations}. Three classes without I/O contain the rules:
  * {@code Attempt} for the owner of an operation, {@code StoredAttempt} for the instances that find it, and
- * {@code OwnerLease} for the time at which they may take it over. {@link io.coordination.journal.Journal} is the only
- * interface to the database.
+ * {@code OwnerLease} for deciding when those instances may take the operation over.
+ * {@link io.coordination.journal.Journal} is the only interface to the database.
  */
 @NullMarked
 package io.coordination.journal;

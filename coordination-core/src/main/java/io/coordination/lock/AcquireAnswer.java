@@ -11,11 +11,11 @@ public sealed interface AcquireAnswer {
     /**
      * The lease was granted.
      *
-     * @param tokenBase higher than all earlier token bases of the resource; a retry of the same acquisition gets the
-     *     same value
-     * @param countsFrom the time from which the lease is measured on the sender's clocks: when the attempt was sent, or
+     * @param tokenBase the fencing token base, which is higher than all earlier ones of the resource; a retry of the
+     *     same acquisition gets the same value
+     * @param countsFrom the start of the lease on the sender's clocks: the time at which the attempt was sent, or
      *     earlier
-     * @param othersMayWait whether another process is waiting, or the store cannot determine that
+     * @param othersMayWait true if another process is waiting, or if the store cannot determine whether one is
      */
     record Granted(long tokenBase, Moment countsFrom, boolean othersMayWait) implements AcquireAnswer {}
 
@@ -24,7 +24,7 @@ public sealed interface AcquireAnswer {
      *
      * @param remaining the time after which a retry is worthwhile, unless a wake-up arrives first
      * @param holder a human-readable description of the holder; {@code null} if the store does not report it
-     * @param elsewhere the same information in structured form; {@code null} if the store does not report it
+     * @param elsewhere the holder in structured form; {@code null} if the store does not report it
      */
     record Busy(Duration remaining, @Nullable String holder, LockStatus.@Nullable Elsewhere elsewhere)
             implements AcquireAnswer {
@@ -62,8 +62,8 @@ public sealed interface AcquireAnswer {
     record Unknown(Throwable cause) implements AcquireAnswer {}
 
     /**
-     * Sent unsolicited after {@link Granted}: the lease has ended. With stores that cannot send this, the next renewal
-     * detects the loss.
+     * The lease was revoked. The store sends this response unsolicited, after {@link Granted}. With stores that cannot
+     * send it, the next renewal detects the loss.
      */
     record TakenAway() implements AcquireAnswer {}
 }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param thread the thread that requested the lock; {@code null} if that thread did not block, and is therefore
  *     unrelated to the work
+ * @param holds true for the holder, and false for a waiter
  * @param age how long the lock has been held or awaited
  */
 public record Acquisition(Holder holder, @Nullable Thread thread, boolean holds, Duration age) {}

@@ -54,7 +54,10 @@ final class AsyncGroupAcquisition {
         }
     }
 
-    /** Loops over requests that complete immediately, because a chain of 1,000 stages could overflow the stack. */
+    /**
+     * Acquires the remaining resources. Requests that complete immediately are handled in a loop, because a chain of
+     * 1,000 stages could overflow the stack.
+     */
     private void proceed() {
         try {
             while (!group.hasAll()) {
@@ -89,7 +92,9 @@ final class AsyncGroupAcquisition {
         return request;
     }
 
-    /** Returns null if the caller holds no lease on the resource, or has released it. */
+    /**
+     * Re-enters the caller's lease on the resource. Returns null if the caller holds no such lease, or has released it.
+     */
     private @Nullable Lease reenter(Resource resource) {
         Lease outer = held.get(resource);
         try {

@@ -62,7 +62,9 @@ final class BatchDispatcher {
     private final TimeSource time;
     private final Listener listener;
 
-    /** Shared by all calls, because a timer per call would cost more than a call to a fast store. */
+    /**
+     * One timer for the deadlines of all calls, because a timer per call would cost more than a call to a fast store.
+     */
     private final Alarm alarm;
 
     private final CompletableFuture<Boolean> drained = new CompletableFuture<>();
@@ -82,7 +84,7 @@ final class BatchDispatcher {
     /**
      * Creates a dispatcher.
      *
-     * @param threads must be able to run one more task concurrently than the batch limit
+     * @param threads the executor, which must be able to run one more task concurrently than the batch limit
      */
     BatchDispatcher(
             BatchSender sender,
@@ -146,13 +148,16 @@ final class BatchDispatcher {
         alarm.close();
     }
 
-    /** Returns whether no calls remain. */
+    /** Stops accepting calls, and returns whether the queue is already idle. */
     private boolean stop() {
         isClosed = true;
         return queue.isIdle();
     }
 
-    /** Only one worker starts at a time, and it takes all calls that have arrived by then. */
+    /**
+     * Reserves a worker if one is needed, and returns whether it did. Only one worker starts at a time, and it takes
+     * all calls that have arrived by then.
+     */
     private boolean reserveWorker(long now) {
         if (isWorkerStarting || workers > limits.batches() || !queue.hasBatch(now)) {
             return false;

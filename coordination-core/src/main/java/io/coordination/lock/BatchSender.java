@@ -33,7 +33,10 @@ final class BatchSender {
         return batches == null || !batches.isAsynchronous();
     }
 
-    /** Never throws. Returns the calls of the batch, followed by its reacquisition if that was granted. */
+    /**
+     * Sends a batch. Returns its calls, followed by its reacquisition if that was granted. Never throws: a failure is
+     * reported through the futures of the calls.
+     */
     List<SentCall> send(Batch batch) {
         List<StoreCall> calls = batch.calls();
         try {

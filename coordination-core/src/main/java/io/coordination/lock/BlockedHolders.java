@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * Tracks the threads of one manager that hold a lease while they block for another one, and breaks deadlocks among
  * them.
  *
- * <p>A cycle through frames is broken as soon as its last thread blocks. A handle without a frame may have been passed
- * to another thread, so a cycle through such a handle is broken only once all its waits are long.
+ * <p>If every lease in a cycle is bound to its thread by a {@link LeaseFrame}, the cycle is broken as soon as its last
+ * thread blocks. A lease handle without a frame may have been passed to another thread, so a cycle through such a
+ * handle is broken only once all its waits are long, that is, have lasted 1.5 s.
  *
  * <p>Thread-safe. A registered thread cannot proceed while another thread is searching. This class's lock must be
  * acquired before the lock of a stripe, never after it.
@@ -139,7 +140,10 @@ final class BlockedHolders implements LongWaits {
         return next;
     }
 
-    /** Returns the time at which the next wait becomes long. */
+    /**
+     * Moves the waits that have become long to {@code longWaits}, and adds them to the given list. Returns the time at
+     * which the next wait becomes long.
+     */
     private long moveLongWaits(List<Wait> moved) {
         long now = time.nanos();
         for (var element = shortWaits.values().iterator(); element.hasNext(); ) {

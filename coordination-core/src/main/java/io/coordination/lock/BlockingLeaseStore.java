@@ -44,7 +44,10 @@ public interface BlockingLeaseStore {
         return null;
     }
 
-    /** See {@link LeaseStore#bottleneck}. Must not block. */
+    /**
+     * Describes what currently slows down calls to the store, or returns {@code null}; see
+     * {@link LeaseStore#bottleneck}. Must not block.
+     */
     default @Nullable String bottleneck() {
         return null;
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A batch contains all waiting requests of one kind, up to the batch size. No request waits for a timer.
  *   <li>Acquisitions and releases of one resource are sent sequentially, in order. They never take the last batch slot,
  *       which is reserved for renewals.
- *   <li>While renewals are behind, they take every slot. An overloaded store thus keeps its leases and grants no new
+ *   <li>While renewals are overdue, they take every slot. An overloaded store thus keeps its leases and grants no new
  *       ones.
  *   <li>Each caller gets a reply by its deadline. A grant or renewal outcome that arrives later is delivered too.
  * </ul>
@@ -45,7 +45,7 @@ final class CallQueue {
      */
     record Batch(Kind kind, List<StoreCall> calls, @Nullable StoreCall reacquisition) {}
 
-    /** A response to deliver after the step. */
+    /** A response to deliver to a caller once the queue's lock has been released. */
     record Reply(Caller caller, Object answer) {}
 
     private final Limits limits;
@@ -59,7 +59,7 @@ final class CallQueue {
     /** For each resource with unfinished acquisitions or releases, the last of them. */
     private final Map<Resource, StoreCall> lastCallByResource = new HashMap<>();
 
-    /** Sorted by deadline. */
+    /** The callers that await a reply, sorted by deadline. */
     private final Queue<Caller> callers = new ArrayDeque<>();
 
     private int unfinished;
@@ -71,8 +71,8 @@ final class CallQueue {
     }
 
     /**
-     * Returns false, and changes nothing, if too many calls are waiting. Renewals are always accepted, because their
-     * number is bounded by the leases.
+     * Queues a call. Returns false, and changes nothing, if too many calls are waiting. Renewals are always accepted,
+     * because their number is bounded by the number of leases.
      */
     boolean add(StoreCall call, long now) {
         if (call.kind != Kind.RENEW && unfinished >= limits.waiting()) {

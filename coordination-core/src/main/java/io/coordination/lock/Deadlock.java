@@ -28,8 +28,8 @@ public record Deadlock(Wait victim, List<Hold> holds) {
     public record Wait(Holder caller, long number, long deadlineMicros, List<Resource> wanted) {
 
         /**
-         * The first wait in this order is the victim. It would have timed out first, so detection causes no other
-         * caller to fail.
+         * Orders waits by deadline. The first wait is chosen as the victim: it would have timed out first anyway, so
+         * deadlock detection causes no additional caller to fail.
          */
         static final Comparator<Wait> BY_DEADLINE = Comparator.comparingLong(Wait::deadlineMicros)
                 .thenComparing(wait -> wait.caller.process())

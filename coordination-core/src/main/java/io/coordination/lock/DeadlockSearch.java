@@ -114,8 +114,8 @@ public final class DeadlockSearch {
     }
 
     /**
-     * As in Kosaraju's algorithm, each deadlock contains one start node, and any other start node queues behind a later
-     * one.
+     * Finds the deadlocks among the stuck nodes, using two passes as in Kosaraju's algorithm. Each deadlock contains
+     * one start node of the first pass; every other start node waits behind a later one.
      */
     private List<Deadlock> deadlocks() {
         Set<Node> seen = new HashSet<>();

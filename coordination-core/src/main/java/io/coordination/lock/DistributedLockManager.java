@@ -200,9 +200,9 @@ public interface DistributedLockManager extends AutoCloseable {
     /**
      * Revokes the lease from its holder in this instance, for an operator who cannot wait for its
      * {@linkplain LockOptions#maximumHold() maximum hold}. Waiters are then served. The holder is notified as for any
-     * other loss, and its work continues unless it asked to be interrupted. Its writes are rejected only by a resource
-     * that checks tokens and has been notified through a {@link Fence}. Returns empty if this instance holds no lease
-     * on the resource.
+     * other loss, and its work continues unless its lock options request an interrupt. Its writes are rejected only by
+     * a resource that checks tokens and has been notified through a {@link Fence}. Returns empty if this instance holds
+     * no lease on the resource.
      */
     Optional<LeaseLoss> revoke(Resource resource);
 

@@ -40,13 +40,16 @@ sealed interface Effect {
 
     record Refuse(Waiter waiter, Refusal refusal, Moment at) implements Effect {}
 
-    /** Report that the first attempt did not serve the waiter. */
+    /** Report that the first attempt did not obtain the lock, so the caller has to wait. */
     record Waiting(Waiter waiter) implements Effect {}
 
     /** Report that the caller has stopped waiting. */
     record GaveUp(Waiter waiter, Moment at) implements Effect {}
 
-    /** Report that a renewal has failed, or got no response, in which case the cause is null. */
+    /**
+     * Report that a lease is at risk because a renewal has failed or got no response. The cause is null if there was no
+     * response.
+     */
     record AtRisk(Grant grant, @Nullable Throwable cause) implements GrantEffect {}
 
     record HeldLong(Grant grant) implements GrantEffect {}
@@ -54,6 +57,6 @@ sealed interface Effect {
     /** Report that the lease has expired before the store confirmed the minimum hold. */
     record HoldUnconfirmed(Grant grant) implements GrantEffect {}
 
-    /** Report that a grant has ended. Its state shows how. */
+    /** Report that a grant has ended. The grant's state shows whether it was released or lost. */
     record Ended(Grant grant) implements GrantEffect {}
 }

@@ -79,7 +79,7 @@ final class EffectRunner {
         }
     }
 
-    // ---- the store
+    // ---- store calls
 
     void requestLease(LeaseRequest request, Consumer<AcquireAnswer> reply) {
         try {
@@ -144,9 +144,9 @@ final class EffectRunner {
         waiter.complete(grant);
     }
 
-    /** Rejects a waiter that was never counted, or is no longer counted. */
+    /** Rejects a waiter. Does not update the number of waiters, so the waiter must not be included in it. */
     void reject(Waiter waiter, Refusal refusal, Moment at) {
-        log.debug("{} refused to {}: {}", waiter.resource, waiter.holder, refusal);
+        log.debug("Lock {} was not granted to {}: {}", waiter.resource, waiter.holder, refusal);
         if (refusal.deadlock() != null) {
             // Log the cycle, because tryAcquire and skipped calls throw no exception that would show it
             log.atLevel(deadlockWarnings.isAllowed() ? Level.WARN : Level.DEBUG)

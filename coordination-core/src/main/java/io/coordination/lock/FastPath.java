@@ -9,7 +9,7 @@ import io.coordination.time.Moment;
  */
 interface FastPath {
 
-    /** Returns the token base, or 0 if the fast path declines. */
+    /** Returns the fencing token base of the granted lease, or 0 if the fast path declines. */
     long tryAcquire(Waiter waiter, Moment now);
 
     /** Returns false if the fast path declines. */

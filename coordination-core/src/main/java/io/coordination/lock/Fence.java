@@ -8,6 +8,9 @@ package io.coordination.lock;
 @FunctionalInterface
 public interface Fence {
 
-    /** Rejects this token and all lower tokens from now on, even if no later holder has written yet. */
+    /**
+     * Fences off a holder: rejects this token and all lower tokens from now on, even if no later holder has written
+     * yet.
+     */
     void shutOut(Resource resource, FencingToken token);
 }

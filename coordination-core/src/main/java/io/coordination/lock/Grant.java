@@ -110,7 +110,7 @@ final class Grant implements WaitOutcome {
         return state == LeaseState.LOST || state == LeaseState.RELEASED;
     }
 
-    /** Valid only after the grant has ended. */
+    /** Returns how long the lock was held. Valid only after the grant has ended. */
     Duration heldFor() {
         return Duration.ofNanos(Math.max(0, endedAt - grantedAt.nanos()));
     }
@@ -165,8 +165,8 @@ final class Grant implements WaitOutcome {
     }
 
     /**
-     * A lease that was extended for a minimum hold is not handed over, because it would last too long if the next
-     * holder crashed.
+     * Whether the lease can be passed directly to the next waiter. A lease that was extended for a minimum hold is not
+     * handed over, because it would last too long if the next holder crashed.
      */
     boolean mayHandOverTo(Waiter next, Moment now) {
         return (storedHold == null || storedHold.requestedUntil() == 0) && tenure.mayHandOverTo(next, now);

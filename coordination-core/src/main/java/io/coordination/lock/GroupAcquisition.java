@@ -94,8 +94,8 @@ final class GroupAcquisition {
     }
 
     /**
-     * Closes the leases without their minimum hold, because no work was done under them. The result serves only to
-     * await the releases.
+     * Closes the leases without their minimum hold, because no work was done under them. The returned lease can be used
+     * only to await the releases.
      */
     Lease releaseAll() {
         lossListenerRemovals.forEach(Runnable::run);
@@ -136,7 +136,10 @@ final class GroupAcquisition {
         return refused;
     }
 
-    /** After such a failure the caller does not wait for the releases, which would only delay the exception. */
+    /**
+     * Whether the store was unavailable. In that case the caller does not wait for the releases, which would only delay
+     * the exception.
+     */
     static boolean isStoreFailure(Throwable failure) {
         return failure instanceof LockNotAcquiredException refused
                 && refused.reason() == LockNotAcquiredException.Reason.STORE_UNAVAILABLE;

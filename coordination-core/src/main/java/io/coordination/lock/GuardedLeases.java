@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
 /** Hands new leases to their callers once the {@link LeaseGuard}, if any, has checked them. Re-entry needs no check. */
 record GuardedLeases(@Nullable LeaseGuard guard) {
 
-    /** @param lease a handle or a group of handles; the caller must release it if this method throws */
+    /**
+     * Blocks until the guard has checked the lease.
+     *
+     * @param lease a handle or a group of handles; the caller must release it if this method throws
+     */
     void await(Lease lease) throws InterruptedException {
         CompletableFuture<?> check = check(lease);
         try {

@@ -24,7 +24,7 @@ final class HoldLimit {
         this.maxLease = maxLease;
     }
 
-    /** See {@link LeaseStore#longestLease}. */
+    /** Returns the maximum duration for which the grant can be renewed at once; see {@link LeaseStore#longestLease}. */
     Duration maxRenewal(Grant grant) {
         return maxLease.compareTo(LockOptions.LONGEST) < 0 ? grant.tenure.lease : LockOptions.LONGEST;
     }

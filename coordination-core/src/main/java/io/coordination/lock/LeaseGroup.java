@@ -135,7 +135,7 @@ final class LeaseGroup implements Lease {
         Deque<LeaseFrame> frames = new ArrayDeque<>();
         LeaseHandle.forEach(this, lease -> frames.push(lease.push(OnLost.REPORT)));
         if (frames.size() < leases.size()) {
-            // The application has wrapped the leases
+            // The application has wrapped some leases, so use the default implementation
             frames.forEach(LeaseFrame::leave);
             return Lease.super.attach();
         }
