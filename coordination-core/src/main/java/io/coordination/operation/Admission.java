@@ -2,13 +2,13 @@ package io.coordination.operation;
 
 import java.util.List;
 
-/** The result of a submission. */
+/** The result of submitting one or more operations to the executor. */
 sealed interface Admission {
 
     /** The operations were queued, or the nested operation was started or skipped. */
     record Entered() implements Admission {}
 
-    /** No operation was submitted, because an operation with the same id as {@code other} joins it instead. */
+    /** No operation was submitted, because the new operation has the same id as {@code other} and shares its result. */
     record Joined(OperationHandle<?> other) implements Admission {}
 
     /** A nested operation cannot start until this wait has ended. */

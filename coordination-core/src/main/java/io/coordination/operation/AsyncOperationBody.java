@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 public interface AsyncOperationBody<T extends @Nullable Object> {
 
     /**
-     * Starts the work without waiting for it to finish. The turn is held until the stage completes, and
-     * {@link OperationContext#onCancel} signals when the work should end early. Must not return null.
+     * Starts the work without waiting for it to finish. The operation keeps its execution slot until the stage
+     * completes, and {@link OperationContext#onCancel} signals when the work should end early. Must not return null.
      */
     CompletionStage<T> start(OperationContext context) throws Exception;
 }

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs operations in turns, either one at a time or up to the configured concurrency, but never two with the same key
+ * Runs operations either one at a time or up to the configured concurrency, but never two with the same key
  * at the same time. Operations run in order of priority, and in submission order within one priority.
  *
  * <pre>{@code
@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>All methods may be called from any thread, including virtual threads. When called from an operation of the same
- * executor, {@link #execute} and {@link #start} run within that operation's turn, like
- * {@link OperationContext#execute}, whereas {@link #submit} queues an operation with its own turn. Operations are kept
+ * executor, {@link #execute} and {@link #start} run in that operation's execution slot, like
+ * {@link OperationContext#execute}, whereas {@link #submit} queues an operation that needs its own slot. Operations are
+ * kept
  * in memory and are lost when the process exits.
  */
 public interface AtomicOperationExecutor extends AutoCloseable {
@@ -29,25 +30,25 @@ public interface AtomicOperationExecutor extends AutoCloseable {
     }
 
     /**
-     * Waits for the turn, runs the body on the calling thread, and returns its result. A body that ignores its timeout
-     * therefore delays the caller.
+     * Waits for an execution slot, runs the body on the calling thread, and returns its result. A body that ignores its
+     * timeout therefore delays the caller.
      *
      * @throws OperationRejectedException if the operation is rejected
-     * @throws OperationTimeoutException if its turn did not come in time, or its body took too long
+     * @throws OperationTimeoutException if the operation did not start in time, or its body took too long
      * @throws OperationFailedException wrapping a checked exception of the body; unchecked exceptions are thrown as
      *     they are
-     * @throws InterruptedException if the calling thread was interrupted before the turn came, in which case the body
-     *     did not run
+     * @throws InterruptedException if the calling thread was interrupted while waiting for a slot, in which case the
+     *     body did not run
      */
     <T extends @Nullable Object> T execute(Operation<T> operation) throws InterruptedException;
 
     /**
-     * Waits for the turn and runs the body on the calling thread, either to completion or, if it is asynchronous, until
-     * it returns its stage. The result is available from the handle.
+     * Waits for an execution slot and runs the body on the calling thread, either to completion or, if it is
+     * asynchronous, until it returns its stage. The result is available from the handle.
      *
      * @throws OperationRejectedException if the operation is rejected
-     * @throws InterruptedException if the calling thread was interrupted before the turn came, in which case the body
-     *     did not run
+     * @throws InterruptedException if the calling thread was interrupted while waiting for a slot, in which case the
+     *     body did not run
      */
     <T extends @Nullable Object> OperationHandle<T> start(Operation<T> operation) throws InterruptedException;
 
@@ -73,8 +74,8 @@ public interface AtomicOperationExecutor extends AutoCloseable {
     Optional<OperationHandle<?>> find(String id);
 
     /**
-     * {@return the unfinished operations that have a turn or are waiting for one} Running operations come first,
-     * followed by the others in the order in which they would run.
+     * {@return the unfinished operations that are running or waiting to run} Running operations come first, followed by
+     * the others in the order in which they would run.
      */
     List<OperationStatus> operations();
 
@@ -82,7 +83,7 @@ public interface AtomicOperationExecutor extends AutoCloseable {
     OperationCounts counts();
 
     /**
-     * Cancels all operations whose turn has not come, and reports the reason to their callers. Returns the number of
+     * Cancels all operations that have not started, and reports the reason to their callers. Returns the number of
      * cancelled operations.
      */
     int cancelQueued(String reason);
@@ -108,7 +109,10 @@ public interface AtomicOperationExecutor extends AutoCloseable {
      */
     CompletableFuture<@Nullable Void> shutDown();
 
-    /** Shuts down immediately: cancels all operations, and settles those that do not return. Idempotent. */
+    /**
+     * Shuts down immediately: cancels all operations, and completes the handles of those whose bodies do not return.
+     * Idempotent.
+     */
     @Override
     void close();
 }

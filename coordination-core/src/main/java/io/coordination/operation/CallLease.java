@@ -54,7 +54,7 @@ final class CallLease {
             return current;
         }
         if (current != null) {
-            // Otherwise the lease's own minimum hold would block the rollback
+            // Release without the minimum hold time, which would otherwise block the rollback
             LockSets.closeWithoutHold(current);
             held = null;
         }

@@ -17,7 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs operations whose turn has come. It executes each {@link Step} and reports the result to the {@link Lifecycle}.
+ * Runs operations that have been granted an execution slot. It executes each {@link Step} and reports the result to the
+ * {@link Lifecycle}.
  */
 final class CallRunner {
 
@@ -40,7 +41,7 @@ final class CallRunner {
 
     /**
      * Runs the operation on the calling thread. Returns when the operation has finished or continues on another thread,
-     * or immediately if its turn never came.
+     * or immediately if it was never granted a slot.
      */
     void runOnCallingThread(OperationCall<?> call) {
         new Execution(call, false).run(takeFirst(call));
@@ -77,7 +78,9 @@ final class CallRunner {
         steps.awaitUninterruptibly(() -> !call.hasNested(other -> !other.awaitsTransaction));
     }
 
-    /** Runs the given operation on a worker, followed by the operations whose turn comes after it. */
+    /**
+     * Runs the given operation on a worker, followed by the operations that are granted its execution slot afterwards.
+     */
     private void runAll(OperationCall<?> call, @Nullable Step first) {
         OperationCall<?> next = call;
         Step step = first;
@@ -228,7 +231,9 @@ final class CallRunner {
             return null;
         }
 
-        /** An external interrupt is preserved for the code that runs after the pause. */
+        /**
+         * Waits until the pause has elapsed. An external interrupt is preserved for the code that runs after the pause.
+         */
         private @Nullable Step pause(Step.Pause pause) {
             AtomicBoolean hasElapsed = new AtomicBoolean();
             Scheduler.Scheduled end = scheduler.at(
@@ -261,8 +266,8 @@ final class CallRunner {
         }
 
         /**
-         * Reports an event to the state machine. If the operation is done and has no lease or interceptor, its turn is
-         * passed on immediately.
+         * Reports an event to the state machine. If the operation is done and has no lease or interceptor, its
+         * execution slot is released immediately.
          */
         private @Nullable Step report(StepLock.Action<Step> event) {
             boolean hasLeases = call.hasLeases();

@@ -7,15 +7,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread whose transactions operations participate in. Their keys remain held until the transactions have completed.
- * Later operations on the same thread share these keys, and operations on other threads wait for them. Guarded by the
- * executor's lock.
+ * A calling thread in whose transactions operations participate. The keys of these operations remain held until the
+ * transactions have completed. Later operations on the same thread share these keys, and operations on other threads
+ * wait for them. Guarded by the executor's lock.
  */
 final class Caller {
 
     int openOperations;
 
-    /** The operation that the thread most recently waited for or waited within. */
+    /** The operation that the thread most recently waited for, or inside which it most recently waited. */
     @Nullable
     Turn awaits;
 
@@ -50,7 +50,9 @@ final class Caller {
         return keys.containsKey(key);
     }
 
-    /** Whether the body of an operation with the given key is running outside the thread's current turn. */
+    /**
+     * Whether the body of an operation with the given key is running outside the thread's current top-level operation.
+     */
     boolean isRunning(String key, @Nullable Turn within) {
         return running.stream()
                 .anyMatch(turn -> key.equals(turn.operation.key()) && (within == null || turn.root != within.root));

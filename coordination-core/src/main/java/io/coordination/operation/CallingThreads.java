@@ -92,8 +92,8 @@ final class CallingThreads {
     }
 
     /**
-     * Returns the operation whose turn the calling thread can lend while it waits for the target, or null if there is
-     * none.
+     * Returns the operation whose execution slot the calling thread can lend to the target while it waits for the
+     * target, or null if there is none.
      */
     @Nullable
     OperationCall<?> findLender(OperationCall<?> target) {

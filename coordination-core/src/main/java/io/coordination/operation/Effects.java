@@ -19,19 +19,22 @@ interface Effects {
 
     void stopRollback(Turn turn);
 
-    /** The body or the rollback was signaled to stop, but has not returned. */
+    /** Called when the body or the rollback was signaled to stop, but has not returned. */
     void abandoned(Turn turn, Moment now);
 
-    /** The body has returned, but the caller's transaction has not completed. */
+    /** Called when the body has returned, but the caller's transaction has not completed. */
     void awaitsTransaction(Turn turn);
 
-    /** The operation has finished. Its caller is also notified of the outcome, unless that has already happened. */
+    /**
+     * Called when the operation has finished. Its caller is also notified of the outcome, unless that has already
+     * happened.
+     */
     void settled(Turn turn, OperationReport report);
 
-    /** There has been no progress for a while although operations are queued. */
+    /** Called when there has been no progress for a while although operations are queued. */
     void stalled(Duration since, Moment now);
 
-    /** An operation has waited a long time only for a slot. Called at most once. */
+    /** Called, at most once, when an operation has waited a long time for nothing but an execution slot. */
     void slotShortage();
 
     void wakeAt(long nanos);

@@ -11,10 +11,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives operations from submission to completion. {@link TurnScheduler} decides which operation runs next, {@link OperationRun} tracks
- * the progress of that operation, and this class connects the two. It is a pure state machine that receives the time
- * and emits {@link Effects}. Each caller is notified of exactly one outcome, each operation ends once, and its turn is
- * passed on once.
+ * Drives operations from submission to completion. {@link TurnScheduler} decides which operation runs next,
+ * {@link OperationRun} tracks the progress of that operation, and this class connects the two. It is a pure state
+ * machine that receives the time and emits {@link Effects}. Each caller is notified of exactly one outcome, each
+ * operation ends once, and its execution slot is released once.
  */
 final class Lifecycle {
 
@@ -28,7 +28,9 @@ final class Lifecycle {
         this.stall = new StallDetector(stallThreshold);
     }
 
-    /** Starts an operation within the turn of another one, unless it first has to wait for something else. */
+    /**
+     * Starts an operation in the execution slot of another one, unless it must first wait for a dependency or a key.
+     */
     Admission nest(Turn turn, Turn outer, Moment now, Effects out) {
         Turn other = turns.registry.find(turn.id);
         if (other != null && turn.replacesDuplicate() && other.isPending()) {
@@ -237,7 +239,7 @@ final class Lifecycle {
         cancel(turn, cause, now, out);
     }
 
-    /** Cancels the operations whose turn has not come, and returns their number. */
+    /** Cancels the operations that have not started, and returns their number. */
     int cancelQueued(String reason, boolean keepCritical, Moment now, Effects out) {
         int count = 0;
         for (Turn turn : turns.registry.unstarted()) {
@@ -280,7 +282,7 @@ final class Lifecycle {
         end(turn, now, out);
     }
 
-    /** Ends an operation whose work is complete, and passes on its turn. */
+    /** Ends an operation whose work is complete, and releases its execution slot. */
     void end(Turn turn, Moment now, Effects out) {
         if (turn.report != null) {
             return;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs operations within the turn of another one. */
+/** Runs nested operations in the execution slot of their enclosing operation. */
 record NestedOperationRunner(StepLock steps, OperationSubmitter submission, TurnLender lending, CallRunner runner) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");

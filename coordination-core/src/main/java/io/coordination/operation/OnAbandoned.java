@@ -1,8 +1,8 @@
 package io.coordination.operation;
 
 /**
- * The policy for the turn of an operation whose body has not returned by the end of the grace period after its
- * cancellation.
+ * The policy for the execution slot and the key of an operation whose body has not returned by the end of the grace
+ * period after its cancellation.
  */
 public enum OnAbandoned {
     /** The operation keeps its slot and its key, so all exclusion guarantees still hold. */

@@ -13,7 +13,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A unit of work that runs in its own turn, consisting of a body and the settings for when and how it runs. Immutable
+ * A unit of work that the executor schedules as a whole, consisting of a body and the settings for when and how it
+ * runs. Immutable
  * and reusable; {@code with...} methods return a copy.
  * Options that are not set default to those of the executor.
  *
@@ -80,7 +81,7 @@ public final class Operation<T extends @Nullable Object> {
     }
 
     /**
-     * Creates an operation that runs its members sequentially within its own turn, with dependencies first and
+     * Creates an operation that runs its members sequentially in its own execution slot, with dependencies first and
      * otherwise in the given order. If a member fails, the members that have already run are rolled back in reverse
      * order of completion.
      *
@@ -160,8 +161,8 @@ public final class Operation<T extends @Nullable Object> {
     }
 
     /**
-     * Makes the operation hold a lease while it runs and while it is rolled back. The lease is acquired when its turn
-     * comes.
+     * Makes the operation hold a lease while it runs and while it is rolled back. The lease is acquired when the
+     * operation gets its execution slot.
      */
     public Operation<T> withLock(Resource resource, LockOptions options) {
         return withLocks(LockSet.of(resource, options));

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A submitted operation. It serves as the handle and as the context of the body, and holds the state that its threads
- * need in addition to the {@link Turn}.
+ * need in addition to the scheduling state in {@link Turn}.
  */
 final class OperationCall<T extends @Nullable Object> extends Turn
         implements ResultFuture.Source, OperationHandle<T>, OperationContext, InterceptedCall.Source {
@@ -34,8 +34,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         boolean cancel(OperationCall<?> call, Throwable reason);
 
         /**
-         * Waits until an operation has reached the given milestone, and lends it the calling thread's turn if
-         * necessary. Returns immediately if the thread has no turn. Returns false on timeout.
+         * Waits until an operation has reached the given milestone, and lends it the calling thread's execution slot if
+         * necessary. Returns immediately if the thread has no slot. Returns false on timeout.
          */
         boolean await(OperationCall<?> call, Milestone milestone, long nanos) throws InterruptedException;
 
@@ -68,11 +68,11 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     /** The leases of nested operations that may still be rolled back. */
     private List<CallLease> retainedLeases = List.of();
-    /** Signaled when the turn comes, or null if no thread is waiting for it. */
+    /** Signaled when the operation is granted an execution slot. Null if no thread is waiting for that. */
     @Nullable
     Condition granted;
 
-    /** The operations that the body submitted, or null if there are none. */
+    /** Tracks the operations that the body submitted. Null if there are none. */
     @Nullable
     UntrackedWaitDetector submitted;
 
@@ -330,7 +330,10 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         return code != null && (thread != null || awaitsTransaction) && code.isExiting();
     }
 
-    /** Wakes the thread that is waiting for this operation's turn. Must be called under the executor's lock. */
+    /**
+     * Wakes the thread that is waiting for this operation to be granted an execution slot. Must be called under the
+     * executor's lock.
+     */
     void signalTurn() {
         if (granted != null) {
             granted.signal();

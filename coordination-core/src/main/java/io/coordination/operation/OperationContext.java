@@ -68,9 +68,9 @@ public interface OperationContext {
     }
 
     /**
-     * Runs another operation within this turn, without queueing it and subject to this operation's time limit. If the
-     * nested operation succeeds and this one fails later, the nested operation is rolled back. Equivalent to calling
-     * {@link AtomicOperationExecutor#execute} on the body's thread.
+     * Runs another operation in this operation's execution slot, without queueing it and subject to this operation's
+     * time limit. If the nested operation succeeds and this one fails later, the nested operation is rolled back.
+     * Equivalent to calling {@link AtomicOperationExecutor#execute} on the body's thread.
      *
      * @throws IllegalStateException if this body has already returned
      * @throws InterruptedException if the calling thread was interrupted while waiting

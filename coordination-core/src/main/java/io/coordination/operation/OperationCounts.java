@@ -5,9 +5,9 @@ import java.util.Map;
 /**
  * The number of operations in each state.
  *
- * @param queued the operations waiting for their turn, by effective priority
+ * @param queued the operations waiting for an execution slot, by effective priority
  * @param waiting the operations waiting for their dependencies
- * @param running the operations that have their turn, excluding abandoned and nested ones
+ * @param running the operations that occupy an execution slot, excluding abandoned and nested ones
  * @param abandoned the operations whose body has not returned after cancellation
  * @param blocked whether operations are queued while abandoned ones occupy all slots, or all slots for non-critical
  *     operations

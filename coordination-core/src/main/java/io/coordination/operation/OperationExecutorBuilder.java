@@ -59,7 +59,7 @@ public final class OperationExecutorBuilder {
         return this;
     }
 
-    /** Sets the number of operations that may wait for their turn or for other operations. Defaults to 1,024. */
+    /** Sets the number of operations that may wait for an execution slot or for other operations. Defaults to 1,024. */
     public OperationExecutorBuilder queueCapacity(int value) {
         queueCapacity = requirePositive("queueCapacity", value);
         return this;

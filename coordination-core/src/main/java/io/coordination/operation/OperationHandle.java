@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * A submitted operation. It ends in two stages: first the caller receives the result, and later the body and all
  * rollbacks finish. Both futures always complete, exactly once.
  *
- * <p>Thread-safe. If an operation of the same executor waits on either future before the awaited operation's turn has
- * come, the awaited operation runs in the waiter's turn. If neither could proceed, the wait ends with
+ * <p>Thread-safe. If an operation of the same executor waits on either future before the awaited operation has started,
+ * the awaited operation runs in the waiter's execution slot. If neither could proceed, the wait ends with
  * {@link OperationDeadlockException}. This does not apply to waiting on dependent stages.
  */
 public interface OperationHandle<T extends @Nullable Object> {
@@ -32,8 +32,8 @@ public interface OperationHandle<T extends @Nullable Object> {
     CompletableFuture<T> result();
 
     /**
-     * {@return a future that completes, never exceptionally, when the body and all rollbacks have finished and the turn
-     * has been passed on}
+     * {@return a future that completes, never exceptionally, when the body and all rollbacks have finished and the
+     * execution slot has been released}
      */
     CompletableFuture<OperationReport> settled();
 
@@ -47,7 +47,7 @@ public interface OperationHandle<T extends @Nullable Object> {
     T await() throws InterruptedException;
 
     /**
-     * Cancels the operation. If its turn has not come, it never starts. If it is running, its body is interrupted and
+     * Cancels the operation. If it has not started yet, it never starts. If it is running, its body is interrupted and
      * its rollback runs after the body has returned.
      *
      * @return false if a different outcome has already been reported to the caller

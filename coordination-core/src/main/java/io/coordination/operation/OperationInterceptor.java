@@ -14,7 +14,7 @@ public interface OperationInterceptor {
     /** Belongs to an {@link Operation} and creates an interceptor for each call. */
     interface Factory {
 
-        /** Called on the body's thread once the call has its turn and its lease. */
+        /** Called on the body's thread once the call has its execution slot and its lease. */
         OperationInterceptor create(InterceptedCall call);
 
         /** {@return whether a call may join another call with the same id} If not, it is refused as a duplicate. */

@@ -15,7 +15,7 @@ public interface OperationObserver {
     default void rejected(String name, OperationRejectedException rejection) {}
 
     /**
-     * Called when an operation's turn has come, or it has started within the turn of another operation.
+     * Called when an operation has started, either in its own execution slot or in that of another operation.
      *
      * @param priority the effective priority
      * @param waited the time since it was submitted
