@@ -3,13 +3,15 @@ package io.coordination.peer;
 import java.time.Duration;
 
 /**
- * The timing parameters of the protocol, in nanoseconds. Safety depends only on the exclusion and the quarantine.
+ * The timing parameters of the protocol, in nanoseconds. Safety depends only on {@link #exclusion} and
+ * {@link #quarantine}.
  *
  * @param exclusionPerMille the time for which a voter excludes others, in thousandths of the lease on which the holder
  *     relies
- * @param margin how long before the end of its lease a claim ends
+ * @param margin the safety margin by which a claim ends before its lease expires
  * @param retry the delay before an {@code Ask} without a response is retried; it doubles, up to four times this value
- * @param reservation how long a free lease is reserved for a process whose base is behind, or for a named successor
+ * @param reservation how long a free lease is reserved for a process whose fencing token base is stale, or for a named
+ *     successor
  * @param recordRetention how long a voter retains the record of an unused resource
  */
 record PeerTimes(
@@ -23,7 +25,7 @@ record PeerTimes(
 
     static final int MAX_BACKOFF_FACTOR = 4;
 
-    /** Clock rates differ by at most 1%: {@code (1 + 0.01) / (1 - 0.01)}, rounded up. */
+    /** The safety factor for clock rates that are off by at most 1%: {@code (1 + 0.01) / (1 - 0.01)}, rounded up. */
     private static final long EXCLUSION_PER_MILLE = 1_021;
 
     static PeerTimes of(PeerGroup group) {
@@ -31,7 +33,8 @@ record PeerTimes(
                 group.longestGrant().toNanos(),
                 group.maxClockDifference().toNanos(),
                 EXCLUSION_PER_MILLE,
-                // The lock manager has its own margin, so it has stopped before a claim releases an expired lease.
+                // The lock manager has its own margin, so it stops using a lease before the claim releases it as
+                // expired.
                 0,
                 Duration.ofMillis(200).toNanos(),
                 Duration.ofMillis(250).toNanos(),
@@ -56,7 +59,7 @@ record PeerTimes(
 
     /**
      * Returns the interval at which a waiter signals to the voters that it is still waiting. A waiter that misses three
-     * intervals loses its place.
+     * intervals loses its position in the queue.
      */
     long keepAlive(long lease) {
         return Math.max(1, lease / 3);

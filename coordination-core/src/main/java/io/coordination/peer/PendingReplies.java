@@ -118,7 +118,10 @@ final class PendingReplies {
         }
     }
 
-    /** A retry is worthwhile once enough of the conflicting leases have expired for a majority to be possible. */
+    /**
+     * Responds that the lock is busy. A retry is worthwhile once enough of the conflicting leases have expired for a
+     * majority to be possible.
+     */
     private void respondBusy(Moment now) {
         long[] freeAt = claim.votes.stream()
                 .filter(vote -> vote.queued)
@@ -154,7 +157,10 @@ final class PendingReplies {
                 >= claim.requests.membership.group().blockingSize();
     }
 
-    /** Voters that name different holders may each lack the {@code Free} of a holder whose release a majority has confirmed. */
+    /**
+     * Returns whether enough voters name the same holder to prevent a majority. If they name different holders, each
+     * may merely have missed the {@code Free} message of a release that a majority has confirmed.
+     */
     private boolean isBlockedByOneHolder() {
         int blocking = claim.requests.membership.group().blockingSize();
         for (Vote candidate : claim.votes) {

@@ -17,7 +17,7 @@ final class QueueEntry {
 
     boolean notified;
 
-    /** Whether the lease has already been reserved once for this waiter while its base was behind. */
+    /** Whether the lease has already been reserved once for this waiter while its fencing token base was stale. */
     boolean reservedOnce;
 
     QueueEntry(ProcessId owner, PeerMessage.Ask request, long expiresAt) {
