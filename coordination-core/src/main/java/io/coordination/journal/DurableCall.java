@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * One call of a durable operation. It commits the intent before the body runs, records the end, and lets the rollback
- * run only if the journal allows it.
+ * Intercepts one call of a durable operation. It commits the {@link Intent} before the body runs, writes the
+ * {@link End} record afterwards, and lets the rollback run only if the journal allows it.
  */
 final class DurableCall implements JournaledInterceptor {
 
@@ -33,7 +33,7 @@ final class DurableCall implements JournaledInterceptor {
     /** The transaction begun by the body of a nested step, if it contains the step's end record. */
     private Journal.@Nullable Transaction ownTransaction;
 
-    /** Whether that transaction failed, in which case its commit may still be in flight. */
+    /** Whether the step's own transaction failed, in which case its commit may still be in flight. */
     private boolean mayStillCommit;
 
     private volatile Journal.@Nullable Transaction enclosingTransaction;

@@ -92,8 +92,8 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
         }
 
         /**
-         * Shortens the default lease. Recovery needs the locks of a dead owner, which would otherwise outlast that
-         * owner's lease in the journal.
+         * Shortens the default lock lease to the journal's lease. Recovery needs the locks of a crashed owner, which
+         * would otherwise still be held after that owner's lease in the journal has expired.
          */
         @Override
         public LockOptions lockOptions(LockOptions configured) {

@@ -20,7 +20,7 @@ public final class DurableOperationException extends CoordinationException {
          * run.
          */
         UNREADABLE_RESULT,
-        /** An earlier operation with this id or lock could not be undone yet. The work has not begun. */
+        /** An earlier operation with this id or lock could not be undone yet. The body has not run. */
         UNFINISHED,
         /** The journal did not respond. The operation has not succeeded, and is undone if it had begun. */
         JOURNAL_UNAVAILABLE,
@@ -30,8 +30,8 @@ public final class DurableOperationException extends CoordinationException {
          */
         ABORTED,
         /**
-         * The database did not confirm the success. The operation has either succeeded or will be undone. Call it again
-         * with the same id to find out which.
+         * The database did not confirm that the success record was committed. The operation has either succeeded or
+         * will be undone. Call it again with the same id to find out which.
          */
         OUTCOME_UNKNOWN
     }

@@ -65,10 +65,11 @@ public final class DurableOperations implements AutoCloseable {
     }
 
     /**
-     * Writes the success of the running operation in the calling thread's transaction, so that both are committed
-     * together. Call this last in a transaction begun by a synchronous body, and return the same result from the body.
-     * Annotated methods do this automatically. It has no effect outside a durable operation, or in a transaction that
-     * encloses the operation, where the success is written when the body returns.
+     * Marks the running operation as successful within the calling thread's transaction, so that the journal record and
+     * the application's changes are committed together. Call this last in a transaction begun by a synchronous body,
+     * and return the same result from the body. Annotated methods do this automatically. It has no effect outside a
+     * durable operation, or in a transaction that encloses the operation, where the success record is written when the
+     * body returns.
      *
      * @throws DurableOperationException if an instance has taken over the operation; the transaction then cannot commit
      */
@@ -86,8 +87,8 @@ public final class DurableOperations implements AutoCloseable {
     }
 
     /**
-     * Verifies that the operation running on the calling thread has not been taken over. The starter does this before
-     * each commit. The journal is queried only if this process may have been considered dead.
+     * Verifies that the operation running on the calling thread has not been taken over. The starter calls this method
+     * before each commit. The journal is queried only if this process may have been considered dead.
      *
      * @throws DurableOperationException if an instance has taken over the operation
      */
@@ -116,7 +117,7 @@ public final class DurableOperations implements AutoCloseable {
         return components.definitions().firstAdded();
     }
 
-    /** {@return the counts reported by meters} Does not block. */
+    /** {@return the counts of durable operations that are exposed as metrics} Does not block. */
     public JournalStatus status() {
         boolean isCurrent = components.recovery().isSurveyCurrent();
         Journal.Survey survey = components.recovery().lastSurvey();
@@ -186,7 +187,10 @@ public final class DurableOperations implements AutoCloseable {
         return attempt.isOpen() && !attempt.root().progress().problem().isEmpty() ? attempt : null;
     }
 
-    /** {@return the guard for the application's lock manager} */
+    /**
+     * {@return the guard to register with the application's lock manager, which undoes the open operations of a lock's
+     * previous holder}
+     */
     public LeaseGuard leaseGuard() {
         return guard;
     }
@@ -196,17 +200,23 @@ public final class DurableOperations implements AutoCloseable {
         components.recovery().start();
     }
 
-    /** Stops starting new recoveries. Recoveries in progress continue as operations of the executor. */
+    /** Stops recovering further operations. Recoveries in progress continue as operations of the executor. */
     public void stopRecovery() {
         components.recovery().stop();
     }
 
-    /** Closes the rows of operations that have succeeded. If this is not called, another instance closes them. */
+    /**
+     * Marks the journal entries of successful operations as closed. If this method is not called, another instance
+     * closes them.
+     */
     public CompletableFuture<?> flush() {
         return components.attemptCloser().flush();
     }
 
-    /** Stops renewing the lease, so that other instances undo the operations that are still open. */
+    /**
+     * Stops renewing this process's lease in the journal, so that other instances undo the operations that are still
+     * open.
+     */
     @Override
     public void close() {
         stopRecovery();

@@ -3,8 +3,9 @@ package io.coordination.journal;
 import java.util.Set;
 
 /**
- * The end record of a step. Each step has at most one, and the first to be committed wins. The end of the root is the
- * verdict on the attempt.
+ * The record that states how a step ended. Each step has at most one, and the first to be committed wins. The end
+ * record of the root step is the <em>verdict</em>: it decides whether the whole attempt has succeeded or must be
+ * undone.
  *
  * @param isSuccess false if the step was aborted and can no longer succeed
  * @param result the result as JSON; empty if there is none or it is not needed
@@ -20,7 +21,7 @@ public record End(String stepId, boolean isSuccess, String result, Set<String> e
         return new End(stepId, false, result, Set.of());
     }
 
-    /** Whether this verdict keeps the given step. */
+    /** Whether the effects of the given step are kept under this verdict, rather than undone. */
     boolean keeps(String step) {
         return isSuccess && !excluded.contains(step);
     }

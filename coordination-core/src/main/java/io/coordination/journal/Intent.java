@@ -5,15 +5,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A record stating that the body of a step may have begun. An attempt is one run of an outermost operation. Its first
- * step, the root, is that operation, followed by the durable operations nested in it.
+ * The journal record that is written before a step runs, and states that its body may have begun. An attempt is one run
+ * of an outermost operation. Its first step, the root, is that operation, followed by the durable operations nested in
+ * it.
  *
  * @param id the attempt id followed by the six-digit position of the step
  * @param attemptId the id exposed to the body and the rollback; for a step whose rollback is repeated in a later
  *     attempt, its original id
  * @param hasId whether the name and operation id must be unique among all steps
  * @param key the operation key; empty if there is none
- * @param locks the locks under which the step runs, its own first
+ * @param locks the locks that are held while the step runs, starting with the step's own lock
  * @param arguments the arguments as JSON; empty if no rollback needs them
  * @param fingerprint the fingerprint of the arguments; empty if the step has no id
  */
@@ -30,7 +31,7 @@ public record Intent(
         boolean hasRollback,
         Duration rollbackTimeout) {
 
-    /** The largest position of a step. */
+    /** The maximum position of a step within an attempt. */
     public static final int LAST_POSITION = 999_999;
 
     private static final int DIGITS = 6;
@@ -40,7 +41,7 @@ public record Intent(
         return attempt + Integer.toString(LAST_POSITION + 1 + position).substring(1);
     }
 
-    /** {@return the attempt to which a step belongs} */
+    /** {@return the id of the attempt to which a step belongs} */
     public static String attemptOf(String stepId) {
         return stepId.substring(0, stepId.length() - DIGITS);
     }

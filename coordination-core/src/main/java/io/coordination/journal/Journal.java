@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The storage interface for the journal of durable operations, which all instances share. It stores rows and enforces
- * only two unique keys: one end per step, and one step per name and operation id.
+ * only two unique keys: one {@link End} record per step, and one step per name and operation id.
  *
  * <p>Implementations are thread-safe. Each call blocks on the database for a limited time and ignores interrupts.
  * Concurrent calls may share a commit. A call that gets no response throws a {@link RuntimeException}, but its write
@@ -29,12 +29,12 @@ public interface Journal {
         /** {@return whether this transaction can write to the journal's database} */
         boolean canWrite();
 
-        /** Inserts an end in this transaction. Returns false if the step already has one. */
+        /** Inserts an end record in this transaction. Returns false if the step already has one. */
         boolean end(End end);
 
         /**
-         * Sends an end together with the commit, if this transaction supports that. The commit fails if the step
-         * already has an end.
+         * Sends an end record together with the commit, if this transaction supports that. The commit fails if the step
+         * already has an end record.
          *
          * @param onCommitResult receives the result of the commit, unless the transaction is rolled back first
          * @return false if {@link #end} must be used instead
@@ -43,11 +43,11 @@ public interface Journal {
             return false;
         }
 
-        /** The possible results of sending an end together with a commit. */
+        /** The possible results of sending an end record together with a commit. */
         enum Commit {
             CONFIRMED,
             REFUSED,
-            /** No response was received, so the end and the commit may still take effect. */
+            /** No response was received, so the end record and the commit may still take effect. */
             UNANSWERED
         }
 
@@ -69,10 +69,10 @@ public interface Journal {
     }
 
     /**
-     * A summary of the open attempts of all instances.
+     * Statistics about the open attempts of all instances.
      *
      * @param lockNames the names of their locks
-     * @param stuck the number of attempts with a problem, including unknown attempts
+     * @param stuck the number of attempts with a problem, including the attempts that an instance could not read
      */
     record Survey(Set<String> lockNames, long open, long stuck, long unknown) {}
 
@@ -90,20 +90,23 @@ public interface Journal {
     String stepWithId(String name, String operationId);
 
     /**
-     * Commits an end unless the step already has one. Returns the step's effective end, or null if an open transaction
-     * has inserted one.
+     * Commits an end record unless the step already has one. Returns the step's effective end record, or null if an
+     * open transaction has inserted one.
      */
     @Nullable
     End end(End end);
 
-    /** {@return whether an open transaction has inserted an end for this step} Waits briefly for that transaction. */
+    /**
+     * {@return whether an open transaction has inserted an end record for this step} Waits briefly for that
+     * transaction.
+     */
     boolean isEnding(String stepId);
 
     /** {@return the calling thread's transaction on any database, or null if there is none} */
     @Nullable
     Transaction transaction();
 
-    /** {@return a consistent snapshot of a step and its end, or null if the step does not exist} */
+    /** {@return a consistent snapshot of a step and its end record, or null if the step does not exist} */
     @Nullable
     StoredStep step(String stepId);
 
@@ -111,7 +114,8 @@ public interface Journal {
     List<StoredStep> steps(String attempt);
 
     /**
-     * Replaces the progress of a root if its state, owner and tries are as expected. Returns whether it was replaced.
+     * Replaces the progress of a root step if its state, owner and try count are as expected. Returns whether it was
+     * replaced.
      */
     boolean replace(String rootId, Progress expected, Progress next);
 
@@ -119,14 +123,14 @@ public interface Journal {
     void write(List<Change> changes);
 
     /**
-     * {@return the open attempts with a step under any of these locks, each owner's latest first} Attempts that
-     * succeeded with all their steps are omitted.
+     * {@return the ids of the open attempts with a step that holds any of these locks, each owner's latest attempt
+     * first} Attempts that succeeded with all their steps are omitted.
      */
     List<String> attemptsUnder(Collection<Resource> locks);
 
     /**
-     * {@return the owners of the due roots, keyed and ordered by root id} Roots of live owners other than the given
-     * owner are omitted.
+     * {@return the owners of the root steps that are due for recovery, keyed and ordered by root step id} Root steps of
+     * live owners other than the given owner are omitted.
      *
      * @param after the last id of the previous page, or empty
      */
@@ -134,7 +138,7 @@ public interface Journal {
 
     Survey survey();
 
-    /** {@return the ids of the open roots that have a problem, oldest first} */
+    /** {@return the ids of the open root steps that have a problem, oldest first} */
     List<String> stuck(int maximum);
 
     /**

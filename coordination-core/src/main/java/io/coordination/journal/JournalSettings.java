@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param retention how long the result of an operation with an id is kept; at most 10 years
  * @param maximumSize the maximum size of the arguments and of the result, in JSON characters; at most 1 MB
  * @param recoveryConcurrency how many attempts an instance recovers concurrently
- * @param retryBackoff the delay after a failed try to undo an attempt, doubled after each further failure
+ * @param retryBackoff the delay before a failed rollback is retried, doubled after each further failure
  */
 public record JournalSettings(
         Duration lease,
@@ -42,7 +42,7 @@ public record JournalSettings(
         return lease.dividedBy(10);
     }
 
-    /** Returns the delay after the given number of tries. */
+    /** Returns the retry delay after the given number of failed rollbacks. */
     Duration backoff(int tries) {
         Duration delay = retryBackoff.multipliedBy(1L << Math.min(Math.max(0, tries - 1), MAXIMUM_DOUBLINGS));
         return delay.compareTo(maximumRetryBackoff) < 0 ? delay : maximumRetryBackoff;

@@ -7,7 +7,8 @@ package io.coordination.journal;
  * @param isCurrent false until a poll has succeeded, and whenever no poll has succeeded for 2 minutes or for the lease
  *     duration, whichever is longer
  * @param open operations that are running or waiting for their rollback
- * @param stuck stuck operations, including unknown operations
+ * @param stuck operations whose rollback has failed, including unknown operations
+ * @param unknown operations that an instance could not read
  * @param recovered operations undone from the journal
  * @param storedResults calls that received the stored result of an earlier call
  * @param refused calls and lock acquisitions that failed with a {@link DurableOperationException} before their work

@@ -15,7 +15,10 @@ record LateSteps(JournalContext context, Owner owner) {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
-    /** Returns false if it must be called again later. */
+    /**
+     * Writes the steps to the journal as a new attempt. Returns false if this is not possible yet and must be retried
+     * later.
+     */
     boolean write(RunningAttempt lateAttempt, List<Attempt.LateStep> steps) {
         boolean needsIds = steps.stream().anyMatch(step -> step.intent().hasId())
                 && steps.stream().anyMatch(step -> step.needsRollback() && !step.usesAttemptId());
@@ -29,7 +32,7 @@ record LateSteps(JournalContext context, Owner owner) {
             String rootId = Intent.idOf(attempt, 0);
             List<End> aborts = copy(steps, attempt, needsIds);
             StoredStep root = aborts == null ? null : context.journal().get().step(rootId);
-            // A takeover of the copy may have missed its last steps
+            // If the new attempt has been taken over, the takeover may have missed its last steps
             if (aborts == null || root == null || root.end() != null) {
                 return false;
             }
@@ -43,7 +46,10 @@ record LateSteps(JournalContext context, Owner owner) {
         }
     }
 
-    /** Returns the results of the copies, or null if an earlier copy still owns an id. */
+    /**
+     * Copies the steps to the new attempt. Returns the abort records that hold their results, or null if an earlier
+     * copy still owns an operation id.
+     */
     private @Nullable List<End> copy(List<Attempt.LateStep> steps, String attempt, boolean needsIds) {
         Journal journal = context.journal().get();
         List<End> aborts = new ArrayList<>();

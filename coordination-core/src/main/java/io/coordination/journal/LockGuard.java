@@ -21,7 +21,7 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
 
     @Override
     public boolean guards(String name) {
-        // Keep this order, because the first survey may add the name concurrently
+        // Keep this order, because the first statistics query may add the lock name concurrently
         return (components.recovery().awaitsFirstSurvey()
                         || components.definitions().hasLockName(name))
                 && !takeover.isAcquiring();
@@ -90,8 +90,8 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
     }
 
     /**
-     * Returns the caller's own attempt, because an operation that has lost its lease acquires a new lease for its
-     * rollback.
+     * Returns the id of the caller's own attempt, if any. That attempt must be skipped, because an operation that has
+     * lost its lease acquires a new lease for its rollback.
      */
     private static Set<String> attemptOf(@Nullable OperationContext caller) {
         InterceptedCall call = InterceptedCall.of(caller);

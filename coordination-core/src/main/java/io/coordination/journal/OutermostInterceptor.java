@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Writes the verdict when the outermost operation ends. That operation need not be durable itself; it serves as the
- * root of the durable operations nested in it.
+ * Writes the verdict (the record that decides whether the attempt has succeeded) when the outermost operation ends.
+ * That operation need not be durable itself; it serves as the root step of the durable operations nested in it.
  */
 final class OutermostInterceptor implements JournaledInterceptor {
 
@@ -34,7 +34,11 @@ final class OutermostInterceptor implements JournaledInterceptor {
     /** The verdict to write after the commit of a transaction that cannot contain it. */
     private @Nullable End deferredSuccess;
 
-    /** @param toJson returns an empty string if the result is not stored */
+    /**
+     * Creates an interceptor with a new attempt.
+     *
+     * @param toJson serializes the result, or returns an empty string if the result is not stored
+     */
     OutermostInterceptor(
             InterceptedCall call, Function<@Nullable Object, String> toJson, JournalComponents components) {
         this.call = call;
@@ -49,7 +53,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
         return attempt;
     }
 
-    /** Commits a root without a rollback, unless the attempt already has a root. */
+    /** Commits a root step without a rollback, unless the attempt already has a root step. */
     void beginAsPlainRoot() {
         beginLock.lock();
         try {
@@ -74,7 +78,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
         }
     }
 
-    /** A retry must not run if the earlier try may have succeeded. */
+    /** Rejects a retry if the previous run of the body may have succeeded. */
     @Override
     public @Nullable Result beforeBody() {
         if (attempt.queryState(Attempt::verdict) != Attempt.Verdict.OPEN) {

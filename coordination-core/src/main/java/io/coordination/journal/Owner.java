@@ -27,7 +27,7 @@ final class Owner {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
-    /** Random, so that nothing depends on a node id. */
+    /** The owner id. It is random, so that correctness does not depend on a node id. */
     final String id = new SecureNonces().hex().substring(0, 20);
 
     final LongAdder recovered = new LongAdder();
@@ -132,7 +132,7 @@ final class Owner {
         return attempts.get();
     }
 
-    /** Returns false if this process is already working on the attempt. */
+    /** Marks the attempt as active in this process. Returns false if it is already active. */
     boolean enter(String attempt) {
         return activeAttempts.putIfAbsent(attempt, new CompletableFuture<>()) == null;
     }

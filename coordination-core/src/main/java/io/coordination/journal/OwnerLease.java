@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * This process's lease in the journal, measured by the local clock. A pure state machine. The lease only determines
- * when an attempt is examined; the verdict determines its outcome.
+ * when other instances examine an attempt; the verdict in the journal determines the attempt's outcome.
  */
 final class OwnerLease {
 
@@ -40,22 +40,28 @@ final class OwnerLease {
         steadySince = null;
     }
 
-    /** Leaves a margin of one tenth of the lease for clock drift. */
+    /** Whether the lease is still valid, with a margin of one tenth of its duration for clock drift. */
     boolean isHeld(Moment now) {
         return wasRenewedWithin(length - length / 10, now);
     }
 
-    /** Incremented whenever the lease is renewed after it expired. */
+    /** Returns a counter that is incremented whenever the lease is renewed after it expired. */
     long period() {
         return period;
     }
 
-    /** Whether no instance has had a reason to consider this process dead since the given period began. */
+    /**
+     * Whether the lease has been held without interruption since the given generation began, so that no instance has
+     * had a reason to consider this process dead.
+     */
     boolean isHeldSince(long since, Moment now) {
         return period == since && isHeld(now);
     }
 
-    /** A database outage expires all leases, so other owners get half a lease duration to renew theirs. */
+    /**
+     * Whether this process may treat other owners with an expired lease as dead. A database outage expires all leases,
+     * so other owners get half a lease duration to renew theirs.
+     */
     boolean maySuspectOthers(Moment now) {
         return steadySince != null
                 && wasRenewedWithin(length / 2, now)

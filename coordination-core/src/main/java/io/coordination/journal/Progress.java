@@ -3,7 +3,7 @@ package io.coordination.journal;
 import java.time.Duration;
 
 /**
- * The part of a root that changes while the attempt is being recovered.
+ * The recovery state of an attempt, which is stored with its root step.
  *
  * @param owner the process that is running or undoing the attempt; empty if any process may claim it
  * @param tries how many times an instance has begun to undo the attempt
@@ -13,15 +13,15 @@ import java.time.Duration;
  */
 public record Progress(State state, String owner, int tries, int crashes, String problem, Duration dueIn) {
 
-    /** The states of a row. */
+    /** The states of a step in the journal. */
     public enum State {
-        /** The root of an attempt that is running or waiting for its rollback. */
+        /** The root step of an attempt that is running or waiting for its rollback. */
         OPEN,
         /** Like {@link #OPEN}, but an instance was unable to read the attempt. */
         UNKNOWN,
         /** A nested step of an open attempt. */
         NESTED,
-        /** Kept until the retention period expires. */
+        /** A finished step, which is kept until the retention period expires. */
         CLOSED
     }
 
@@ -29,7 +29,10 @@ public record Progress(State state, String owner, int tries, int crashes, String
         return dueIn.isZero();
     }
 
-    /** A try is counted before it begins, because it may crash its process. */
+    /**
+     * Assigns the attempt to the given process. The try is counted before it begins, because the rollback may crash the
+     * process.
+     */
     Progress claimedBy(String claimant) {
         return new Progress(State.OPEN, claimant, tries + 1, crashes + 1, problem, Duration.ZERO);
     }

@@ -62,9 +62,9 @@ final class Recovery {
         this.definitions = definitions;
         this.takeover = takeover;
         this.slots = new Semaphore(context.settings().recoveryConcurrency());
-        this.surveyTask = context.task("The survey of durable operations", this::survey);
+        this.surveyTask = context.task("The statistics query of durable operations", this::survey);
         this.scanTask = context.task("The recovery of durable operations", this::scan);
-        this.cleanupTask = context.task("The retention of durable operations", this::cleanUp);
+        this.cleanupTask = context.task("The cleanup of durable operations", this::cleanUp);
     }
 
     void start() {
@@ -90,7 +90,10 @@ final class Recovery {
         return survey;
     }
 
-    /** With a long lease, polls are further apart than the lifetime of a survey. */
+    /**
+     * Whether the statistics are recent enough. The maximum age is at least the lease duration, because a long lease
+     * makes polls less frequent.
+     */
     boolean isSurveyCurrent() {
         Long surveyedAt = surveyedAtNanos;
         long lifetime =
@@ -99,8 +102,8 @@ final class Recovery {
     }
 
     /**
-     * Until the first survey, an attempt may be open under any lock. A failed survey also ends the wait, so that an
-     * outage does not cause all locks to be refused.
+     * Whether the first statistics query is still pending. Until then, any lock may have an open attempt. A failed
+     * query also ends this state, so that an outage does not cause all lock requests to be rejected.
      */
     boolean awaitsFirstSurvey() {
         return !hasTriedSurvey && isRunning && !definitions.isEmpty();
@@ -179,7 +182,7 @@ final class Recovery {
         }
     }
 
-    /** Recovers the attempt in a turn with the operation's key, ahead of any waiting operations. */
+    /** Recovers the attempt in an operation with the original operation's key, ahead of any waiting operations. */
     private void recover(String id) throws InterruptedException {
         StoredAttempt attempt = context.read(id);
         if (isRunning
@@ -217,7 +220,10 @@ final class Recovery {
                 .withOptions(options -> OperationOptions.defaults().withTimeout(null));
     }
 
-    /** Recovers an orphan on behalf of a caller that needs its id. Returns whether the attempt is now closed. */
+    /**
+     * Recovers an orphaned attempt on behalf of a caller that needs its operation id. Returns whether the attempt is
+     * now closed.
+     */
     boolean recoverFor(OperationContext caller, StoredAttempt attempt) throws InterruptedException {
         String problem = takeover.closeWithoutRollback(attempt);
         if (problem != null) {
@@ -250,8 +256,8 @@ final class Recovery {
     }
 
     /**
-     * A rollback may call operations while the waiting caller holds the only slot, so it runs in the caller's turn if
-     * there is one.
+     * Runs the work as a nested operation of the caller, if there is one. A rollback may call operations while the
+     * waiting caller occupies the only execution slot.
      */
     static <T extends @Nullable Object> T callInTurnOf(@Nullable OperationContext caller, Callable<T> work)
             throws Exception {

@@ -148,7 +148,7 @@ record RollbackRunner(JournalContext context, Owner owner, Definitions definitio
         return "The rollback of \"" + name + "\" has failed: " + failure;
     }
 
-    /** Runs the work inside the frames of the given leases. The first lease becomes the current lease. */
+    /** Runs the work with the given leases bound to the current thread. The first lease becomes the current lease. */
     static void runWithLeases(List<Lease> leases, Callable<?> work) throws Exception {
         Deque<LeaseFrame> frames = new ArrayDeque<>();
         try {

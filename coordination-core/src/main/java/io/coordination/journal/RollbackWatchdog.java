@@ -12,11 +12,14 @@ import org.jspecify.annotations.Nullable;
  * Monitors the rollback running on the calling thread until closed. It reports a timeout and breaks a possible
  * deadlock: callers that wait for locks inside their transactions can hold all connections, while the rollback holds a
  * lock and needs a connection. Those callers may be waiting for a rollback on another instance with the same problem,
- * so the waiters of all guarded locks are refused.
+ * so the waiters of all guarded locks are rejected.
  */
 final class RollbackWatchdog implements AutoCloseable {
 
-    /** A pool that is merely busy will have served the rollback within this time. */
+    /**
+     * The delay before the first deadlock check. A pool that is merely busy will have provided a connection to the
+     * rollback within this time.
+     */
     private static final Duration REFUSAL_DELAY = Duration.ofSeconds(1);
 
     /** The check repeats, because other callers may take the freed connections first and then also wait for a lock. */
@@ -32,7 +35,11 @@ final class RollbackWatchdog implements AutoCloseable {
     private volatile boolean isClosed;
     private volatile long attempts = -1;
 
-    /** @param onTimeout called with a description of the problem, on another thread */
+    /**
+     * Starts monitoring.
+     *
+     * @param onTimeout called with a description of the problem, on another thread
+     */
     RollbackWatchdog(JournalContext context, Owner owner, Intent step, BiConsumer<RunningBody, String> onTimeout) {
         this.context = context;
         this.owner = owner;

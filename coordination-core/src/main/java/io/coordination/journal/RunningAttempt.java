@@ -38,7 +38,7 @@ final class RunningAttempt {
     /** The transaction that contains the verdict; null if no verdict was written in a transaction. */
     private volatile Journal.@Nullable Transaction transaction;
 
-    /** Whether the insert of the verdict has succeeded. The caller may commit even though the insert has failed. */
+    /** Whether the verdict was inserted successfully. The caller may commit even though the insert has failed. */
     private volatile boolean isInserted;
 
     private volatile String problem = "";
@@ -97,8 +97,8 @@ final class RunningAttempt {
             return holder;
         }
         if (!intent.isRoot()) {
-            // A takeover reads the steps after it has committed the verdict, so at least one of the two sees the
-            // other's write.
+            // A takeover commits the verdict and then reads the steps, whereas this call writes the step and then reads
+            // the verdict. At least one of them therefore sees the other's write.
             readRoot();
         }
         if (!queryState(attempt -> attempt.tryBegin(intent.id()))) {
@@ -191,7 +191,8 @@ final class RunningAttempt {
         if (verdict != null && owner.isLeaseHeldSince(leaseMark)) {
             updateState(attempt -> attempt.decided(verdict.isSuccess()));
         } else if (verdict != null) {
-            // After a pause longer than the retention, an abort record would have been deleted along with the root
+            // After a pause longer than the retention period, an abort record would have been deleted along with the
+            // root step
             readRoot();
         }
     }

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 record StoredAttempt(List<StoredStep> steps) {
 
-    /** After this many consecutive rollback attempts that reported no outcome, only an operator can start another. */
+    /** After this many consecutive rollbacks that reported no outcome, only an operator can trigger another retry. */
     static final int MAXIMUM_CRASHES = 5;
 
     /** The outcome for a call whose operation id is held by an existing step. */
     enum DuplicateOutcome {
-        /** The step has since released the id. */
+        /** The step has since released the operation id. */
         FREE,
         OTHER_ARGUMENTS,
         RESULT,
@@ -56,7 +56,7 @@ record StoredAttempt(List<StoredStep> steps) {
         return verdict != null && verdict.isSuccess();
     }
 
-    /** Returns whether the last rollback attempt has failed and the next one is not yet due. */
+    /** Returns whether the last rollback has failed and its retry is not yet due. */
     boolean isWaiting() {
         return !root().progress().isDue();
     }
@@ -65,7 +65,7 @@ record StoredAttempt(List<StoredStep> steps) {
         return root().progress().crashes() >= MAXIMUM_CRASHES;
     }
 
-    /** Returns the steps to roll back unless the attempt still succeeds, in reverse order. */
+    /** Returns the steps that must be rolled back if the attempt does not succeed, in reverse order. */
     List<StoredStep> stepsToUndo() {
         List<StoredStep> stepsToUndo = new ArrayList<>(steps);
         stepsToUndo.removeIf(step -> !step.intent().hasRollback() || isKept(step));
@@ -93,8 +93,8 @@ record StoredAttempt(List<StoredStep> steps) {
     }
 
     /**
-     * Returns the changes that close the attempt. All rows are retained, because a paused owner needs its verdict,
-     * whatever that is.
+     * Returns the changes that close the attempt. All rows are retained, because a paused owner must still be able to
+     * read the verdict, whether it is a success or an abort.
      */
     List<Change> closingChanges() {
         return steps.stream()

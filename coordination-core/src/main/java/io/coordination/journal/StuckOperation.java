@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the outermost operation, to which the operation id also belongs
  * @param steps the names of the steps that remain to be rolled back, in rollback order
  * @param nodeId the node id of the instance that ran the operation
- * @param nextTryIn the time until the next attempt: zero if an attempt is due or running, {@code null} if only an
- *     operator can start one
+ * @param nextTryIn the time until the rollback is retried: zero if a retry is due or running, {@code null} if only an
+ *     operator can trigger one
  * @param isUnknown whether the operation is waiting for an instance that knows its name and can read its arguments
  */
 public record StuckOperation(

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Rolls back open attempts on the calling thread: acquires their locks, commits the verdict, claims the attempts, and
- * runs their rollbacks. Each method returns an empty string if the attempts are closed afterwards, or otherwise the
- * reason why one is still open. Thread-safe.
+ * Takes over and rolls back open attempts on the calling thread: acquires their locks, commits the verdict, claims the
+ * attempts, and runs their rollbacks. Methods that return a string return an empty one if the attempts are closed
+ * afterwards, or otherwise the reason why an attempt is still open. Thread-safe.
  */
 final class Takeover {
 
@@ -50,7 +50,10 @@ final class Takeover {
                 null);
     }
 
-    /** Returns whether the calling thread is acquiring locks for a takeover. Those acquisitions need no check. */
+    /**
+     * Returns whether the calling thread is acquiring locks for a takeover. {@link LockGuard} does not check those
+     * acquisitions.
+     */
     boolean isAcquiring() {
         return isAcquiring.get();
     }
