@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A handle on a grant. */
+/**
+ * The {@link Lease} that a caller receives: a handle on a {@link Grant}. Re-entering a lock creates another handle on
+ * the same grant, and closing the last handle releases the lock.
+ */
 final class LeaseHandle implements Lease {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
@@ -41,7 +44,7 @@ final class LeaseHandle implements Lease {
     /** Set to 1 once closed. Updated only through {@link #CLOSED}. */
     private volatile int closed;
 
-    /** Counts the closed handles of the thread that blocked to acquire this handle. Null if no thread blocked. */
+    /** The counter of closed handles for the thread that blocked to acquire this handle. Null if no thread blocked. */
     private @Nullable AtomicInteger threadClosedCount;
 
     /**
@@ -146,7 +149,7 @@ final class LeaseHandle implements Lease {
         LockOptions options = grant.waiter.options.withMinimumHold(atLeast).withMaximumHold(atMost);
         ensureHeld();
         step((lock, now) -> {
-            // The timer may be late, and a maximum hold that has passed must not be extended
+            // The timer may be late, and an expired maximum hold time must not be extended
             lock.tick(now);
             grant.holdFor(options, now);
             lock.storeHold(grant, manager.holdLimit.maxRenewal(grant), now);
@@ -156,8 +159,8 @@ final class LeaseHandle implements Lease {
     }
 
     /**
-     * Writes the minimum hold to the store. Called when the caller receives the lease or, for several locks, when it
-     * has all of them.
+     * Writes the minimum hold time to the store. Called when the caller receives the lease or, for several locks, when
+     * it has all of them.
      */
     void storeHold() {
         Duration minimumHold = grant.waiter.options.minimumHold();
@@ -190,8 +193,8 @@ final class LeaseHandle implements Lease {
     }
 
     LeaseFrame push(OnLost onLost) {
-        // From now on, only frames identify the holding thread: a lease that outlives its frame belongs to asynchronous
-        // work
+        // From now on, only a LeaseFrame identifies the holding thread: a lease that outlives its frame belongs to
+        // asynchronous work
         grant.isFrameless = false;
         return manager.frames.push(this, onLost);
     }
@@ -207,8 +210,8 @@ final class LeaseHandle implements Lease {
     }
 
     /**
-     * Like {@link #close}, for a lease under which no work was done. If this is the last handle, the minimum hold does
-     * not apply.
+     * Like {@link #close}, for a lease under which no work was done. If this is the last handle, the minimum hold time
+     * does not apply.
      */
     void closeUnused() {
         if (closeHandle()) {

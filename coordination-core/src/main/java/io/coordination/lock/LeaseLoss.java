@@ -8,7 +8,7 @@ public record LeaseLoss(Resource resource, FencingToken token, Holder holder, Re
         EXPIRED("its deadline passed without a successful renewal"),
         /** The store reported that the resource is held by another process, or not held at all. */
         TAKEN("the store no longer has a record of it"),
-        /** The lease was held for longer than the maximum hold. */
+        /** The lease was held for longer than {@link LockOptions#maximumHold()}. */
         MAXIMUM_HOLD("it was held for longer than its maximum hold"),
         /** The lease was ended by {@link DistributedLockManager#revoke}. */
         REVOKED("it was revoked");

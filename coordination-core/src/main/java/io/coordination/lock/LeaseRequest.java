@@ -5,13 +5,13 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attempt to acquire or renew a lease. All attempts of one acquisition have the same ticket. {@code sentAt} is
+ * A request to acquire or renew a lease. All attempts of one acquisition have the same ticket. {@code sentAt} is
  * measured on the sender's clocks.
  *
- * @param permit null unless any free permit of a lock is acceptable. In that case, it is the permit that
- *     {@code resource} represents, where the store may start a search. The store then responds with
- *     {@link AcquireAnswer.PermitGranted} or {@link AcquireAnswer.NoFreePermit}, and the ticket joins no queue. A store
- *     may also ignore the permit and respond for {@code resource} as usual. If a repeated search obtains a second
+ * @param permit null unless the caller accepts any free permit of a lock. In that case, it is the permit that
+ *     {@code resource} represents, at which the store may start searching for a free permit. The store then responds
+ *     with {@link AcquireAnswer.PermitGranted} or {@link AcquireAnswer.NoFreePermit}, and the ticket joins no queue. A
+ *     store may also ignore the permit and respond for {@code resource} as usual. If a repeated search obtains a second
  *     permit, that permit is left to expire.
  */
 public record LeaseRequest(
@@ -26,7 +26,7 @@ public record LeaseRequest(
         this(resource, ticket, lease, holder, sentAt, null);
     }
 
-    /** Returns the request for exactly this permit. */
+    /** Returns a copy of this request that asks for the given permit only, instead of any free permit. */
     public LeaseRequest only(Permit exactPermit) {
         return new LeaseRequest(exactPermit.resource(), ticket, lease, holder, sentAt);
     }

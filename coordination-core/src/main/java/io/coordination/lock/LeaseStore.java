@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
  * outcome of a renewal may be reported in a second reply.
  *
  * <p>Duplicates and order: every call is idempotent. A repeated attempt by the acquisition that holds the lease renews
- * it and returns the same token base. Releasing a ticket is final: later attempts with that ticket are either refused,
- * or granted and then released by the receiver of the reply. A call for one ticket never affects another ticket's
- * lease, so a stale holder can neither renew nor release its successor's lease. One ticket may request several
+ * it and returns the same fencing token base. Releasing a ticket is final: later attempts with that ticket are either
+ * refused, or granted and then released by the receiver of the reply. A call for one ticket never affects another
+ * ticket's lease, so a stale holder can neither renew nor release its successor's lease. One ticket may request several
  * {@linkplain Permit permits}, and a call affects only the resource that it names.
  *
  * <p>Time: the store measures a lease on its own clock, and keeps it for at least as long as the requester assumes.
  * Only durations are transmitted, never instants.
  *
- * <p>Tokens: a grant issues its token base in the same atomic step, as {@code max(last base + 1, clock of the issuer in
- * microseconds)}.
+ * <p>Fencing tokens: the store issues the fencing token base of a grant atomically with the grant, as {@code max(last
+ * base + 1, clock of the issuer in microseconds)}.
  */
 public interface LeaseStore {
 
@@ -53,8 +53,8 @@ public interface LeaseStore {
     }
 
     /**
-     * {@return the longest lease that the store grants at a time} The manager shortens longer leases to this duration.
-     * A store with a limit below the default is never asked to renew for longer than the original lease.
+     * {@return the maximum lease duration that the store grants in one request} The manager shortens longer leases to
+     * this duration. A store with a limit below the default is never asked to renew for longer than the original lease.
      */
     default Duration longestLease() {
         return LockOptions.LONGEST;

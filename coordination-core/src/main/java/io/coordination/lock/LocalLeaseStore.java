@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory store that several managers in this JVM can share. It replies synchronously. It keeps at most a few
- * hundred unused records, or as many as were in use, and can evict them because the token bases of all resources come
- * from one clock. Thread-safe.
+ * hundred unused records, or as many as were in use, and can evict them because the fencing token bases of all
+ * resources come from one clock. Thread-safe.
  */
 public final class LocalLeaseStore implements LeaseStore, WakeUps {
 
@@ -137,7 +137,7 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
             LocalRecord record = records.get(waiter.resource);
             if (record == null) {
                 if (records.size() >= sweepThreshold.get()) {
-                    // Sweeping all records takes too long for a step
+                    // Sweeping all records would take too long while the caller holds its stripe's lock
                     return 0;
                 }
                 record = records.computeIfAbsent(waiter.resource, resource -> new LocalRecord());

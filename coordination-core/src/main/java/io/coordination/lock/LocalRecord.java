@@ -84,7 +84,7 @@ final class LocalRecord {
         return new RenewAnswer.Renewed(request.sentAt(), hasOtherWaiters(request.ticket()));
     }
 
-    /** Returns whether other waiters remain. */
+    /** Releases the ticket's lease or its place in the queue. Returns whether other waiters remain. */
     boolean release(Ticket ticket, TimeSource time) {
         queue.remove(ticket);
         boolean hasOtherWaiters = !queue.isEmpty();

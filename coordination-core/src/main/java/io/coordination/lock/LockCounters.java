@@ -22,8 +22,8 @@ final class LockCounters {
     }
 
     /**
-     * Returns the reason why an acquisition is rejected, or null if it is accepted. An accepted acquisition is counted
-     * until it is settled.
+     * Admits an acquisition. Returns the reason why it is rejected, or null if it is accepted. An accepted acquisition
+     * is counted until its wait ends.
      */
     @Nullable
     Refusal admit() {

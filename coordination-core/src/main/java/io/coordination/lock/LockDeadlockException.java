@@ -3,9 +3,9 @@ package io.coordination.lock;
 import java.time.Duration;
 
 /**
- * Thrown when a caller is refused a lock because it and other callers are waiting for each other's locks. The message
- * shows the cycle, and the reason is {@link LockNotAcquiredException.Reason#BUSY}. The other callers continue once this
- * caller has released its locks, after which it may retry.
+ * Thrown when a caller's wait for a lock is aborted because it and other callers are waiting for each other's locks.
+ * The message shows the cycle, and the reason is {@link LockNotAcquiredException.Reason#BUSY}. The other callers
+ * continue once this caller has released its locks, after which it may retry.
  */
 public final class LockDeadlockException extends LockNotAcquiredException {
 

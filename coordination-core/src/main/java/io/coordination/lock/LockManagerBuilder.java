@@ -61,7 +61,7 @@ public final class LockManagerBuilder {
     }
 
     /**
-     * Sets the clock for tickets. If the store issues token bases in the same process, both must use the same clock.
+     * Sets the clock for tickets. If the store issues fencing tokens in the same process, both must use the same clock.
      */
     public LockManagerBuilder clock(HybridClock value) {
         clock = Objects.requireNonNull(value, "clock");
@@ -76,7 +76,7 @@ public final class LockManagerBuilder {
         return this;
     }
 
-    /** Sets the source of hints that a resource may be free. */
+    /** Sets the source of notifications that a resource may be free. */
     public LockManagerBuilder wakeUps(WakeUps value) {
         wakeUps = Objects.requireNonNull(value, "wakeUps");
         return this;
@@ -181,8 +181,8 @@ public final class LockManagerBuilder {
     }
 
     /**
-     * {@return the long waits of a manager, for detecting deadlocks between instances} Empty unless the object itself
-     * was created by a builder.
+     * {@return the registry of a manager's long-waiting threads, for detecting deadlocks between instances} Empty if
+     * the manager is a wrapper, or was not created by a {@code LockManagerBuilder}.
      */
     public static Optional<LongWaits> longWaitsOf(DistributedLockManager manager) {
         return manager instanceof StripedLockManager built ? Optional.of(built.blockedHolders) : Optional.empty();

@@ -30,7 +30,7 @@ public interface LockObserver {
     default void notAcquired(
             Resource resource, Duration waited, boolean contended, LockNotAcquiredException.@Nullable Reason reason) {}
 
-    /** An acquisition was refused to break a deadlock; {@link #notAcquired} follows. */
+    /** An acquisition was aborted to break a deadlock; {@link #notAcquired} follows. */
     default void deadlocked(Resource resource) {}
 
     /** A renewal failed or got no response. */

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param maxRetries multiplied by {@code retryInterval} to give the default wait; default 300
  * @param maximumHold the time after which the lease ends even if its holder is still running, unless
  *     {@code minimumHold} is longer; default 10 minutes
- * @param onLost what happens to the body if the lease is lost; default {@link OnLost#REPORT}
+ * @param onLost what happens to the code running under the lease if the lease is lost; default {@link OnLost#REPORT}
  * @param renew whether the lease is renewed automatically; if not, it ends after {@code lease}; default true
- * @param minimumHold the minimum time the lock is held, even if the holder finishes or crashes earlier; voters keep it
- *     for at most one lease after the holder has terminated; default zero
+ * @param minimumHold the minimum time the lock is held, even if the holder finishes or crashes earlier; with the peers
+ *     store, it is kept for at most one lease duration after the holder has terminated; default zero
  * @param permits the maximum number of concurrent holders across all instances; from 1 to {@value #MAXIMUM_PERMITS},
  *     default 1
  */

@@ -102,8 +102,8 @@ public final class LockSet {
     }
 
     /**
-     * Whether a plain lease from any manager can represent the set. The lease of a permit cannot, because it might not
-     * name the requested resource.
+     * Whether the set consists of a single lock without permits, which any manager can acquire as an ordinary lease.
+     * Locks with permits are excluded, because the lease of a permit might not name the requested resource.
      */
     boolean isPlainLock() {
         return resources.size() == 1 && options.get(0).permits() == 1;

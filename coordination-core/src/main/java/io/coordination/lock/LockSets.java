@@ -26,7 +26,9 @@ public final class LockSets {
                 : manager.acquireAllAsync(locks, held);
     }
 
-    /** Closes a lease and ends its minimum holds, so that the caller can acquire the same locks again. */
+    /**
+     * Closes a lease without waiting for its minimum hold times, so that the caller can acquire the same locks again.
+     */
     public static void closeWithoutHold(Lease lease) {
         LeaseHandle.forEach(lease, LeaseHandle::closeWithoutHold);
         lease.close();

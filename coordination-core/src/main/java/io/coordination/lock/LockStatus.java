@@ -24,7 +24,7 @@ public record LockStatus(
         this(resource, held, waiting, heldElsewhere, null);
     }
 
-    /** A lease held by another process, with the first token of its grant. */
+    /** A lease held by another process, with the first fencing token of its grant. */
     public record Elsewhere(ProcessId process, FencingToken token) {
 
         /**

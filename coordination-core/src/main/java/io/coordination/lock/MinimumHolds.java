@@ -7,7 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules by which a {@link ResourceLock} writes a minimum hold to the store, so that the hold outlives its holder.
+ * The rules by which a {@link ResourceLock} writes a minimum hold ({@link LockOptions#minimumHold()}) to the store, so
+ * that the lock stays held even if its holder terminates.
  *
  * <ul>
  *   <li>The hold is written as a renewal for its remaining time when the caller receives the lease. An acquisition
@@ -22,7 +23,7 @@ final class MinimumHolds {
 
     private MinimumHolds() {}
 
-    /** Called when the work begins, or when the holder has changed its hold. */
+    /** Called when the work begins, or when the holder has changed its minimum hold time. */
     static void begin(Grant held, Duration maxRenewal, Moment now, Queue<Effect> effects) {
         if (held.hasEnded()) {
             return;
@@ -59,7 +60,7 @@ final class MinimumHolds {
         }
     }
 
-    /** Called when the work has ended before the hold has elapsed. */
+    /** Called when the work has ended before the minimum hold time has elapsed. */
     static void onWorkEnded(Grant ended, Moment now, Queue<Effect> effects) {
         if (ended.storedHold != null) {
             ended.storedHold.resetConfirmationIfRenewed();
@@ -69,7 +70,8 @@ final class MinimumHolds {
     }
 
     /**
-     * Returns a future that completes when the store responds to the hold, or immediately if no response is pending.
+     * Returns a future that completes when the store responds to the renewal for the minimum hold, or immediately if no
+     * response is pending.
      */
     static CompletableFuture<Boolean> confirmation(Grant idleGrant) {
         StoredHold hold = idleGrant.storedHold;
@@ -80,8 +82,8 @@ final class MinimumHolds {
     }
 
     /**
-     * Called when the lease has expired for its holder. Returns whether the store may still have the hold, which a
-     * release would end.
+     * Called when the lease has expired for its holder. Returns whether the store may still be keeping the lock for the
+     * minimum hold, which a release would cut short.
      */
     static boolean outlastsLease(Grant expired, Moment now, Queue<Effect> effects) {
         StoredHold hold = expired.storedHold;
@@ -102,8 +104,8 @@ final class MinimumHolds {
     }
 
     /**
-     * Called when this process shuts down. Writes as much of the hold as the store can keep, and returns whether the
-     * lock can be left to the store.
+     * Called when this process shuts down. Writes as much of the minimum hold as the store can keep, and returns
+     * whether the store keeps the lock without further renewals.
      */
     static boolean onShutdown(Grant idleGrant, Moment now, Queue<Effect> effects) {
         StoredHold hold = idleGrant.storedHold;

@@ -10,7 +10,10 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Retries each release until the store confirms it or the lease, which is no longer renewed, must have expired. */
+/**
+ * Retries each release until the store confirms it, or until the lease is certain to have expired because it is no
+ * longer renewed.
+ */
 final class PendingReleases {
 
     static final CompletableFuture<Boolean> NONE_PENDING = CompletableFuture.completedFuture(true);

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * {@link ResourceLock}, which decides whether it is held.
  *
  * <ul>
- *   <li>Initially, each caller causes one search in the store. If the store does not support searches, each miss
+ *   <li>Initially, each caller causes one search in the store. If the store does not support searches, each busy permit
  *       doubles the number of permits tried.
- *   <li>When no permit is left to try, the queue is <i>saturated</i> until it is empty. A {@link Placeholder} then waits for
- *       each permit with the first caller's ticket. As a result, any release wakes this process when it is next in
- *       line, and a local holder can hand over its lease.
+ *   <li>When no permit is left to try, the queue is <i>saturated</i> until it is empty. A {@link Placeholder} then
+ *       waits for each permit with the first caller's ticket. As a result, any release wakes this process when it is
+ *       next in line, and a local holder can hand over its lease.
  *   <li>A grant goes to the first caller, regardless of which request obtained it.
  * </ul>
  */
@@ -39,7 +39,10 @@ final class PermitQueue {
     /** The number of placeholders that are sampled to determine the reason for a refusal. */
     private static final int REFUSAL_SAMPLE_SIZE = 16;
 
-    /** This process's view of the permits. The methods are called within a step, and must not block. */
+    /**
+     * What this process knows about the permits. The methods are called while the queue's lock is held, and must not
+     * block.
+     */
     interface View {
 
         /** Returns false if the permit is known to be held or waited for. */
@@ -104,7 +107,7 @@ final class PermitQueue {
         this.effects = effects;
     }
 
-    // ---- events, each followed by settle()
+    // ---- events, each followed by advance()
 
     void add(Waiter caller, Moment now) {
         // Issue the ticket here, so that tickets increase along the queue. A ticket is then never reused for a permit
