@@ -133,8 +133,8 @@ final class PermitQueues {
                     hasCallers = true;
                     queue.add(caller, now);
                     if (manager.counters.isShuttingDown()) {
-                        // The caller was admitted just before shutdown, and the sweep over the queues may already have
-                        // passed this one
+                        // The caller was admitted just before shutdown, and the shutdown may already have processed
+                        // this queue
                         queue.refuseAll(Refusal.SHUT_DOWN, now);
                     }
                 }

@@ -31,7 +31,9 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
 
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
-    /** Replaces a wait of zero. A successful poll triggers the next attempt earlier. */
+    /**
+     * The wait that is reported instead of zero for a busy lock. A successful poll triggers the next attempt earlier.
+     */
     private static final Duration FALLBACK_WAIT = Duration.ofSeconds(5);
 
     private final BlockingLeaseStore store;
@@ -44,7 +46,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     /** The ticket of the latest rejected attempt for each resource. */
     private final Map<Resource, Ticket> awaited = new ConcurrentHashMap<>();
 
-    /** A query that finds free locks. */
+    /** A query that polls the store for free locks. */
     @FunctionalInterface
     public interface Look {
 
