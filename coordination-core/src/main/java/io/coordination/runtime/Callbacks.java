@@ -16,10 +16,10 @@ public final class Callbacks {
     }
 
     /**
-     * {@return an executor for user code, which needs few threads for short tasks and one more for each task that
-     * blocks}
+     * {@return an executor for user callbacks, which runs short tasks on a few threads and adds a thread for each task
+     * that blocks}
      *
-     * @param threads runs the tasks; if it rejects them, they run on the calling thread
+     * @param threads the executor that runs the tasks; if it rejects them, they run on the calling thread
      */
     public static Executor on(Executor threads) {
         return new CallbackExecutor(threads);

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 
 /**
- * Runs effects one at a time, in the order in which they were added, on a thread that calls {@link #run}. If an effect
- * fails, the failure is logged and later effects still run.
+ * Runs effects (the side effects of a state machine's steps) one at a time, in the order in which they were added, on a
+ * thread that calls {@link #run}. If an effect fails, the failure is logged and later effects still run.
  */
 public final class EffectQueue {
 
@@ -16,7 +16,7 @@ public final class EffectQueue {
     private final Queue<Runnable> effects = new ConcurrentLinkedQueue<>();
     private final AtomicInteger calls = new AtomicInteger();
 
-    /** Adds an effect. Call {@link #run} after the step. */
+    /** Adds an effect. Call {@link #run} once the state change that produced the effect is complete. */
     public void add(Runnable effect) {
         effects.add(effect);
     }

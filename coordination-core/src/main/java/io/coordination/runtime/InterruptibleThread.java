@@ -1,8 +1,8 @@
 package io.coordination.runtime;
 
 /**
- * Represents the thread that creates this object. External interrupts are deferred while the thread is shielded, and
- * delivered afterwards.
+ * Represents the thread that creates this object. Interrupts sent through this object can be deferred temporarily, and
+ * are then delivered afterwards.
  */
 public final class InterruptibleThread {
 
@@ -34,7 +34,10 @@ public final class InterruptibleThread {
         }
     }
 
-    /** Ends one {@link #shield}. Must be called on this thread. */
+    /**
+     * Undoes one call to {@link #shield}. Once no such call remains, delivers any deferred interrupt. Must be called on
+     * this thread.
+     */
     public void unshield() {
         synchronized (this) {
             if (--shieldCount == 0 && isInterruptDeferred) {

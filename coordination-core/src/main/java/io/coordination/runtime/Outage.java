@@ -20,7 +20,11 @@ public final class Outage {
     private final AtomicLong warnAt = new AtomicLong(Alarm.NEVER);
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    /** @param work a description of the work, used as the subject of log messages */
+    /**
+     * Creates an instance for work that uses the database.
+     *
+     * @param work a description of the work, used as the subject of log messages
+     */
     public Outage(String work) {
         this(work, "database", SanitizingLogger.named("io.coordination.durable"));
     }

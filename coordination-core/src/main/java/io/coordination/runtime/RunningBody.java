@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work of the calling thread, from the creation of this object until {@link #leave}. Other threads can interrupt it
- * only during that time.
+ * A handle on the task that the calling thread runs, from the creation of this object until {@link #leave}. Other
+ * threads can use it to interrupt the task, but only during that time.
  */
 public final class RunningBody {
 
@@ -15,16 +15,16 @@ public final class RunningBody {
     private boolean hasEnded;
     private boolean interrupted;
 
-    /** Creates work that may be interrupted at any time. */
+    /** Creates a handle for a task that may be interrupted at any time. */
     public RunningBody() {
         this(null, null);
     }
 
     /**
-     * Creates work that is not interrupted while its thread is shielded.
+     * Creates a handle for a task whose interrupts are deferred whenever its thread defers interrupts.
      *
-     * @param shielded the calling thread, or null if it has no shield
-     * @param outer the enclosing work, or null if there is none
+     * @param shielded represents the calling thread, or null if it never defers interrupts
+     * @param outer the handle of the enclosing task, or null if there is none
      */
     public RunningBody(@Nullable InterruptibleThread shielded, @Nullable RunningBody outer) {
         this.interruptible = shielded == null ? new InterruptibleThread() : shielded;
@@ -43,12 +43,14 @@ public final class RunningBody {
         return Thread.currentThread();
     }
 
-    /** {@return whether the calling thread is the one that runs this work} */
+    /** {@return whether the calling thread is the one that runs this task} */
     public boolean isOnCallingThread() {
         return Thread.currentThread() == thread;
     }
 
-    /** {@return the stack trace of the work for logging, or null if it has ended} May be called from any thread. */
+    /**
+     * {@return the stack trace of the task for logging, or null if the task has ended} May be called from any thread.
+     */
     public @Nullable Throwable stack() {
         synchronized (this) {
             if (hasEnded) {
@@ -60,7 +62,7 @@ public final class RunningBody {
         }
     }
 
-    /** {@return whether the work has ended or its thread is waiting} May be called from any thread. */
+    /** {@return whether the task has ended or its thread is waiting} May be called from any thread. */
     public boolean isIdle() {
         synchronized (this) {
             Thread.State state = thread.getState();
@@ -69,7 +71,7 @@ public final class RunningBody {
     }
 
     /**
-     * {@return whether the thread of this work is in {@link System#exit}, which never returns} May be called from any
+     * {@return whether the thread of this task is in {@link System#exit}, which never returns} May be called from any
      * thread.
      */
     public boolean isExiting() {
@@ -86,7 +88,7 @@ public final class RunningBody {
                                 && frame.getMethodName().equals("exit"));
     }
 
-    /** Interrupts the work, unless it has ended. May be called from any thread. */
+    /** Interrupts the task, unless it has ended. May be called from any thread. */
     public void interrupt() {
         synchronized (this) {
             if (!hasEnded) {
@@ -97,15 +99,15 @@ public final class RunningBody {
     }
 
     /**
-     * Ends the work. Must be called on its own thread. Clears an interrupt meant for this work, but not one meant for
-     * enclosing work.
+     * Marks the task as ended. Must be called on the task's own thread. Clears an interrupt meant for this task, but
+     * not one meant for an enclosing task.
      */
     public void leave() {
         if (end()) {
             Thread.interrupted();
             interruptible.clearDeferredInterrupt();
         }
-        // The cleared interrupt may have been meant for enclosing work
+        // The cleared interrupt may have been meant for an enclosing task
         for (RunningBody enclosing = outer; enclosing != null; enclosing = enclosing.outer) {
             if (enclosing.isInterrupted()) {
                 enclosing.interrupt();
@@ -114,7 +116,7 @@ public final class RunningBody {
         }
     }
 
-    /** {@return whether the work was interrupted} */
+    /** Marks the task as ended, and returns whether it was interrupted. */
     private boolean end() {
         synchronized (this) {
             hasEnded = true;

@@ -28,7 +28,11 @@ public final class SerialTask {
     private boolean isStopped;
     private long timerAt = Alarm.NEVER;
 
-    /** @param name a description of the task, used as the subject of log messages */
+    /**
+     * Creates a task.
+     *
+     * @param name a description of the task, used as the subject of log messages
+     */
     public SerialTask(String name, Runnable task, Executor executor, TimeSource time, Scheduler scheduler) {
         this.task = task;
         this.executor = executor;

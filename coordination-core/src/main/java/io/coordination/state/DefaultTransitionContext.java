@@ -4,7 +4,11 @@ import io.coordination.state.TransitionBuilder.Work;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** @param rollbacks collects the rollbacks that actions register */
+/**
+ * The default implementation of {@link TransitionContext}.
+ *
+ * @param rollbacks collects the rollbacks that actions register
+ */
 record DefaultTransitionContext<S, E>(
         String key, S from, S to, @Nullable E event, Consumer<Work<S, E>> rollbacks)
         implements TransitionContext<S, E> {

@@ -16,6 +16,8 @@ final class DefinitionValidator {
     private DefinitionValidator() {}
 
     /**
+     * Returns the problems of a definition.
+     *
      * @param declared the explicitly declared transitions, by source state
      * @param allTransitions the declared transitions plus the transitions from any state
      */

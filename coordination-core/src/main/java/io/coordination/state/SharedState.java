@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 
 /**
  * The state of one entity in a store that other instances also modify. Each write specifies the version that it
- * replaces. Used only while holding the state machine's turn.
+ * replaces. Used only while holding the state machine's lock.
  */
 final class SharedState<S, E> {
 

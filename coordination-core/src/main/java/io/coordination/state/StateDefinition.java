@@ -51,7 +51,7 @@ public final class StateDefinition<S, E> {
         return stored;
     }
 
-    /** Equal in all instances that have the same states and transitions. */
+    /** Returns a digest that is equal on all instances that have the same states and transitions. */
     String digest() {
         return digest;
     }

@@ -13,17 +13,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one entity. Only the thread that holds the turn evaluates guards, runs actions and changes the state.
+ * The state of one entity. Only the thread that holds the machine's lock evaluates guards, runs actions and changes the
+ * state.
  */
 final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     /** The maximum number of transitions that may follow from one request. More are treated as a cycle. */
     private static final int MAX_CHAINED_TRANSITIONS = 100;
 
-    /**
-     * The maximum number of states from which a request for a shared state is tried before it yields to the other
-     * instances.
-     */
+    /** The maximum number of attempts at a request when other instances keep changing the shared state. */
     private static final int MAX_ATTEMPTS = 4;
 
     private final String name;
@@ -44,7 +42,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     private volatile @Nullable History<S> history;
 
     /**
-     * Requests made by actions and listeners, which run after the current request. Guarded by the turn, as are the next
+     * Requests made by actions and listeners, which run after the current request. Guarded by the lock, as are the next
      * two fields.
      */
     private @Nullable Deque<TransitionRequest<S, E>> deferred;
@@ -249,7 +247,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         }
     }
 
-    // ---- while holding the turn
+    // ---- called while holding the lock
 
     private TransitionResult<S> attempt(TransitionRequest<S, E> request) {
         if (shared != null && isStale) {

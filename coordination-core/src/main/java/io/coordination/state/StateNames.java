@@ -19,18 +19,20 @@ import org.jspecify.annotations.Nullable;
  * The names by which stores and other instances identify the states of a definition.
  *
  * <p>A value's name is its name in source code. Its {@code toString} may return a label, which can depend on the
- * language and be shared by two states. Instances of the first release compare labels, and that release's tables have
- * no column for names. The label is therefore stored, and the id of each write ends with a digest of the state's name.
- * Ids written by the first release have no digest, so the label is used instead.
+ * language and be shared by two states. Instances running release 0.1 compare labels, and that release's tables have no
+ * column for names. The label is therefore stored, and the id of each write ends with a digest of the state's name. Ids
+ * written by release 0.1 have no digest, so the label is used instead.
  */
 final class StateNames<S> {
 
-    /** The random prefix of an id: 120 bits. Together with the digest, an id is as long as in the first release. */
+    /**
+     * The length of the random prefix of an id: 120 bits. Together with the digest, an id is as long as in release 0.1.
+     */
     static final int RANDOM_CHARACTERS = 20;
 
     private static final int DIGEST_CHARACTERS = 12;
 
-    /** The length of the column. */
+    /** The length of the database column that stores the label. */
     private static final int MAX_LABEL_LENGTH = 255;
 
     private final Map<S, String> digests = new LinkedHashMap<>();

@@ -23,7 +23,7 @@ public interface StateObserver {
      */
     default void changed(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition) {}
 
-    /** Called when an action could not be undone and needs manual intervention. */
+    /** Called when the rollback of an action has failed, so that the action must be undone manually. */
     default void notUndone(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition, Throwable failure) {}
 
     default void listenerFailed(AtomicStateManager<?, ?> manager, Throwable failure) {}

@@ -29,7 +29,12 @@ public record StoredState(
         Objects.requireNonNull(stamp, "stamp");
     }
 
-    /** A change whose actions have begun. If no time is left, the instance that began them is considered dead. */
+    /**
+     * A change whose actions have begun.
+     *
+     * @param to the target state
+     * @param left the remaining time; once it has run out, the instance that began the actions is considered dead
+     */
     public record Pending(String to, Duration left) {
 
         boolean isExpired() {

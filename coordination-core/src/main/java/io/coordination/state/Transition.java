@@ -23,12 +23,15 @@ record Transition<S, E>(
         @Nullable Recovery<S, E> recovery,
         boolean isInternal) {
 
-    /** An instance whose actions take longer than {@code after} is considered dead. */
+    /**
+     * The work that undoes the actions of a dead instance. An instance whose actions take longer than {@code after} is
+     * considered dead.
+     */
     record Recovery<S, E>(Duration after, TransitionBuilder.Work<S, E> work) {}
 
     record Condition<S, E>(String name, TransitionBuilder.Guard<S, E> guard) {}
 
-    /** The rollback is null if there is nothing to undo. */
+    /** An action of a transition. The rollback is null if there is nothing to undo. */
     record Action<S, E>(
             String name, TransitionBuilder.Work<S, E> work, TransitionBuilder.@Nullable Work<S, E> rollback) {}
 }

@@ -43,7 +43,7 @@ final class TransitionAttempt<S, E> {
         this.from = from;
     }
 
-    /** The caller updates its own state if the result is {@link TransitionStatus#COMMITTED}. */
+    /** Runs the transition. The caller updates its own state if the result is {@link TransitionStatus#COMMITTED}. */
     TransitionResult<S> run(Transition<S, E> transition, String key) {
         WriteOutcome beginOutcome =
                 shared == null || transition.isInternal() ? WriteOutcome.WRITTEN : shared.begin(transition);
@@ -154,8 +154,8 @@ final class TransitionAttempt<S, E> {
     }
 
     /**
-     * Returns the rollback failures. Inside a transaction, the rollback is deferred until the transaction ends, because
-     * it would otherwise be rolled back itself.
+     * Undoes the actions, and returns the rollback failures. Inside a transaction, the rollback is deferred until the
+     * transaction ends, because it would otherwise be rolled back itself.
      */
     private List<Throwable> undo(DefaultTransitionContext<S, E> context) {
         return rollbacks != null && settings.transactions().join(committed -> undoLater(context)) != null

@@ -95,10 +95,10 @@ public final class TransitionBuilder<S, E> {
 
     /**
      * For a {@linkplain SharedStates shared} state, sets the work that undoes the actions of an instance that died
-     * before changing the state. The first request after {@code after} has elapsed runs it. This costs an extra write
-     * before the actions, and no other instance can change the state until that time has elapsed. An instance that was
-     * merely slow also undoes its actions, so both the recovery and the rollbacks must first check whether there is
-     * anything to undo.
+     * before changing the state. It is run by the first request that arrives once the {@code after} timeout has
+     * elapsed. This costs an extra write before the actions, and no other instance can change the state until that time
+     * has elapsed. An instance that was merely slow also undoes its actions, so both the recovery and the rollbacks
+     * must first check whether there is anything to undo.
      */
     public TransitionBuilder<S, E> recover(Duration after, Work<S, E> work) {
         if (Objects.requireNonNull(after, "after").isNegative() || after.isZero()) {
