@@ -102,7 +102,7 @@ public final class TransitionBuilder<S, E> {
      */
     public TransitionBuilder<S, E> recover(Duration after, Work<S, E> work) {
         if (Objects.requireNonNull(after, "after").isNegative() || after.isZero()) {
-            throw new IllegalArgumentException("The time limit of actions must be above zero, but is " + after + ".");
+            throw new IllegalArgumentException("The recovery timeout must be positive, but was " + after + ".");
         }
         recovery = new Recovery<>(after, Objects.requireNonNull(work, "work"));
         return this;
