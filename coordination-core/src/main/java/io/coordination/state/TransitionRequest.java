@@ -18,8 +18,8 @@ final class TransitionRequest<S, E> {
     private final @Nullable CompletableFuture<TransitionResult<S>> result;
 
     /**
-     * When the first guard or action began, or -1 if none did. Without guards or actions, the request is too fast to be
-     * worth timing.
+     * The time at which the first guard or action began, or -1 if none did. Requests without guards or actions are not
+     * timed.
      */
     private long calledAt = -1;
 

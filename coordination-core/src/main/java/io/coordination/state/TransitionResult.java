@@ -29,7 +29,10 @@ public record TransitionResult<S>(
         return status == TransitionStatus.COMMITTED || status == TransitionStatus.INTERNAL;
     }
 
-    /** Returns this result, or throws {@link TransitionFailedException} if it is not {@linkplain #isDone() done}. */
+    /**
+     * Returns this result if the transition {@linkplain #isDone() happened}, and throws
+     * {@link TransitionFailedException} otherwise.
+     */
     public TransitionResult<S> orThrow() {
         if (!isDone()) {
             throw new TransitionFailedException(this);

@@ -6,8 +6,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One timer shared by many tasks. It is rescheduled only if something becomes due earlier than before. An unnecessary
- * ring costs only one call of {@code onRing}.
+ * One timer shared by many tasks. It is rescheduled only if a task becomes due earlier than before. If it fires
+ * unnecessarily, the only cost is one call of its callback.
  */
 public final class Alarm {
 
@@ -27,15 +27,15 @@ public final class Alarm {
     }
 
     /**
-     * Creates an alarm. {@code onRing} must perform the due work without blocking, and return the time of the next
-     * ring.
+     * Creates an alarm. {@code onRing} must perform the due work without blocking, and return the time at which the
+     * alarm should fire next.
      */
     public Alarm(Scheduler scheduler, LongSupplier onRing) {
         this.scheduler = scheduler;
         this.onRing = onRing;
     }
 
-    /** Ensures that the alarm rings no later than the given time on the scheduler's clock. */
+    /** Ensures that the alarm fires no later than the given time on the scheduler's clock. */
     public void ringNoLaterThan(long nanos) {
         if (nanos >= scheduledAt) {
             return;

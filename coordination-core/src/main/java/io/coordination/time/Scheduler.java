@@ -10,7 +10,7 @@ package io.coordination.time;
 public interface Scheduler extends AutoCloseable {
 
     /**
-     * Runs {@code task} once.
+     * Schedules {@code task} to run once.
      *
      * @param nanos the earliest time, on the scale of {@link Moment#nanos()}
      * @param task the task, which must not block

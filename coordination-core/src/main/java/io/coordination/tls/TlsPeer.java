@@ -46,9 +46,9 @@ public final class TlsPeer {
     }
 
     /**
-     * {@return a session for any other connection} If the operator has configured certificates, a second session
-     * verifies them. It is nested inside the first, so that only a registered process can make this process parse a
-     * large handshake.
+     * {@return a session for a connection on which the operator's certificates have not been verified yet} If the
+     * operator has configured certificates, a second session verifies them. It is nested inside the first, so that only
+     * a registered process can make this process parse a large handshake.
      */
     public TlsSession openWithCertificates(TlsSession.Side side) throws SSLException {
         return certificates == null

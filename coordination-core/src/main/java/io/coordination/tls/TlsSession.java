@@ -115,11 +115,11 @@ public final class TlsSession {
         return plain.flip();
     }
 
-    /** Called before the delegated task that parses the record. */
+    /** Validates the handshake so far. Called before the delegated task that parses the record. */
     private void checkHandshake(SSLEngineResult result) throws SSLException {
         handshakeBytes += result.bytesConsumed();
         if (result.bytesProduced() > 0) {
-            throw new SSLException("it sent data before the handshake had completed");
+            throw new SSLException("the remote end sent data before the handshake had completed");
         } else if (pinned != null && handshakeBytes > MAXIMUM_HANDSHAKE_BYTES) {
             throw new SSLException("the handshake has more than " + MAXIMUM_HANDSHAKE_BYTES + " bytes");
         }

@@ -173,7 +173,7 @@ public abstract class ChannelContract {
 
         b.channel.close();
         network.await("b is gone", () -> a.member("b").state() == MemberState.GONE && a.changes.size() >= 2);
-        // By now a later attempt to dial it may have failed
+        // Check the recorded changes, because a later connection attempt may already have replaced the problem
         assertThat(a.changes)
                 .anySatisfy(change -> assertThat(change.now().problem()).contains("b/1"));
 
@@ -213,10 +213,10 @@ public abstract class ChannelContract {
         ContractNode other = node("b", 1, builder -> builder.cluster("other"));
 
         network.await(
-                "the dialer reports the reason",
+                "the connecting instance reports the reason",
                 () -> String.valueOf(a.member("b").problem()).contains("cluster"));
         network.await(
-                "the acceptor counts the refusal", () -> other.channel.counts().refused(Cause.CLUSTER) >= 1);
+                "the accepting instance counts the refusal", () -> other.channel.counts().refused(Cause.CLUSTER) >= 1);
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 public interface ChannelsUnderTest extends AutoCloseable {
 
     /**
-     * {@return the address at which an instance is dialed, which is always the same}
+     * {@return the address at which an instance accepts connections, which never changes}
      *
      * @param node the node id
      */

@@ -47,7 +47,10 @@ public final class FencedMutexHistory {
         grant.releaseEnded = ended;
     }
 
-    /** {@return the reason why the history is not linearizable, or null if it is} */
+    /**
+     * {@return a description of the violation that makes the history non-linearizable, or null if the history is
+     * linearizable}
+     */
     public @Nullable String objection() {
         long now = Long.MIN_VALUE;
         FencingToken previous = null;

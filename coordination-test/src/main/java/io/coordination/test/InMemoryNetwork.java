@@ -17,10 +17,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /**
- * A network within one JVM. Instances dial each other at the addresses that it assigns, and pipes deliver frames in
- * order, with a delay and a bandwidth limit in each direction. With {@link VirtualTime}, the test controls everything
- * that happens. With the system clock and scheduler, it serves as a loopback network for several instances in one JVM.
- * Thread-safe.
+ * A network within one JVM. Instances connect to each other at the addresses that it assigns, and each connection (a
+ * {@link Pipe}) delivers frames in order, with a delay and a bandwidth limit in each direction. With
+ * {@link VirtualTime}, the test controls everything that happens. With the system clock and scheduler, it serves as a
+ * loopback network for several instances in one JVM. Thread-safe.
  */
 public final class InMemoryNetwork {
 
@@ -45,7 +45,7 @@ public final class InMemoryNetwork {
      * @param time the clocks
      * @param scheduler a scheduler on the scale of {@code time}
      * @param delay the delay of every frame
-     * @param bytesPerSecond the bandwidth of each direction of a pipe
+     * @param bytesPerSecond the bandwidth of each direction of a connection
      */
     public InMemoryNetwork(TimeSource time, Scheduler scheduler, Duration delay, long bytesPerSecond) {
         this.time = time;
@@ -55,7 +55,7 @@ public final class InMemoryNetwork {
     }
 
     /**
-     * {@return the address at which the given instance is dialed}
+     * {@return the address at which the given instance accepts connections}
      *
      * @param node the node id
      */
@@ -73,7 +73,7 @@ public final class InMemoryNetwork {
     }
 
     /**
-     * Breaks all pipes of an instance.
+     * Breaks all connections of an instance.
      *
      * @param node the node id
      */
