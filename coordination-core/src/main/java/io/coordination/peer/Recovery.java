@@ -22,13 +22,13 @@ final class Recovery {
 
     /** The ways in which a voter that has lost its state may recover. */
     enum Mode {
-        /** By reading, or by waiting. */
+        /** By reading the state of other voters, or by waiting until all earlier grants have expired. */
         READ_OR_WAIT,
         /** By waiting only. The list of voters has changed, and the voters of the former list are not queried. */
         WAIT,
         /**
-         * By reading, by waiting, or by a cold start of all voters, which requires that none of their processes has
-         * survived.
+         * By reading or waiting as in {@link #READ_OR_WAIT}, or by a cold start of all voters, which requires that none
+         * of their processes has survived.
          */
         FRESH
     }
@@ -93,9 +93,9 @@ final class Recovery {
         return coldVector;
     }
 
-    /** Returns the highest base that may have been granted before the state was lost. */
+    /** Returns the highest fencing token base that may have been granted before the state was lost. */
     long floor(Moment now) {
-        // After waiting, a voter relies on the clocks: no lost base is above its wall clock
+        // After waiting, a voter relies on the clocks: no token base that it has forgotten is above its wall clock time
         long floor = now.micros();
         for (VoterResponse response : adoptable()) {
             floor = Math.max(floor, response.standing.floor());
@@ -112,14 +112,17 @@ final class Recovery {
 
     // ---- rules
 
-    /** The voters of a new list do not know what the voters of the former list have granted. */
+    /**
+     * Returns the mode to use after the voter list has changed. The new voters do not know what the former voters have
+     * granted, so they must wait.
+     */
     static Mode modeAfterVoterChange() {
         return Mode.WAIT;
     }
 
     /**
-     * If another response shows that the sender has since been replaced, this response may lack what the successor
-     * knows.
+     * Returns whether another response shows that the sender has since restarted. Its response may then lack what its
+     * new process knows.
      */
     boolean isSuperseded(String node, VoterResponse response) {
         return responses.values().stream()
@@ -131,7 +134,8 @@ final class Recovery {
      * Returns whether this voter has observed that all voters have restarted, and no other instance can hold a lease.
      */
     boolean isColdStart(Moment now) {
-        // Workers may hold leases that no voter remembers. A base from a clock that runs ahead may be above this clock.
+        // Workers may hold leases that no voter remembers. A token base from a clock that runs ahead may be above this
+        // clock's time.
         if (mode != Mode.FRESH
                 || membership.group().workersMayAsk()
                 || now.nanos() - startedAt.nanos() < membership.times().clockDifference()

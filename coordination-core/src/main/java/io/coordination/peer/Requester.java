@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the claims of one process. A resource that is neither requested nor held is forgotten. */
+/**
+ * The requesting side of the protocol. Tracks the claims of one process, and removes a claim once its resource is
+ * neither requested nor held.
+ */
 final class Requester {
 
     final RequestSender requests;

@@ -17,7 +17,7 @@ final class StateParts {
 
     private StateParts() {}
 
-    /** Returns at least one part, which may be empty. */
+    /** Splits the leases. Returns at least one part, which may be empty. */
     static List<List<KnownLease>> of(List<KnownLease> leases, ProcessId from) {
         List<List<KnownLease>> parts = new ArrayList<>();
         int partStart = 0;

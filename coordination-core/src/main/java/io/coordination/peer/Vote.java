@@ -18,7 +18,7 @@ final class Vote {
     long incarnation;
     long base;
 
-    /** Grants that respond to older stamps have been yielded. */
+    /** The stamp at which the claim last yielded this voter's grant. Grants for older stamps no longer count. */
     long yieldMark = Long.MIN_VALUE;
 
     boolean othersWait;

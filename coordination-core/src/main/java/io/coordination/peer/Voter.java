@@ -20,8 +20,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single voter, which grants, queues and refuses requests for every resource. After losing its memory, it does not
- * respond until other voters have sent it its earlier grants or those grants have expired; see {@link Recovery}.
+ * A single voter, which grants, queues and refuses requests for every resource. After losing its state in a restart, it
+ * does not respond until other voters have sent it its earlier grants or those grants have expired; see
+ * {@link Recovery}.
  */
 final class Voter {
 
@@ -48,7 +49,11 @@ final class Voter {
     private long nextSwap;
     private final VoterResponder responder;
 
-    /** @param floor no token base at or below this value is granted */
+    /**
+     * Creates a voter.
+     *
+     * @param floor no fencing token base at or below this value is granted
+     */
     Voter(PeerContext membership, Recovery recovery, Ceiling ceiling, long floor, Moment now) {
         this.membership = membership;
         this.recovery = recovery;
@@ -69,7 +74,7 @@ final class Voter {
             return;
         }
         ceiling.ensureAbove(request.base());
-        // A base above the stored ceiling could be forgotten and issued again
+        // A token base above the stored ceiling could be issued again after a restart
         if (request.base() > ceiling.stored()) {
             // The write takes a few milliseconds. Keep the request, or the requester would have to wait for its next
             // retry.
@@ -135,7 +140,10 @@ final class Voter {
         responder.send(from, Stale.confirming(free));
     }
 
-    /** Records the new incarnation before sending the leases, so that every later grant carries that incarnation. */
+    /**
+     * Sends the known leases to a recovering voter. Records that voter's new incarnation first, so that every later
+     * grant carries it.
+     */
     void read(ProcessId from, Read read, Moment now) {
         membership.known().learn(from.nodeId(), from.incarnation());
         boolean isRecovering = !recovery.isRecovered();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param owner null if a recovering voter received two different owners, in which case the lease excludes all processes
  *     until it expires
  * @param echo the owner's newest granted stamp
- * @param base {@link #UNKNOWN} if the lease was learned from another voter
+ * @param base the fencing token base, or {@link #UNKNOWN} if the lease was learned from another voter
  * @param until the expiry time, on this voter's monotonic clock
  */
 record VoterLease(@Nullable ProcessId owner, Moment echo, Ticket ticket, long base, long until) {

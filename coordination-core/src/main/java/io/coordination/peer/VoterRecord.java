@@ -39,7 +39,8 @@ final class VoterRecord {
     private long reservedUntil;
 
     /**
-     * True if the lease is reserved for a named node id, and false if it is reserved for an entry whose base was stale.
+     * True if the lease is reserved for a named node id, and false if it is reserved for an entry whose token base was
+     * stale.
      */
     private boolean reservedByName;
 
@@ -134,7 +135,10 @@ final class VoterRecord {
 
     // ---- queries
 
-    /** A tick is needed only if there are waiters. Otherwise, expiry is detected on the next access. */
+    /**
+     * Returns when the next tick is due. A tick is needed only if there are waiters; otherwise, expiry is detected on
+     * the next access.
+     */
     long nextDeadline() {
         if (queue.isEmpty()) {
             return Timers.NEVER;
@@ -174,8 +178,8 @@ final class VoterRecord {
     // ---- rules
 
     /**
-     * A request from the owner with a later ticket means that its previous tenure has ended, even if its {@code Free}
-     * message was lost.
+     * Returns whether the owner's request has a later ticket, which means that its previous tenure has ended, even if
+     * its {@code Free} message was lost.
      */
     boolean endsPreviousTenure(VoterLease current, Ask request) {
         return !request.held()
@@ -184,18 +188,24 @@ final class VoterRecord {
                 && current.ticket().compareTo(request.ticket()) < 0;
     }
 
-    /** Stamps order the messages of one process. A message older than the current grant has no effect. */
+    /**
+     * Returns whether a message is older than the current grant and must be ignored. Stamps order the messages of one
+     * process.
+     */
     boolean isOutdated(VoterLease current, Moment stamp) {
         return stamp.nanos() < current.echo().nanos();
     }
 
-    /** Tokens increase, so a base at or below the floor belongs to an earlier tenure. */
+    /**
+     * Returns whether a fencing token base is at or below the floor. Tokens increase, so such a base belongs to an
+     * earlier tenure.
+     */
     boolean isStaleBase(long base) {
         return base <= Math.max(floor, responder.globalFloor);
     }
 
     /**
-     * Whether the owner's request refers to its current tenure. The base of an adopted lease is unknown, so it is
+     * Whether the owner's request refers to its current tenure. The token base of an adopted lease is unknown, so it is
      * checked again.
      */
     boolean confirms(VoterLease current, Ask request) {
@@ -203,8 +213,8 @@ final class VoterRecord {
     }
 
     /**
-     * An owner without a majority gets no new base while an earlier ticket waits for it to yield. A new base would raise the floor
-     * above the base of that waiter.
+     * Returns whether the owner must keep its current token base. An owner without a majority gets no new base while an
+     * earlier ticket waits for it to yield, because a new base would raise the floor above the base of that waiter.
      */
     boolean keepsBase(VoterLease current, Ask request) {
         return !request.held()
@@ -245,7 +255,7 @@ final class VoterRecord {
             }
             queue.remove(entry);
             reservedFor = null;
-            // A pushed grant echoes only a stamp that this voter has received
+            // This grant is not a direct response, so it echoes the last stamp that this voter received from the waiter
             grant(entry.owner, entry.ticket, entry.stamp, entry.base, entry.lease, now);
             notifyHeadIfStale();
             return;
@@ -253,8 +263,8 @@ final class VoterRecord {
     }
 
     /**
-     * Whether the free lease is reserved for an entry whose base is stale. Each entry gets one reservation, long enough
-     * to retry.
+     * Reserves the free lease for an entry whose token base is stale, and returns whether the lease is reserved. Each
+     * entry gets one reservation, long enough to retry.
      */
     boolean reserveForStaleEntry(QueueEntry entry, Moment now) {
         if (reservedFor != null) {
@@ -282,8 +292,8 @@ final class VoterRecord {
     }
 
     /**
-     * Immediately notifies the first waiter if its base is stale, so that it has a new base by the time the lease is
-     * free.
+     * Immediately notifies the first waiter if its token base is stale, so that it has a new base by the time the lease
+     * is free.
      */
     void notifyHeadIfStale() {
         if (!queue.isEmpty() && isStaleBase(queue.get(0).base)) {

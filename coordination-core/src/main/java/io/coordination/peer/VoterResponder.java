@@ -8,7 +8,7 @@ import io.coordination.peer.PeerMessage.Standing;
 final class VoterResponder {
 
     final PeerContext membership;
-    /** No base at or below this value is granted for any resource. */
+    /** No fencing token base at or below this value is granted for any resource. */
     long globalFloor;
 
     VoterResponder(PeerContext membership, long floor) {

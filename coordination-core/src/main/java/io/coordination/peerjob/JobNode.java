@@ -21,7 +21,8 @@ import java.util.function.BooleanSupplier;
 final class JobNode {
 
     /**
-     * The maximum number of proposals in flight, so that a large number of jobs does not fill the lanes of the links.
+     * The maximum number of proposals in flight, so that a large number of jobs does not fill the send queues of the
+     * links.
      */
     private static final int WINDOW = 64;
 
@@ -153,7 +154,7 @@ final class JobNode {
         byRound.values().removeIf(call -> hasEnded(call, now));
         while (byRound.size() < WINDOW && !waiting.isEmpty()) {
             Call call = waiting.remove();
-            // Time spent waiting for the window does not count as long as the voters are responding
+            // Time spent in the queue does not count as long as the voters are responding
             call.deadline = Math.max(call.deadline, lastCompletedAt + TIMEOUT.toNanos());
             if (!hasEnded(call, now)) {
                 byRound.put(++rounds, call);

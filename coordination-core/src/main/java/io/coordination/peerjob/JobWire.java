@@ -39,7 +39,7 @@ final class JobWire {
                 + 256;
     }
 
-    /** Returns at least one body. Each body contains all incarnations. */
+    /** Encodes a bundle into at least one body. Each body contains all incarnations. */
     static List<Body> write(Bundle bundle) {
         List<Body> bodies = new ArrayList<>();
         WireWriter out = begin(bundle);

@@ -228,7 +228,9 @@ public final class PeerJobStore implements JobStore {
         return outgoing.computeIfAbsent(to, key -> new ArrayList<>());
     }
 
-    /** Batches the messages that one step sends to the same instance into shared bodies. */
+    /**
+     * Runs the due timers, then sends the pending messages, batched by recipient. Returns when the next tick is due.
+     */
     private long settle(long now) {
         long due = node.tick(now);
         outgoing.forEach((to, messages) -> {

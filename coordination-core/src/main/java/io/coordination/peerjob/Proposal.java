@@ -109,7 +109,7 @@ final class Proposal {
             isContested = true;
             return false;
         }
-        // Ballots follow the clock, so that the later content wins after voters have lost their memory
+        // Ballots follow the clock, so that the later content wins after voters have lost their state
         enter(Kind.PREPARE, StoredJob.absent(name).withPromise(Math.max(latest.promised() + 1, now.micros())));
         return true;
     }
