@@ -10,17 +10,19 @@ import org.jspecify.annotations.Nullable;
  * an operation, the earliest one wins.
  *
  * @param priority default {@link Priority#MEDIUM}
- * @param timeout how long the body may run, measured from the start of its turn; null for no limit; default 30 s
+ * @param timeout how long the body may run, measured from the moment the operation starts; null for no limit; default
+ *     30 s
  * @param queueTimeout how long the operation may wait for its turn, including the wait for dependencies; null, the
  *     default, for no limit
  * @param deadline the time allowed from submission to the end of the body; null, the default, for no limit. A nested
  *     operation is also limited by the remaining time of the outer operation.
  * @param interrupt whether a body that must stop is interrupted, in addition to being signaled through its context;
  *     default true
- * @param cancelGrace how long such a body may take to exit before it is considered abandoned; default 5 s
- * @param onAbandoned what happens to the turn of an abandoned operation; default {@link OnAbandoned#HOLD}
- * @param retries how many times a body that threw is retried, in the same turn and before anything is rolled back;
- *     default 0
+ * @param cancelGrace how long a body that was asked to stop may take to exit before it is considered abandoned; default
+ *     5 s
+ * @param onAbandoned what happens to the execution slot of an abandoned operation; default {@link OnAbandoned#HOLD}
+ * @param retries how many times a body that threw is retried, in the same execution slot and before anything is rolled
+ *     back; default 0
  * @param retryBackoff the delay before the first retry, doubled for each further retry; default 100 ms
  * @param rollbackTimeout how long one rollback may take, including all its attempts; default 30 s
  * @param rollbackAttempts the total number of attempts for a rollback that throws; default 3

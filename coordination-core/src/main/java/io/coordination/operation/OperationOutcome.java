@@ -12,7 +12,7 @@ public enum OperationOutcome {
     CANCELLED,
     /** A dependency did not succeed; the body never started. */
     SKIPPED,
-    /** The operation did not get its turn in time; the body never started. */
+    /** The operation timed out in the queue; the body never started. */
     EXPIRED,
     /** The operation was evicted from a full queue by one with a higher priority; the body never started. */
     EVICTED

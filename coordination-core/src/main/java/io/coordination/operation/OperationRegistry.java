@@ -29,7 +29,7 @@ final class OperationRegistry {
     final TurnRules rules;
     final TurnQueue queue;
     final EndedIds ended;
-    /** Operations that the current step ended before they got a turn. {@link Lifecycle#endStep} settles them. */
+    /** Operations that ended in the current step without having started. {@link Lifecycle#endStep} settles them. */
     final Queue<Dropped> dropped = new ArrayDeque<>();
 
     final Map<String, Turn> active = new HashMap<>();
@@ -108,7 +108,7 @@ final class OperationRegistry {
         }
     }
 
-    /** Removes an operation that will never get its turn. */
+    /** Removes an operation that will never start. */
     void drop(Turn turn, Ending ending) {
         if (turn.state == Turn.State.QUEUED) {
             dequeue(turn);

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param outcome the outcome reported to the caller
  * @param body the outcome of the body
  * @param attempts how many times the body was started
- * @param waited the time from submission to the start of the turn, or to the end of the operation if it never got a
- *     turn
- * @param ran the time from the start of the turn to the end of the body; zero if the operation never got a turn
+ * @param waited the time from submission until the operation started, or until it ended if it never started
+ * @param ran the time from the start of the operation to the end of the body; zero if the operation never started
  * @param failure the failure reported to the caller; null if the operation succeeded
  * @param rollbacks the rollbacks of this operation and of its successful nested operations, in execution order. A
  *     nested operation that failed has its own report.
- * @param within the id of the operation in whose turn this one ran; null if it had its own turn
+ * @param within the id of the enclosing operation, whose execution slot this operation shared; null if it was not
+ *     nested
  * @param endedAt the wall-clock time at which the operation finished
  */
 public record OperationReport(

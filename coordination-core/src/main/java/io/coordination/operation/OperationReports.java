@@ -88,7 +88,7 @@ final class OperationReports {
                 turns.registry.ended.size());
     }
 
-    /** Returns the time from submission to the start of the turn, or until now if the turn has not started. */
+    /** Returns the time from submission until the operation started, or until now if it has not started. */
     static Duration waited(Turn turn, Moment now) {
         long until = turn.run == null ? now.nanos() : turn.run.begunAt;
         return Duration.ofNanos(Math.max(0, until - turn.submittedAt));

@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks an operation from the start of its turn. A pure state machine: it receives events and returns the next action.
+ * Tracks an operation from the moment it starts. A pure state machine: it receives events and returns the next action.
  * An outcome never changes once decided, and nothing is rolled back while the body is running.
  */
 final class OperationRun {
@@ -80,7 +80,8 @@ final class OperationRun {
     }
 
     /**
-     * Starts the turn. A nested operation times out no later than {@code outerDeadline}, the deadline of the outer operation.
+     * Starts the operation. A nested operation times out no later than {@code outerDeadline}, the deadline of the outer
+     * operation.
      */
     Step begin(long now, long outerDeadline) {
         begunAt = now;
@@ -96,8 +97,8 @@ final class OperationRun {
     }
 
     /**
-     * Records that the body has exited. If it was never {@code reached}, there is nothing to undo. Further calls have
-     * no effect.
+     * Records that the body has exited. If it was never invoked ({@code wasInvoked} is false), there is nothing to roll
+     * back. Further calls have no effect.
      */
     Step bodyExited(
             int attemptNumber, boolean reached, @Nullable Object returned, @Nullable Throwable thrown, long now) {
@@ -159,8 +160,9 @@ final class OperationRun {
     }
 
     /**
-     * Defers the rollback until the caller's transaction has ended, because that transaction could roll back the
-     * rollback itself. The key is released only when the changes are visible to other operations.
+     * Concludes the body by ending the operation or starting its rollback. Inside the caller's transaction, both are
+     * deferred until that transaction has ended: the transaction could otherwise discard the effects of the rollback,
+     * and the key must not be released before the changes are visible to other operations.
      */
     private Step conclude(Reason cause, long now) {
         reason = cause;
@@ -194,7 +196,7 @@ final class OperationRun {
     }
 
     /**
-     * Records that the transaction was rolled back or the outer operation failed. A successful body is then undone
+     * Records that the transaction was rolled back or the outer operation failed. A successful body is then rolled back
      * after the transaction ends.
      */
     void invalidateSuccess(Throwable cause) {
@@ -272,7 +274,10 @@ final class OperationRun {
         return new Step.Done();
     }
 
-    /** Lets the running attempt decide the outcome. Returns false if the outcome is already decided. */
+    /**
+     * Marks the running attempt as committing, so that it can no longer be cancelled or time out. Returns false if the
+     * outcome is already decided.
+     */
     boolean beginCommit() {
         isCommitting = outcome == null;
         return isCommitting;
@@ -282,7 +287,7 @@ final class OperationRun {
         return outcome == null && !isCommitting;
     }
 
-    /** Sets the outcome. Returns false if it is already decided. */
+    /** Cancels the operation with the given outcome. Returns false if the outcome is already decided. */
     boolean cancel(OperationOutcome newOutcome, Throwable cause, long now) {
         if (!isUndecided() || phase == Phase.END) {
             return false;

@@ -4,7 +4,7 @@ package io.coordination.operation;
 public enum OperationState {
     /** Waiting for its dependencies. */
     WAITING,
-    /** Waiting for its turn. */
+    /** Queued, and waiting for an execution slot or for its key. */
     QUEUED,
     /** The body is running, is waiting for a retry, or has exited and the caller's transaction has not ended yet. */
     RUNNING,
@@ -12,6 +12,6 @@ public enum OperationState {
     ABANDONED,
     /** The body has exited, and its work is being rolled back. */
     ROLLING_BACK,
-    /** Finished: no part of the operation is running, and its turn has been released. */
+    /** Finished: no part of the operation is running, and its execution slot has been released. */
     SETTLED
 }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param key the key of the operation; null if it has none
  * @param priority the effective priority: the highest of its own priority and those of the operations that depend on it
  * @param submittedAt the wall-clock time of submission
- * @param waited the time from submission to the start of the turn, or until now if the turn has not started
- * @param ran the time since the start of the turn; zero if the turn has not started
+ * @param waited the time from submission until the operation started, or until now if it has not started
+ * @param ran the time since the operation started; zero if it has not started
  * @param waitsFor the ids of the operations that must finish first; at most {@value #MOST_SHOWN}
  * @param thread the thread that runs the body; null if there is none
  */

@@ -3,8 +3,8 @@ package io.coordination.operation;
 import io.coordination.Transactions;
 
 /**
- * Propagates the context of the submitting thread (such as a trace, a logging context or the user) to the thread that
- * runs the operation.
+ * A context propagator. Propagates the context of the submitting thread (such as a trace, a logging context or the
+ * user) to the thread that runs the operation.
  *
  * <p>Threads: {@link #of} is called on the submitting thread; {@link Surrounding#enter} and its scope are called on the
  * thread that runs the operation's code. Implementations must not block. Exceptions are logged, and the operation then
@@ -13,10 +13,14 @@ import io.coordination.Transactions;
 @FunctionalInterface
 public interface OperationSurroundings {
 
-    /** {@return the context of the calling thread} */
+    /**
+     * Captures the context of the calling thread for the given operation.
+     *
+     * @return the captured context
+     */
     Surrounding of(String id, Operation<?> operation);
 
-    /** The context of one operation. */
+    /** The context that was captured for one operation. */
     interface Surrounding {
 
         /** An empty context. */

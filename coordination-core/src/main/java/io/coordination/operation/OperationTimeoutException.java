@@ -10,7 +10,7 @@ public final class OperationTimeoutException extends CoordinationException {
 
     /** The phase in which the operation timed out. */
     public enum Phase {
-        /** The operation was waiting for its turn. */
+        /** The operation was waiting in the queue. */
         QUEUED,
         /** The body was running. */
         RUNNING
@@ -48,9 +48,7 @@ public final class OperationTimeoutException extends CoordinationException {
         return id;
     }
 
-    /**
-     * {@return the time since submission if the operation was queued, or since the start of its turn if it was running}
-     */
+    /** {@return the time since submission if the operation was queued, or since it started if it was running} */
     public Duration elapsed() {
         return elapsed;
     }

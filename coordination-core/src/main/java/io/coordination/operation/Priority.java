@@ -3,8 +3,8 @@ package io.coordination.operation;
 /** The priority of an operation, declared from highest to lowest. */
 public enum Priority {
     /**
-     * Runs before all other priorities, however long those have waited, and can use queue capacity that is reserved for
-     * it.
+     * Runs before operations of all other priorities, however long they have waited, and can use the queue capacity
+     * that is reserved for critical operations.
      */
     CRITICAL(0),
     /**

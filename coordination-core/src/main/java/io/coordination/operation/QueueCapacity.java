@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 record QueueCapacity(OperationRegistry registry, Dependents dependents) {
 
     /**
-     * Returns null if all given operations fit. Otherwise changes nothing and returns the first operation that does not
-     * fit.
+     * Reserves capacity for the given operations, evicting others if allowed, and returns null if they all fit.
+     * Otherwise changes nothing and returns the first operation that does not fit.
      */
     @Nullable
     Turn reserveCapacity(List<? extends Turn> turns, long now) {
@@ -65,8 +65,8 @@ record QueueCapacity(OperationRegistry registry, Dependents dependents) {
     }
 
     /**
-     * Returns the direct and indirect dependencies of the given operations. Dependencies inherit their priority and are
-     * never evicted for them.
+     * Returns the direct and indirect dependencies of the given operations. A dependency inherits the priority of its
+     * dependents, and is never evicted in their favor.
      */
     Set<Turn> prerequisitesOf(List<? extends Turn> turns) {
         Set<Turn> prerequisites = new HashSet<>();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The future of an operation. Only the executor completes it, and cancelling it cancels the operation. A thread that
- * waits for it from within another operation lends that operation's turn.
+ * waits for it from within another operation lends that operation's execution slot to the awaited operation.
  *
  * <p>It consists of two futures. Threads wait on {@link #delegate}, which has no dependent stages from callers and can
  * therefore be completed immediately on any thread. Callers attach their stages to this future, and those stages run
@@ -29,7 +29,7 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
     interface Source {
         String id();
 
-        /** Returns whether the operation reached the given point before the timeout. */
+        /** Waits for the operation to reach the given milestone, and returns whether it did so before the timeout. */
         boolean await(Milestone milestone, long nanos) throws InterruptedException;
 
         boolean cancel(String reason);
@@ -81,8 +81,8 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
     }
 
     /**
-     * Added in JDK 19, like {@link #exceptionNow}. The third new method, {@code state()}, returns a type that JDK 17
-     * lacks.
+     * Overrides a method that was added in JDK 19, as does {@link #exceptionNow}. {@code state()} cannot be overridden,
+     * because its return type does not exist in JDK 17.
      */
     public T resultNow() {
         if (!isDone() || isCompletedExceptionally()) {

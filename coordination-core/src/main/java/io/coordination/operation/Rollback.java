@@ -1,9 +1,9 @@
 package io.coordination.operation;
 
 /**
- * Undoes the complete or partial work of an operation. Runs in the operation's turn after the body has exited, never
- * concurrently with it, and is not interrupted by the event that stopped the body. It may be retried, so it must be
- * idempotent.
+ * Undoes the complete or partial work of an operation. Runs in the operation's execution slot after the body has
+ * exited, never concurrently with it, and is not interrupted by the event that stopped the body. It may be retried, so
+ * it must be idempotent.
  */
 @FunctionalInterface
 public interface Rollback {

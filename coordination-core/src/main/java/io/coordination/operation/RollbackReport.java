@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param took the total duration of all attempts
  * @param timedOut whether the rollback timed out
  * @param failure the cause of the failure; null if the rollback succeeded
- * @param again an operation that retries the rollback with the same key, lock and context; null if the rollback
- *     succeeded or is durable
+ * @param again the retry operation, which can be submitted to run the rollback again with the same key, lock and
+ *     context; null if the rollback succeeded or is durable
  * @param isDurable whether the journal of durable operations retries the rollback until it succeeds
  * @param recoveredFrom the node id of the instance that left the operation open in the journal; null if the rollback
  *     ran as part of the call

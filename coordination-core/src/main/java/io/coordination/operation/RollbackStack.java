@@ -21,7 +21,7 @@ final class RollbackStack {
     record Compensation(
             Turn turn, BodyOutcome body, @Nullable Object result) {}
 
-    /** In order of completion. */
+    /** The operations to roll back, in order of completion. */
     List<Compensation> compensations = List.of();
 
     List<RollbackReport> reports = List.of();
@@ -66,7 +66,7 @@ final class RollbackStack {
         return last;
     }
 
-    /** Returns the delay before the next attempt, or -1 if there is no further attempt. */
+    /** Records an attempt. Returns the delay before the next attempt, or -1 if there is no further attempt. */
     long backoffAfter(@Nullable Throwable thrown, boolean wasRun, long now) {
         runCount += wasRun ? 1 : 0;
         long pause = options().backoffNanos(attempt);

@@ -4,7 +4,7 @@ import io.coordination.time.Alarm;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Detects that an operation has waited a long time for nothing but a free slot. Reports this only once. */
+/** Detects that an operation has waited a long time only because no execution slot was free. Reports this only once. */
 final class SlotShortageDetector {
 
     static final Duration THRESHOLD = Duration.ofSeconds(1);

@@ -16,9 +16,9 @@ sealed interface Step {
 
     record AwaitNested() implements Step {}
 
-    /** The operation has finished: release the turn. */
+    /** The operation has finished: release its execution slot. */
     record Done() implements Step {}
 
-    /** Do nothing: the operation is continued by another thread or when a transaction ends. */
+    /** Do nothing: the operation continues on another thread, or when a transaction ends. */
     record Nothing() implements Step {}
 }

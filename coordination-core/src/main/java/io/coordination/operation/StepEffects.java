@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The effects of one step, which are collected under the executor's lock and applied after it is released. User code
- * runs on other threads, so nothing here waits for it.
+ * runs on other threads, so applying the effects never waits for it.
  */
 final class StepEffects implements Effects {
 
@@ -24,7 +24,7 @@ final class StepEffects implements Effects {
     /**
      * The parts of the executor on which effects act.
      *
-     * @param workers runs an operation on a worker once its turn has come
+     * @param workers runs a started operation on a worker thread
      * @param signalProgress wakes the threads that are waiting on the lock
      */
     record Targets(
@@ -43,7 +43,11 @@ final class StepEffects implements Effects {
     /** The operations to be run by workers. */
     private @Nullable List<OperationCall<?>> toStart;
 
-    /** @param isOnTimer whether the step runs on the timer thread */
+    /**
+     * Creates an empty set of effects.
+     *
+     * @param isOnTimer whether the step runs on the timer thread
+     */
     StepEffects(Targets targets, boolean isOnTimer) {
         this.targets = targets;
         this.isOnTimer = isOnTimer;
@@ -124,8 +128,7 @@ final class StepEffects implements Effects {
         RunningBody runningBody = rollback == null ? call.runningBody : call.runningRollback;
         Throwable stack = runningBody == null ? null : runningBody.stack();
         log.warn(
-                "{} {} ({}) is still running although it was cancelled {} ago; {}."
-                        + " Its turn is handled according to onAbandoned={}. Make it respond to {}.",
+                "{} {} ({}) is still running although it was cancelled {} ago; {}." + " Its execution slot is handled according to onAbandoned={}. Make it respond to {}.",
                 rollback == null ? "The operation" : "The rollback of",
                 turn.id,
                 call.name(),
@@ -156,7 +159,7 @@ final class StepEffects implements Effects {
     @Override
     public void settled(Turn turn, OperationReport report) {
         log.debug(
-                turn.run == null ? "{} ended as {} before its turn came" : "{} has finished: {}",
+                turn.run == null ? "{} ended as {} before it started" : "{} has finished: {}",
                 turn,
                 report.outcome());
         OperationCall<?> call = (OperationCall<?>) turn;
@@ -180,7 +183,7 @@ final class StepEffects implements Effects {
         try {
             call.surrounding.ended(report);
         } catch (RuntimeException | Error failure) {
-            log.error("The surrounding of {} failed after the operation had finished", call, failure);
+            log.error("The context propagator of {} failed after the operation had finished", call, failure);
         }
     }
 

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock of an executor. {@link Lifecycle} steps run under the lock, one at a time, and their effects run after it is
- * released.
+ * The lock of an executor. Steps (state transitions of the {@link Lifecycle}) run under the lock, one at a time, and
+ * their effects run after it is released.
  */
 final class StepLock {
 
@@ -63,10 +63,10 @@ final class StepLock {
         return result;
     }
 
-    /** Runs a step. The caller must run {@code after} afterwards. */
+    /** Runs a step. The caller must run {@code effects} afterwards. */
     <R extends @Nullable Object> R step(Action<R> action, StepEffects after) {
-        // Spin first: a step is shorter than parking a thread, which is especially costly if that thread holds the only
-        // turn.
+        // Spin first: a step takes less time than parking a thread, which is especially costly if that thread occupies
+        // the only execution slot.
         if (!BriefSpin.until(lock::tryLock)) {
             lock.lock();
         }
@@ -113,7 +113,7 @@ final class StepLock {
         }
     }
 
-    /** Waits until the operation gets its turn or ends without one. */
+    /** Waits until the operation starts, or ends without having started. */
     void awaitTurn(OperationCall<?> call) throws InterruptedException {
         lock.lock();
         try {

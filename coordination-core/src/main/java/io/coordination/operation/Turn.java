@@ -11,16 +11,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one operation in the state machines: its queue position, what it waits for and what it holds. Guarded by
- * the executor's lock.
+ * The executor's internal record of one operation: its queue position, what it waits for and what it holds. The name
+ * refers to the operation's turn to run in an execution slot. Guarded by the executor's lock.
  */
 class Turn {
 
     enum State {
         WAITING,
-        /** Waiting for a slot or for its key. */
+        /** Waiting for an execution slot or for its key. */
         QUEUED,
-        /** Has a slot, or runs in the turn of another operation. */
+        /** Has an execution slot, or runs in the slot of another operation. */
         STARTED,
         FINISHED
     }
@@ -60,10 +60,10 @@ class Turn {
      */
     boolean failed;
 
-    /** Null until the turn starts. */
+    /** Null until the operation starts. */
     @Nullable
     OperationRun run;
-    /** The first step for the executing thread once the turn is granted; null after that step has started. */
+    /** The first step for the executing thread once the operation may start; null after that step has started. */
     @Nullable
     Step next;
     /** Null until the operation has finished. */
@@ -71,19 +71,21 @@ class Turn {
     OperationReport report;
 
     /**
-     * The turn whose slot this operation uses: this turn, unless the operation is nested or runs in a borrowed turn.
+     * The operation whose execution slot this operation uses: this operation itself, unless it is nested or runs in a
+     * borrowed slot.
      */
     Turn root = this;
-    /** The enclosing operation; null if this one has its own turn or a borrowed one. */
+    /** The enclosing operation; null if this operation has its own execution slot or a borrowed one. */
     @Nullable
     Turn outer;
-    /** The operation that lent its turn to this one and is waiting for it; null if there is none. */
+    /** The operation that lent its execution slot to this operation and is waiting for it; null if there is none. */
     @Nullable
     Turn lender;
 
     List<Turn> nested = List.of();
     /**
-     * Whether a rollback of the outer operation started this one. If so, cancelling the outer body does not affect it.
+     * Whether a rollback of the outer operation started this operation. If so, cancelling the outer body does not
+     * affect it.
      */
     boolean isForRollback;
 
@@ -98,14 +100,14 @@ class Turn {
     /** Whether the body has exited while that transaction is still open. */
     boolean awaitsTransaction;
 
-    /** Whether the root acquired the key on behalf of this operation. */
+    /** Whether the {@link #root} operation acquired the key on behalf of this operation. */
     boolean acquiredKey;
 
     boolean hasSlot;
     boolean hasCriticalSlot;
-    /** For a root: the keys that it holds. */
+    /** The keys that this operation holds, if it is a root operation. */
     List<String> keys = List.of();
-    /** For a root: the other operations that run in its turn and have a key. */
+    /** The other operations that run in this operation's execution slot and have a key, if this is a root operation. */
     private List<Turn> keyedTurns = List.of();
     /** Successful nested operations with an id that other operations may depend on. */
     @Nullable
@@ -180,8 +182,8 @@ class Turn {
     }
 
     /**
-     * Stops waiting for dependencies. To keep removal cheap, dead edges are purged only when they exceed half of a
-     * list.
+     * Stops waiting for dependencies. To keep removal cheap, the edges of finished dependents are purged only when they
+     * make up more than half of a list.
      */
     void clearPrerequisites() {
         for (Turn other : prerequisites) {
@@ -202,7 +204,7 @@ class Turn {
         waits = without(waits, wait);
     }
 
-    /** Starts running in the given turn, which is either this one or another operation's. */
+    /** Starts running in the execution slot of the given operation, which may be this operation itself. */
     void enter(Turn other) {
         root = other;
         if (key != null && other != this) {
@@ -215,9 +217,9 @@ class Turn {
     }
 
     /**
-     * Returns an operation that runs with the given key in the same turn and is not waiting for this one, or null if
-     * there is none. The turn holds the key for all operations that run in it, but two operations with the same key
-     * never run concurrently.
+     * Returns an operation that runs with the given key in the same execution slot and is not waiting for this
+     * operation, or null if there is none. The root operation holds the key for all operations in its slot, but two
+     * operations with the same key never run concurrently.
      */
     @Nullable
     Turn findConcurrentWithKey(String requestedKey) {
@@ -230,14 +232,17 @@ class Turn {
     }
 
     /**
-     * Whether this operation only waits for a transaction of the blocked thread. Operations that run on that thread
-     * share its key.
+     * Whether this operation only waits for a transaction on the thread of the blocked operation. Operations that run
+     * on that thread share its key.
      */
     boolean awaitsTransactionOf(Turn blocked) {
         return awaitsTransaction && caller != null && caller.awaits == blocked;
     }
 
-    /** Whether this operation runs within the given one or in a turn borrowed from it, at any nesting depth. */
+    /**
+     * Whether this operation runs within the given operation or in an execution slot borrowed from it, at any nesting
+     * depth.
+     */
     private boolean isWithin(Turn other) {
         Turn current = this;
         while (current != null && current != other) {

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The executor implementation. Supplies threads and time to the {@link Lifecycle} of its operations. */
+/**
+ * The default {@link AtomicOperationExecutor}, which runs operations in turn on a limited number of execution slots.
+ * Supplies threads and time to the {@link Lifecycle} of its operations.
+ */
 final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
@@ -115,7 +118,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     /**
      * Fails the call if it depends on threads that are waiting for this thread's transactions, because it could never
-     * get its turn.
+     * start.
      */
     private void failIfDeadlocked(OperationCall<?> call) {
         Optional<OperationDeadlockException> deadlock = steps.step((now, after) -> {
@@ -137,7 +140,8 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
             steps.awaitTurn(call);
         } catch (InterruptedException interrupted) {
             call.cancel("the calling thread was interrupted");
-            // The turn may have been granted in the meantime. If so, this releases it without running the body.
+            // An execution slot may have been granted in the meantime. If so, this releases it without running the
+            // body.
             runner.runOnCallingThread(call);
             throw interrupted;
         }
@@ -228,7 +232,9 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         return shutDown.ended;
     }
 
-    /** Ends operations that will never return, without a rollback. */
+    /**
+     * Ends operations whose thread has called {@link System#exit}, without a rollback, because they will never return.
+     */
     private void abandonExiting(Moment now, StepEffects after) {
         for (Turn turn : lifecycle.begun()) {
             if (((OperationCall<?>) turn).isExiting()) {

@@ -7,15 +7,15 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a thread wait within a turn. The thread lends its turn only to the operation that it waits for, or to an
- * operation that must run before that one. It blocks if those are already running, and fails if it would wait for
- * itself.
+ * Lets a running operation wait for another operation. The waiting thread lends its execution slot only to the
+ * operation that it waits for, or to an operation that must run before that one. It blocks if those are already
+ * running, and fails if it would wait for itself.
  */
 record TurnLender(StepLock steps, CallingThreads threads, CallRunner runner) {
 
     /**
-     * See {@link OperationCall.Owner#await}. An operation that has borrowed the turn is not stopped when the wait times
-     * out.
+     * See {@link OperationCall.Owner#await}. An operation that has borrowed the execution slot is not stopped when the
+     * wait times out.
      */
     boolean await(OperationCall<?> target, Milestone end, long nanos) throws InterruptedException {
         OperationCall<?> self = threads.findLender(target);
@@ -34,8 +34,8 @@ record TurnLender(StepLock steps, CallingThreads threads, CallRunner runner) {
     }
 
     /**
-     * Lends the turn once or waits for one progress signal, unless {@code done} is true. The condition is evaluated
-     * under the executor's lock.
+     * Lends the execution slot once or waits for one progress signal, unless {@code condition} is true. The condition
+     * is evaluated under the executor's lock.
      */
     void awaitOnce(OperationCall<?> self, Wait wait, BooleanSupplier done, long nanos) throws InterruptedException {
         StepEffects after = new StepEffects(steps.targets, false);
@@ -45,7 +45,7 @@ record TurnLender(StepLock steps, CallingThreads threads, CallRunner runner) {
         }
         after.run();
         // An interrupt aimed at the lender must not reach the borrowing operation. Only the body's own thread needs
-        // shielding: other threads may also lend the turn, but they are never interrupted on behalf of the body.
+        // this protection: other threads may also lend the slot, but they are never interrupted on behalf of the body.
         InterruptibleThread body = Objects.requireNonNull(self.interruptible);
         boolean shielded = body.isCallingThread();
         if (shielded) {
@@ -55,8 +55,8 @@ record TurnLender(StepLock steps, CallingThreads threads, CallRunner runner) {
             if (!lent.boundToThread) {
                 runner.runOnCallingThread(lent);
             }
-            // The lender resumes when its turn is returned. An operation that ran here may have joined a transaction of
-            // this thread, which ends later.
+            // The lender resumes when its execution slot is returned. An operation that ran here may have joined a
+            // transaction of this thread, which ends later.
             steps.awaitUninterruptibly(() -> lent.report != null
                     || !lent.boundToThread && lent.requireRun().awaitsTransaction());
         } finally {
@@ -74,7 +74,7 @@ record TurnLender(StepLock steps, CallingThreads threads, CallRunner runner) {
         });
     }
 
-    /** Returns the operation that borrowed the turn, or null if the thread waited instead. */
+    /** Returns the operation that borrowed the execution slot, or null if the thread waited instead. */
     private @Nullable OperationCall<?> lendOrWait(
             OperationCall<?> self, Wait wait, BooleanSupplier done, long nanos, StepEffects after)
             throws InterruptedException {
