@@ -9,15 +9,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordered queue of operations that need only a slot. Each key has its own queue, whose head is a candidate only
- * while the key is free. A held key therefore does not delay operations that do not need it.
+ * The ordered queue of operations that are waiting only for an execution slot. Each key has its own queue, whose head
+ * is a candidate only while the key is free. A held key therefore does not delay operations that do not need it.
  */
 final class TurnQueue {
 
     private static final class KeyQueue {
         final TreeSet<Turn> queued;
         /**
-         * Running turns that also need this key. They take precedence over queued operations, which have no slot yet.
+         * Running operations that also need this key. They take precedence over queued operations, which have no
+         * execution slot yet.
          */
         final Deque<Turn> waiters = new ArrayDeque<>(0);
 
@@ -96,7 +97,7 @@ final class TurnQueue {
         root.keys = Turn.with(root.keys, key);
     }
 
-    /** Releases the key to a running turn that is waiting for it, or otherwise to the first queued operation. */
+    /** Releases the key to a running operation that is waiting for it, or otherwise to the first queued operation. */
     void release(String key, Turn root) {
         KeyQueue keyQueue = byKey.get(key);
         if (keyQueue == null || keyQueue.holder != root) {
@@ -113,7 +114,10 @@ final class TurnQueue {
         }
     }
 
-    /** Skips finished turns, because two threads of the same turn may have requested the key. */
+    /**
+     * Removes and returns the next waiter. Skips finished operations, because two threads of the same operation may
+     * have requested the key.
+     */
     private static @Nullable Turn nextWaiter(KeyQueue keyQueue) {
         Turn next = keyQueue.waiters.poll();
         while (next != null && next.state == Turn.State.FINISHED) {
@@ -122,12 +126,14 @@ final class TurnQueue {
         return next;
     }
 
-    /** Registers a running turn to receive the key when it becomes free. */
+    /** Registers a running operation to receive the key when it becomes free. */
     void addWaiter(String key, Turn root) {
         queueOf(key).waiters.add(root);
     }
 
-    /** Withdraws a running turn's request for the key, and releases the key if it has been granted in the meantime. */
+    /**
+     * Withdraws a running operation's request for the key, and releases the key if it has been granted in the meantime.
+     */
     void removeWaiter(String key, Turn root) {
         KeyQueue keyQueue = byKey.get(key);
         if (keyQueue != null && !keyQueue.waiters.remove(root)) {

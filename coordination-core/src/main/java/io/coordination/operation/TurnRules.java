@@ -3,11 +3,11 @@ package io.coordination.operation;
 /**
  * The configuration of {@link TurnScheduler}.
  *
- * @param executor the name of the executor, used in messages
+ * @param executorName the name of the executor, used in messages
  * @param concurrency the maximum number of concurrently running operations
- * @param capacity the maximum number of operations waiting for a turn or for dependencies
+ * @param capacity the maximum number of operations waiting for an execution slot or for dependencies
  * @param reservedForCritical the part of the capacity that is reserved for critical operations
- * @param evicts whether a higher-priority operation evicts a lower-priority one from a full queue
+ * @param evictsLowerPriority whether a higher-priority operation evicts a lower-priority one from a full queue
  * @param agingNanos the waiting time that is equivalent to one priority level; 0 if priorities are strict
  * @param maxRetainedIds the maximum number of retained ids of finished operations
  * @param retentionNanos how long those ids are retained
@@ -38,7 +38,7 @@ record TurnRules(
     }
 
     private int band(Priority priority) {
-        // With aging, only critical operations have a band of their own.
+        // Operations are ordered by band first. With aging, all non-critical priorities share one band.
         return agingNanos == 0 ? priority.level : Math.min(priority.level, Priority.HIGH.level);
     }
 

@@ -16,7 +16,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which operation runs next. A pure state machine: the current time is passed in. */
+/**
+ * Decides which operation, represented by a {@link Turn}, runs next. A pure state machine: the current time is passed
+ * in.
+ */
 final class TurnScheduler {
 
     final OperationRegistry registry;
@@ -156,8 +159,8 @@ final class TurnScheduler {
     }
 
     /**
-     * Grants a slot to the next operation and returns it. Returns null if no operation is ready or no slot is available
-     * for it.
+     * Grants an execution slot to the next operation and returns that operation. Returns null if no operation is ready
+     * or no slot is available for it.
      */
     @Nullable
     Turn grantNext() {
@@ -178,7 +181,7 @@ final class TurnScheduler {
                 && (turn.priority == Priority.CRITICAL || nonCriticalSlots < rules.nonCriticalSlots());
     }
 
-    /** Starts a queued operation in the turn of {@code lender}, which waits for it. */
+    /** Starts a queued operation in the execution slot of {@code lender}, which is waiting for that operation. */
     void lend(Turn turn, Turn lender) {
         turn.lender = lender;
         begin(turn, lender.root);
@@ -195,7 +198,10 @@ final class TurnScheduler {
         }
     }
 
-    /** Starts a nested operation. Its dependencies have finished, and the root holds its key. */
+    /**
+     * Starts a nested operation. Its dependencies must have finished, and the operation that owns the execution slot
+     * must hold its key.
+     */
     void beginWithin(Turn turn, Turn outer) {
         registry.markNestedStarted(turn);
         turn.state = Turn.State.STARTED;
@@ -236,8 +242,8 @@ final class TurnScheduler {
     }
 
     /**
-     * A success is visible within the same outermost operation, because it is rolled back together with all operations
-     * that depend on it.
+     * Returns whether {@code other} has succeeded within the same outermost operation. Such a success is visible early,
+     * because it is rolled back together with all operations that depend on it.
      */
     private static boolean hasSucceededWith(Turn outer, Turn other) {
         Turn outermost = outer.outermostOperation();
@@ -264,9 +270,7 @@ final class TurnScheduler {
         return new WaitGraph(queue, blocked).search(wait);
     }
 
-    /**
-     * Returns the path of a deadlock that prevents the operation from ever getting its turn, or null if there is none.
-     */
+    /** Returns the path of a deadlock that prevents the operation from ever starting, or null if there is none. */
     @Nullable
     List<String> findDeadlock(Turn unstarted) {
         Stream<Wait> waits = unstarted.state == Turn.State.WAITING
@@ -294,8 +298,8 @@ final class TurnScheduler {
     }
 
     /**
-     * Called when the caller has been notified but its transaction is still open. Releases the slot and the id, but not
-     * the keys. Dependents proceed, because they may belong to the same transaction.
+     * Called when the caller has been notified but its transaction is still open. Releases the execution slot and the
+     * id, but not the keys. Dependents proceed, because they may belong to the same transaction.
      */
     void awaitTransaction(Turn turn, Ending ending) {
         turn.awaitsTransaction = true;
@@ -312,8 +316,9 @@ final class TurnScheduler {
     }
 
     /**
-     * A successful nested operation may still be rolled back with the outermost one, so outside dependents must wait
-     * until that one finishes.
+     * Attaches a successful nested operation to its outermost operation. Returns false if the operation is not nested
+     * or did not succeed. The nested operation may still be rolled back, so outside dependents must wait until the
+     * outermost operation finishes.
      */
     private boolean isAdopted(Turn turn, Ending ending) {
         if (turn.outer == null || !ending.isSuccess()) {
@@ -326,7 +331,7 @@ final class TurnScheduler {
         return true;
     }
 
-    /** Finishes an operation and releases its turn. */
+    /** Finishes an operation and releases its execution slot. */
     void finish(Turn turn, Ending ending) {
         if (turn.state == Turn.State.FINISHED) {
             return;
@@ -379,7 +384,7 @@ final class TurnScheduler {
         List.copyOf(turn.keys).forEach(key -> queue.release(key, turn));
     }
 
-    /** Whether some queued operations can never get a turn while the given operations keep their slots. */
+    /** Whether some queued operations can never start while the given operations keep their execution slots. */
     boolean isQueueBlockedBy(List<Turn> stuck) {
         long held = stuck.stream().filter(turn -> turn.hasSlot).count();
         long heldNonCritical = stuck.stream()

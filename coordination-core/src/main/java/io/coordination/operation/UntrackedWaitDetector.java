@@ -10,16 +10,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs a warning if a body seems to wait for an operation that it submitted in a way that the executor cannot track,
- * for example on a stage that combines several results. Such a wait does not lend the turn. If the other operation
- * needs this operation's turn, both wait until this operation times out. Guarded by the executor's lock.
+ * for example on a stage that combines several results. During such a wait, the body does not lend its execution slot
+ * to the submitted operation. If the submitted operation needs that slot, both wait until the body times out. Guarded
+ * by the executor's lock.
  */
 final class UntrackedWaitDetector {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
     /**
-     * The maximum number of submitted operations to watch. A body that waits for more operations also waits for one of
-     * these.
+     * The maximum number of submitted operations to watch. This is sufficient, because a body that waits for more
+     * operations also waits for a watched one.
      */
     private static final int MAX_WATCHED = 100;
 
@@ -69,7 +70,7 @@ final class UntrackedWaitDetector {
 
     /**
      * Returns the first submitted operation with dependent stages if the body's thread is waiting without lending its
-     * turn, otherwise null.
+     * execution slot, otherwise null.
      */
     private @Nullable OperationCall<?> awaited() {
         RunningBody body = call.runningBody;

@@ -74,7 +74,8 @@ final class UserCodeInvocation {
         try (LeaseFrame frame = bodyLease.enter()) {
             result = run();
         } catch (LeaseLostException lost) {
-            // The stage of an asynchronous body signals when the work has ended. Nothing is rolled back before that.
+            // The stage of an asynchronous body signals when the work has ended. The rollback must not start before
+            // then.
             if (!call.operation.isAsync() || !(result instanceof CompletionStage<?>)) {
                 throw lost;
             }
@@ -112,7 +113,7 @@ final class UserCodeInvocation {
         return call.interceptor;
     }
 
-    /** Runs a rollback, shielded from the interrupt that ended the body. */
+    /** Runs a rollback. The interrupt that ended the body is suppressed while the rollback runs. */
     void runRollback(OperationCall<?> target, Rollback userRollback, RollbackContext context) {
         OperationInterceptor interceptor = target.interceptor;
         Rollback rollback = interceptor == null
@@ -175,7 +176,7 @@ final class UserCodeInvocation {
     private InterruptibleThread interruptible() {
         for (OperationCall<?> level = call; level != null; level = (OperationCall<?>) level.outer) {
             if (level != call && rollbackOnThisThread(level) != null) {
-                // That rollback's shield does not extend to operations nested in it.
+                // A rollback suppresses interrupts only for itself, not for operations nested in it.
                 break;
             }
             InterruptibleThread thread = level.interruptible;

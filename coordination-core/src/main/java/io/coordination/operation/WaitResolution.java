@@ -2,10 +2,10 @@ package io.coordination.operation;
 
 import java.util.List;
 
-/** Ways to free a thread that waits within a turn. */
+/** The ways to resolve a wait by an operation that occupies an execution slot. */
 sealed interface WaitResolution {
 
-    /** Lend the turn to the given queued operation. */
+    /** Lend the execution slot to the given queued operation. */
     record Lend(Turn turn) implements WaitResolution {}
 
     record Await() implements WaitResolution {}

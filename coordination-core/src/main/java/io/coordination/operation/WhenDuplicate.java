@@ -6,6 +6,6 @@ public enum WhenDuplicate {
     REJECT,
     /** The new operation does not run. Its caller gets the handle of the existing operation. */
     JOIN,
-    /** The existing operation is cancelled if it has not had its turn yet. Otherwise the new operation is rejected. */
+    /** The existing operation is cancelled if it has not started yet. Otherwise the new operation is rejected. */
     REPLACE
 }

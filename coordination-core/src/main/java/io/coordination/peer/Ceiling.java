@@ -4,9 +4,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The highest base that a voter may grant, which must be stored so that the voter's next process finds it. The ceiling
+ * The highest fencing token base that a voter may grant. It must be stored so that it survives a restart. The ceiling
  * is raised in advance, so that no request waits for the disk, and only in small steps, so that a restart does not push
- * bases far ahead of the clocks.
+ * token bases far ahead of the clocks.
  */
 final class Ceiling {
 
@@ -21,9 +21,9 @@ final class Ceiling {
     /**
      * Creates a ceiling.
      *
-     * @param initial the value that the previous process stored
+     * @param initial the value that was stored before the restart
      * @param headroom how far above the required value the ceiling is raised, in microseconds
-     * @param raise stores a bound; the outcome is reported through {@link #onRaised} or {@link #onRaiseFailed}
+     * @param writer stores a new ceiling; the outcome is reported through {@link #onRaised} or {@link #onRaiseFailed}
      */
     Ceiling(long initial, long headroom, LongConsumer raise) {
         this.stored = initial;
@@ -38,8 +38,8 @@ final class Ceiling {
     }
 
     /**
-     * Returns a value above which no process of this voter has granted a base, or {@code Long.MIN_VALUE} if nothing is
-     * stored.
+     * Returns an upper bound on all token bases that this voter has granted, including before a restart, or
+     * {@code Long.MIN_VALUE} if nothing is stored.
      */
     long floor() {
         return stored == UNBOUNDED ? Long.MIN_VALUE : stored;

@@ -19,9 +19,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One acquisition of one resource, from the perspective of its process. It is first requested and then held, until it
- * is released or its validity ends. A grant is valid only from the stamp that it echoes, for the length of the lease. A
- * majority is counted by distinct voters.
+ * One acquisition of one resource, from the perspective of the requesting process. The resource is first requested and
+ * then held, until it is released or its validity ends. A grant echoes the stamp (clock reading) of its request, and is
+ * valid from that stamp for the length of the lease. A majority is counted by distinct voters.
  */
 final class Claim {
 
@@ -45,8 +45,8 @@ final class Claim {
     boolean disowned;
 
     /**
-     * Whether the lock manager knows that the lease is held. If the manager does not collect the lease in time, it is
-     * released.
+     * Whether the lock manager has been notified that the lease is held. If the manager does not collect the lease in
+     * time, the lease is released.
      */
     boolean collected;
 
@@ -71,7 +71,10 @@ final class Claim {
 
     // ---- calls from the lock manager
 
-    /** The requester has checked that the claim has not ended. */
+    /**
+     * Requests the lease, or responds immediately if it is already held. The caller must have checked that the claim
+     * has not ended.
+     */
     void acquire(Consumer<? super AcquireAnswer> answer, Moment now) {
         replies.expectAcquireResponse(answer, now);
         if (isHeld()) {
@@ -102,8 +105,8 @@ final class Claim {
     }
 
     /**
-     * Marks the claim as no longer reliable. It is released once the next renewal has reported this, or when it
-     * expires. Returns whether the process may still act on it until then.
+     * Marks the claim as no longer reliable. The claim is released when the next renewal has reported the loss, or when
+     * it expires. Returns whether the process may still be using the lease until then.
      */
     boolean disown() {
         disowned = isHeld() && collected && !replies.isRenewalPending();
@@ -122,7 +125,7 @@ final class Claim {
         return stamp;
     }
 
-    // ---- from the voters: the requester has checked that the claim has not ended
+    // ---- responses from the voters; the caller has checked that the claim has not ended
 
     void onGranted(Vote vote, long incarnation, Grant grant, Moment now) {
         if (disowned || !isNewGrant(vote, incarnation, grant)) {
@@ -191,7 +194,7 @@ final class Claim {
 
     // ---- rules
 
-    /** Returns the number of distinct voters that must grant the same base. */
+    /** Returns the number of distinct voters that must grant the same fencing token base. */
     int quorum() {
         return requests.membership.group().quorum();
     }
@@ -201,8 +204,8 @@ final class Claim {
     }
 
     /**
-     * A grant counts if it responds to a request sent since the last release and yield, and its voter has not been
-     * replaced since.
+     * Returns whether a grant counts: it must respond to a request sent since the last release and the last yield, and
+     * its voter must not have restarted since.
      */
     boolean isValidGrant(Vote vote) {
         Moment echo = vote.echo;
@@ -220,13 +223,19 @@ final class Claim {
                 && (vote.echo == null || vote.echo.nanos() < grant.echo().nanos() || vote.incarnation < incarnation);
     }
 
-    /** Each tenure has its own base, which is above all floors that this process has seen. */
+    /**
+     * Returns a new fencing token base. Each acquisition has its own base, which is above the highest granted base that
+     * any voter has reported to this process.
+     */
     long freshBase(Moment now) {
         requests.clock.observe(ticket.micros());
         return requests.clock.next(now.micros());
     }
 
-    /** Must run first in every step, so that a late message cannot revive an expired lease. */
+    /**
+     * Releases the claim if it has expired. Must run first in every step, so that a late message cannot revive an
+     * expired lease.
+     */
     void expireIfDue(Moment now) {
         if (!ended && validFrom != null && now.nanosSince(validFrom) >= validity()) {
             release(null, now);
@@ -234,8 +243,8 @@ final class Claim {
     }
 
     /**
-     * A disowned claim lasts longer, because the process may still act on it and reads clocks that differ from the
-     * corrected one.
+     * Returns how long the claim is valid. A disowned claim lasts longer, because the process may still be using the
+     * lease and reads clocks that differ from the corrected clock.
      */
     private long validity() {
         return disowned ? times().exclusion(lease) + times().clockDifference() : heldDuration();
@@ -274,7 +283,7 @@ final class Claim {
 
     /**
      * Returns the newest stamp that a majority has echoed, or null if there is none. If a candidate is given, only
-     * grants with its base count.
+     * grants with its token base count.
      */
     private @Nullable Moment quorumStamp(@Nullable Vote candidate) {
         List<Moment> echoes =
@@ -304,7 +313,7 @@ final class Claim {
         if (isHeld()) {
             ask(vote -> vote.echo == null || vote.echo.nanos() < renewStamp, now);
         } else {
-            // Request grants again if they are too old or have different bases.
+            // Request grants again if they are too old or have different token bases.
             boolean hasQuorum = votes.count(this::isValidGrant) >= quorum();
             ask(hasQuorum || !needsRetry() ? vote -> true : vote -> !isValidGrant(vote), now);
         }

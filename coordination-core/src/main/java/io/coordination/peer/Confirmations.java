@@ -21,14 +21,14 @@ import java.util.TreeMap;
  */
 final class Confirmations {
 
-    /** Releases beyond this limit get an immediate response. */
+    /** The maximum number of pending releases. Further releases get an immediate response. */
     static final int MAX_PENDING = 100_000;
 
     private final int quorum;
     private final long timeout;
     private final Map<String, KnownVoter> voters = new HashMap<>();
 
-    /** Stamps increase with time, so the first entry times out first. */
+    /** The pending releases by stamp. Stamps increase with time, so the first entry times out first. */
     private final NavigableMap<Long, Pending> byStamp = new TreeMap<>();
 
     private final Map<Acquisition, Pending> byAcquisition = new HashMap<>();
@@ -66,8 +66,8 @@ final class Confirmations {
     }
 
     /**
-     * Any response shows that a voter is reachable again. A voter that has never confirmed still counts as unresponsive
-     * until it confirms or restarts.
+     * Handles a response from a voter. Any response shows that the voter is reachable again, but a voter that has never
+     * confirmed a release still counts as unresponsive until it confirms one or restarts.
      */
     void onResponse(ProcessId from, OfVoter response) {
         KnownVoter voter = voters.get(from.nodeId());
@@ -145,7 +145,10 @@ final class Confirmations {
         final Set<String> awaited = new HashSet<>();
         final Set<String> confirmed = new HashSet<>();
 
-        /** There can be several, because the lock manager retries a release that has no response yet. */
+        /**
+         * The replies to run when the wait ends. There can be several, because the lock manager retries a release that
+         * has no response yet.
+         */
         final List<Runnable> replies = new ArrayList<>(1);
 
         Pending(Acquisition acquisition, long stamp, long due) {
@@ -159,7 +162,7 @@ final class Confirmations {
 
         long incarnation = Long.MIN_VALUE;
 
-        /** Voters of releases 0.1 and 0.2 never confirm. */
+        /** Whether the voter has ever confirmed a release. Voters that run version 0.1 or 0.2 never do. */
         boolean hasConfirmed;
 
         /** Whether a release has timed out on this voter. Later releases do not wait for it. */

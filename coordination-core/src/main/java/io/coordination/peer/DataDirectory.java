@@ -18,9 +18,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The data that an instance keeps across restarts, in two small files: its last incarnation, and an upper bound on the
- * token bases that it has granted as a voter. Only one process can use the directory at a time; a second process is
- * rejected while the first is running. Thread-safe.
+ * The data that an instance keeps across restarts, in two small files: its last incarnation (a number that increases
+ * with each start), and an upper bound on the fencing token bases that it has granted as a voter. Only one process can
+ * use the directory at a time; a second process is rejected while the first is running. Thread-safe.
  */
 public final class DataDirectory implements TokenCeiling, AutoCloseable {
 
@@ -136,7 +136,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
         }
     }
 
-    /** Returns 0 if the file does not exist yet. */
+    /** Reads the number stored in a file. Returns 0 if the file does not exist yet. */
     private long read(String name) {
         Path file = directory.resolve(name);
         if (!Files.exists(file)) {

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The newest incarnation of each voter that a process knows. These values only increase, and determine which grants
- * still count.
+ * The latest known incarnation of each voter. An incarnation is a number that increases with each restart of an
+ * instance. These values only increase, and determine which grants still count.
  */
 final class Incarnations {
 

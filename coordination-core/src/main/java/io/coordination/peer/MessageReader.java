@@ -27,7 +27,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads exactly the lease messages that a {@link MessageWriter} can write, and rejects all others. */
+/**
+ * Reads lease messages. Accepts exactly the messages that a {@link MessageWriter} can write, and rejects all others.
+ * Each method reads one value of the type after which it is named.
+ */
 final class MessageReader extends WireReader {
 
     private static final int MIN_INCARNATION_BYTES = 3;

@@ -22,27 +22,33 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the lease messages of one process in version 1 of the format, as specified in {@code docs/wire.md}. */
+/**
+ * Writes the lease messages of one process in version 1 of the format, as specified in {@code docs/wire.md}. Each
+ * method writes one value of the type after which it is named.
+ */
 final class MessageWriter extends WireWriter {
 
-    /** No process. Allowed only where the process is optional. */
+    /** The tag for an absent process id. Allowed only where the process id is optional. */
     static final int NONE = 0;
 
     static final int SENDER = 1;
 
-    /** A process id that is written in full. */
+    /** The tag for a process id that is written in full. */
     static final int OTHER = 2;
 
-    /** The process id that was just written in full. Allowed only where there can be one. */
+    /** The tag that repeats the preceding process id. Allowed only where a process id precedes it. */
     static final int SAME = 3;
 
-    /** A larger base leaves no space for handovers in its tokens. */
+    /** The maximum fencing token base. A larger base would not leave enough token values for handovers. */
     static final long MAX_BASE = Long.MAX_VALUE / FencingToken.BLOCK;
 
     /** About 73 years, which does not overflow when added to a reading of a monotonic clock. */
     static final Duration MAX_DURATION = Duration.ofNanos(1L << 61);
 
-    /** Longer than the longest description of a group. A longer reason is truncated. */
+    /**
+     * The maximum length of a rejection reason, which exceeds the longest description of a group. A longer reason is
+     * truncated.
+     */
     static final int MAX_REASON_LENGTH = 4_096;
 
     private static final String ELLIPSIS = "...";
@@ -85,7 +91,7 @@ final class MessageWriter extends WireWriter {
         moment(answer.echo());
         standing(answer.standing(), answer.echo().micros());
         if (answer instanceof Grant grant) {
-            // The base usually equals the floor.
+            // The token base usually equals the voter's floor, so it is encoded relative to the floor.
             base(grant.base(), grant.standing().floor());
             flags(grant.othersWait(), false);
         } else if (answer instanceof Queued queued) {
@@ -183,7 +189,7 @@ final class MessageWriter extends WireWriter {
         process(ticket.owner(), previous);
     }
 
-    /** Sorted by node id, so that the encoding is unique. */
+    /** Writes the incarnations sorted by node id, so that the encoding is unique. */
     private void incarnations(Map<String, Long> incarnations) {
         number(incarnations.size(), PeerGroup.MAX_VOTERS);
         new TreeMap<>(incarnations).forEach((node, incarnation) -> {
@@ -197,10 +203,7 @@ final class MessageWriter extends WireWriter {
         base(standing.floor(), reference);
     }
 
-    /**
-     * A reason is human-readable and may quote arbitrary text, so it is truncated and its unpaired surrogates are
-     * replaced.
-     */
+    /** Truncates a reason and replaces its unpaired surrogates, because it may quote arbitrary text. */
     private static String sanitize(String reason) {
         String truncated = reason.length() <= MAX_REASON_LENGTH
                 ? reason

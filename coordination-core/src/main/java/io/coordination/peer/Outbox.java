@@ -13,7 +13,10 @@ interface Outbox {
         send(node, Envelope.ANY, message);
     }
 
-    /** Sends a message to the process that made the request, and not to its successor, whose stamps start over. */
+    /**
+     * Sends a message only to the process that made the request. A restarted process must not receive it, because its
+     * request timestamps start over.
+     */
     default void sendResponse(ProcessId to, PeerMessage message) {
         send(to.nodeId(), to.incarnation(), message);
     }

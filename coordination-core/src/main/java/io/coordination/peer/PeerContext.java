@@ -2,7 +2,7 @@ package io.coordination.peer;
 
 import io.coordination.ProcessId;
 
-/** The state that all state machines of one process share. They learn the newest incarnations from every response. */
+/** The state that all state machines of one process share. They update the known incarnations from every response. */
 record PeerContext(ProcessId self, PeerGroup group, PeerTimes times, Incarnations known, Outbox outbox) {
 
     static PeerContext of(ProcessId self, PeerGroup group, PeerTimes times, Outbox outbox) {

@@ -19,7 +19,10 @@ public record PeerGroup(
 
     static final int MAX_VOTERS = 15;
 
-    /** Keeps durations far below the range of nanoseconds, even after they are multiplied by a margin. */
+    /**
+     * The maximum of the configured durations. It prevents an overflow in nanoseconds, even after multiplication by a
+     * margin.
+     */
     private static final Duration MAX_DURATION = Duration.ofDays(1);
 
     public PeerGroup {

@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A store in which a majority of voters grants leases. It represents one process of the group, including its vote if it
  * is a voter. Messages are sent to a network and arrive through {@link #receive}; they may be lost, delayed, duplicated
- * or reordered. Thread-safe and non-blocking. Steps run one at a time. Replies, hints and messages are sent after the
- * step, in order.
+ * or reordered. Thread-safe and non-blocking. The steps of the state machine run one at a time. Replies, wake-up
+ * notifications and messages are sent after each step, in order.
  */
 public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable {
 
@@ -76,7 +76,8 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
 
     /**
      * Starts reading the state of the other voters. Call it once the network can accept messages. A voter grants
-     * nothing until it has read what the others know, or has waited until all its earlier grants have expired.
+     * nothing until it has read the leases known to the other voters, or has waited until all its earlier grants have
+     * expired.
      */
     public void start() {
         step(node::tick);
@@ -109,7 +110,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         }
     }
 
-    /** Based on this process's own vote, which sees every request. */
+    /** Returns whether the resource seems free according to this process's own voter, which sees every request. */
     @Override
     public boolean seemsFree(Resource resource) {
         return locked(() -> node.seemsFree(resource, time.now()));
@@ -166,7 +167,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         alarm.close();
     }
 
-    // ---- one step at a time
+    // ---- serialized steps
 
     /** Returns whether the step ran. A closed store runs no steps. */
     private boolean step(Consumer<Moment> step) {
@@ -225,8 +226,8 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     // ---- the data directory
 
     /**
-     * The ceiling is raised in small steps, because a restart must not raise the bases by more than the allowed clock
-     * difference.
+     * Creates the token ceiling. It is raised in small steps, because a restart must not raise the fencing token bases
+     * by more than the allowed clock difference.
      */
     private Ceiling ceiling(@Nullable TokenCeiling tokenCeiling) {
         if (tokenCeiling == null) {

@@ -95,8 +95,8 @@ public final class PeerLeaseStoreBuilder {
     }
 
     /**
-     * Sets the voters from before a change of the list, until all instances have the new list. During that time, this
-     * voter recovers only by waiting. Empty if the list is not changing.
+     * Sets the previous voters while a change of the voter list is being rolled out. During that time, this voter
+     * recovers only by waiting for its earlier grants to expire. Empty if the list is not changing.
      *
      * @throws IllegalArgumentException if more than one voter was added or removed
      */
@@ -108,7 +108,7 @@ public final class PeerLeaseStoreBuilder {
 
     /**
      * Sets whether voters that all restart together may vote immediately. Enable this only if no process of a voter can
-     * have survived, and no instance without a vote may request leases.
+     * have survived, and non-voting instances may not request leases.
      */
     public PeerLeaseStoreBuilder fresh(boolean fresh) {
         requireFresh(group, fresh);

@@ -45,15 +45,15 @@ public sealed interface PeerMessage {
      * The voter's state, included in every response.
      *
      * @param incarnations the newest known incarnation of each voter, including this one
-     * @param floor the highest base that the voter has granted for the resource, or for any resource that it no longer
-     *     tracks
+     * @param floor the highest fencing token base that the voter has granted for the resource, or for any resource that
+     *     it no longer tracks
      */
     record Standing(Map<String, Long> incarnations, long floor) {}
 
     /**
      * The sender requests the lease, is still waiting for it, or holds it and renews it.
      *
-     * @param base the token base for the lease
+     * @param base the fencing token base for the lease
      * @param held whether the sender already has a majority
      * @param yield whether the sender returns this voter's grant and queues again
      */
@@ -86,7 +86,8 @@ public sealed interface PeerMessage {
             implements OfVoter {}
 
     /**
-     * The base is not above the floor. The requester must retry with a higher base and the same ticket.
+     * The requested fencing token base is not above the voter's {@linkplain Standing#floor() floor}. The requester must
+     * retry with a higher base and the same ticket.
      *
      * <p>With a floor of 0, which is below every base, this message confirms a {@link Free}. Releases 0.1 and 0.2
      * ignore a {@code Stale} that echoes a {@code Free}, but would report a new kind of message as malformed.
@@ -109,7 +110,7 @@ public sealed interface PeerMessage {
      */
     record Wanted(Resource resource, Moment echo, Standing standing, Ticket head) implements OfVoter {}
 
-    /** The sender has lost its state. It is a new process, and requests the voter's state. */
+    /** A request for the voter's state, sent by a voter that has restarted and lost its own state. */
     record Read(long attempt) implements PeerMessage {}
 
     /**
@@ -117,7 +118,8 @@ public sealed interface PeerMessage {
      *
      * @param standing the voter's state, whose floor is the highest over all resources
      * @param recovering whether this voter is still recovering itself
-     * @param coldVector the incarnations of its cold start; {@code null} if it had none
+     * @param coldVector the incarnations recorded at its cold start, in which the voters started without any state;
+     *     {@code null} if it had no cold start
      * @param part the zero-based index of this part
      * @param leases the leases that have not expired
      */

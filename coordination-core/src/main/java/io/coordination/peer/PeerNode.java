@@ -19,8 +19,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process of the group: its claims, and its vote if it is a voter. A pure state machine: each event carries the
- * time, the output is messages, and {@link #nextDeadline} returns the time of the next {@link #tick}. Not thread-safe.
+ * One process of the group: its claims (requested or held leases), and its voter if it has a vote. A pure state
+ * machine: each event carries the time, the output is messages, and {@link #nextDeadline} returns the time of the next
+ * {@link #tick}. Not thread-safe.
  */
 final class PeerNode {
 
@@ -266,9 +267,9 @@ final class PeerNode {
     }
 
     /**
-     * If the wall clock has run ahead of the monotonic clock, the machine was suspended or restored to an earlier
-     * state, and this process may have lost grants, leases and messages. The clock then continues from where it would
-     * have been, so that no stamp is reused.
+     * Returns the corrected time, after checking for a suspension. If the wall clock has run ahead of the monotonic
+     * clock, the machine was suspended or restored to an earlier state, and this process may have lost grants, leases
+     * and messages. The monotonic time is then advanced by the gap, so that no stamp is reused.
      */
     private Moment correctForSuspension(Moment clocks) {
         Moment now = corrected(clocks);
