@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.springframework.integration.support.locks.DefaultLockRegistry;
 
-/** Acquires and releases one of several locks. The runner sets the number of threads. */
+/** Measures acquiring and releasing a randomly chosen lock. The benchmark runner sets the number of threads. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

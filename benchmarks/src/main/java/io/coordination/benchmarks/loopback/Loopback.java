@@ -19,7 +19,7 @@ public final class Loopback {
         return InetAddress.getLoopbackAddress().getHostAddress();
     }
 
-    /** Returns a port that was free a moment ago. */
+    /** Finds a free port. Another process may bind it before the caller does. */
     public static int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Runs all contenders in this JVM. Each round runs them one after another, so that a machine slowdown affects all of
- * them. The other contenders are idle while one is measured.
+ * Runs all compared implementations in this JVM. Each round runs them one after another, so that a machine slowdown
+ * affects all of them. The other implementations are idle while one is measured.
  */
 final class Contest implements Closeable {
 
@@ -26,7 +26,7 @@ final class Contest implements Closeable {
         this.members = members;
     }
 
-    /** Starts the contenders that do not use encryption. */
+    /** Starts the implementations that do not use encryption. */
     static Contest plain(int members) throws Exception {
         Contest contest = new Contest(members);
         Links listed = Links.listed(members);
@@ -36,7 +36,7 @@ final class Contest implements Closeable {
         return contest;
     }
 
-    /** Starts the contenders that use encryption, with unencrypted links as their baseline. */
+    /** Starts the implementations that use encryption, with unencrypted links as their baseline. */
     static Contest encrypted(int members) throws Exception {
         Contest contest = new Contest(members);
         Links listed = Links.listed(members);
@@ -67,7 +67,7 @@ final class Contest implements Closeable {
         return receipts.computeIfAbsent(contender, key -> new ReceiptTracker(members));
     }
 
-    /** Runs the contenders without recording results. */
+    /** Runs the implementations without recording results. */
     void warmUp(int bytes, int iterations, Duration iteration) throws Exception {
         for (int i = 0; i < iterations; i++) {
             for (Contender contender : groups.keySet()) {
@@ -76,7 +76,7 @@ final class Contest implements Closeable {
         }
     }
 
-    /** Returns the result of each contender in each round, for messages of the given size. */
+    /** Returns the result of each implementation in each round, for messages of the given size. */
     Map<Contender, List<Trial>> run(int bytes, int rounds, Duration iteration) throws Exception {
         Map<Contender, List<Trial>> trials = new EnumMap<>(Contender.class);
         for (int round = 0; round < rounds; round++) {

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** An in-memory registry of instances. The store plays no part in messaging over direct links. Thread-safe. */
+/**
+ * An in-memory registry of instances. It can replace a real store here, because messages over direct links do not pass
+ * through the store. Thread-safe.
+ */
 final class MemoryRegistry implements Registry {
 
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();

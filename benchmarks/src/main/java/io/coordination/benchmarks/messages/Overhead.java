@@ -21,7 +21,10 @@ record Overhead(double perMessage, double perReport) {
 
     private static final int MESSAGES = 200;
 
-    /** Two members publish alternately. The other members publish once, and then only receive. */
+    /**
+     * Measures the overhead while two members publish alternately. The other members publish once, and then only
+     * receive.
+     */
     static Overhead of(int members) throws InterruptedException {
         Sum messages = new Sum();
         Sum reports = new Sum();
@@ -37,8 +40,8 @@ record Overhead(double perMessage, double perReport) {
         }
         try {
             CausalGroup.start(synchronizers);
-            // Skip the first message of the two publishers, which follows the messages of all other members and lists
-            // them
+            // Exclude the first message of each publisher, because it lists the earlier messages of all other members
+            // as dependencies
             int warmUpMessages = members + 2;
             for (int i = 0; i < warmUpMessages + MESSAGES; i++) {
                 if (i == warmUpMessages) {

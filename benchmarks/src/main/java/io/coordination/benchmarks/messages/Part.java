@@ -1,6 +1,9 @@
 package io.coordination.benchmarks.messages;
 
-/** The parts of the suite, in the order in which they run. */
+/**
+ * The parts of the suite, in the order in which they run: three members, eight members, in-memory groups, and encrypted
+ * links.
+ */
 enum Part {
     THREE,
     EIGHT,

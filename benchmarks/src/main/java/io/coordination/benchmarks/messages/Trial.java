@@ -4,7 +4,7 @@ import io.coordination.benchmarks.report.Latencies;
 import java.util.List;
 
 /**
- * The result of one contender in one setting and round.
+ * The result of one implementation in one setting and round.
  *
  * @param perSecond the messages received per second by all members together
  * @param median the median time until a message is handled, in microseconds

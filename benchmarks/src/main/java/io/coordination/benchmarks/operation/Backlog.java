@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Fills a queue while its only turn is held, then drains it, and reports the cost of one more operation at each queue
- * length. Runs as a separate program, because a million operations need their own heap.
+ * Fills a queue while its only execution slot is occupied, then drains it, and reports the cost of an additional
+ * operation at each queue length. Runs as a separate program, because a million operations need their own heap.
  */
 final class Backlog {
 
@@ -68,7 +68,7 @@ final class Backlog {
         return costs;
     }
 
-    /** Submits on the calling thread, and then releases the body that holds the turn. */
+    /** Submits the tasks on the calling thread, and then releases the task that occupies the execution slot. */
     private Map<Integer, Cost> measure(PrioritizedQueue queue) throws InterruptedException {
         Gate gate = Gate.closed(queue);
         Map<Integer, Double> enqueueNanos = new TreeMap<>();
@@ -90,12 +90,15 @@ final class Backlog {
     private void submit(PrioritizedQueue queue, int from, int to) {
         for (int number = from; number < to; number++) {
             if (queue.submit(PRIORITIES[number % PRIORITIES.length], this::take).isDone()) {
-                throw new IllegalStateException("Operations must not run while the turn is held.");
+                throw new IllegalStateException("Operations must not run while the execution slot is occupied.");
             }
         }
     }
 
-    /** Runs sequentially, so no lock is needed. The very first call only starts the clock. */
+    /**
+     * Records the progress of draining the queue. Calls are sequential, so no lock is needed. The first call only
+     * records the start time.
+     */
     private boolean take() {
         if (remaining % SAMPLE_SIZE == 0) {
             dequeuedAt[remaining / SAMPLE_SIZE] = System.nanoTime();

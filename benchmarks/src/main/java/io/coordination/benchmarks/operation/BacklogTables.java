@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 
-/** Compares the cost of one more queued task as the queue grows, for the baseline pool and for operations. */
+/** Compares the cost of queuing an additional task as the queue grows, for the baseline pool and for operations. */
 final class BacklogTables {
 
     /**
@@ -42,7 +42,7 @@ final class BacklogTables {
         page.paragraph("Each runs in its own JVM with 3 GiB of heap, with meters."
                 + " The only turn is held while the queue grows, and then the queue drains."
                 + " Values are the median of five samples of 1,000 at each length.");
-        // The logarithm of a million is twice that of a thousand.
+        // With logarithmic growth, the cost at a million is twice the cost at a thousand
         goals.atMost(
                 "enqueue cost at length 1,000,000 relative to length 1,000 (logarithmic growth)",
                 2,

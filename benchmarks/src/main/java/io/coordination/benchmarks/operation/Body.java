@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** The work that is done in a turn. */
+/** The tasks that the benchmarks run as the body of an operation. */
 public enum Body implements Supplier<Integer> {
     NOTHING {
         @Override

@@ -76,7 +76,10 @@ enum DependencyShape {
         return label;
     }
 
-    /** Uses a new executor, because an executor remembers the ids of finished operations. */
+    /**
+     * Measures the cost of this shape. Uses a new executor, because an executor remembers the ids of finished
+     * operations.
+     */
     Cost measure(boolean asBatch) throws InterruptedException {
         try (Operations queue = Operations.withMeters(2 * COUNT)) {
             CountDownLatch done = new CountDownLatch(COUNT + 1);

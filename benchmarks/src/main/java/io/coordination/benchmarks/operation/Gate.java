@@ -4,7 +4,10 @@ import io.coordination.operation.Priority;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 
-/** Holds the only turn of a queue until it is opened, so that everything submitted in the meantime stays queued. */
+/**
+ * Occupies the only execution slot of a queue until it is opened, so that all tasks submitted in the meantime stay
+ * queued.
+ */
 final class Gate {
 
     private final CountDownLatch entered = new CountDownLatch(1);
@@ -12,13 +15,13 @@ final class Gate {
 
     private Gate() {}
 
-    /** Creates a closed gate, and returns once it holds the turn. */
+    /** Blocks the queue with a closed gate, and returns once the gate occupies the execution slot. */
     static Gate closed(PrioritizedQueue queue) throws InterruptedException {
         Gate gate = new Gate();
         Future<?> holder = queue.submit(Priority.CRITICAL, gate::pass);
         gate.entered.await();
         if (holder.isDone()) {
-            throw new IllegalStateException("The body that should hold the turn has already ended.");
+            throw new IllegalStateException("The task that should occupy the execution slot has already ended.");
         }
         return gate;
     }
@@ -33,7 +36,7 @@ final class Gate {
             opened.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("The body that holds the turn was interrupted.", e);
+            throw new IllegalStateException("The task that occupies the execution slot was interrupted.", e);
         }
         return true;
     }

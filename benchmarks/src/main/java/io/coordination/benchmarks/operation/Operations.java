@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /**
- * An operation executor that runs one operation at a time. Creates a new operation for each body, as applications do.
+ * An operation executor that runs one operation at a time. Creates a new operation for each task, as applications do.
  */
 final class Operations implements PrioritizedQueue {
 
@@ -51,7 +51,7 @@ final class Operations implements PrioritizedQueue {
         return executor;
     }
 
-    /** Runs the body on the calling thread. */
+    /** Runs the task on the calling thread. */
     Object execute(Supplier<?> body) throws InterruptedException {
         return executor.execute(operation(body));
     }

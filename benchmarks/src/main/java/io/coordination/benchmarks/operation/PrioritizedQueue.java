@@ -4,7 +4,7 @@ import io.coordination.operation.Priority;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
-/** A queue that orders bodies by priority, and by submission order within a priority. */
+/** A queue that orders tasks by priority, and by submission order within a priority. */
 interface PrioritizedQueue extends WorkerQueue {
 
     Future<?> submit(Priority priority, Supplier<?> body);

@@ -6,12 +6,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 
-/** Measures the heap used by one queued body when the submitter keeps no reference to it. */
+/** Measures the heap used by one queued task when the submitter keeps no reference to it. */
 final class QueueFootprint {
 
     private static final int QUEUED = 100_000;
 
-    /** Enough to trigger a queue's one-time allocations, but too few to grow its arrays. */
+    /** Enough tasks to trigger a queue's one-time allocations, but too few to grow its arrays. */
     private static final int WARM_UP = 100;
 
     private static final Priority[] PRIORITIES = Priority.values();
@@ -27,7 +27,7 @@ final class QueueFootprint {
                 queue, (number, done) -> queue.submit(PRIORITIES[number % PRIORITIES.length], () -> count(done)));
     }
 
-    /** Measures the bytes per queued body, and closes the queue. */
+    /** Measures the bytes per queued task, and closes the queue. */
     private static double measure(PrioritizedQueue queue, BiFunction<Integer, CountDownLatch, Future<?>> submit)
             throws InterruptedException {
         try (queue) {
@@ -43,7 +43,7 @@ final class QueueFootprint {
         long before = Heap.used();
         for (int i = 0; i < count; i++) {
             if (submit.apply(i, done).isDone()) {
-                throw new IllegalStateException("Operations must not run while the turn is held.");
+                throw new IllegalStateException("Operations must not run while the execution slot is occupied.");
             }
         }
         long heapGrowth = Heap.growthSince(before, queue);

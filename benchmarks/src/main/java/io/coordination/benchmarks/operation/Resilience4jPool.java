@@ -22,7 +22,7 @@ final class Resilience4jPool implements WorkerQueue {
                         .maxThreadPoolSize(1)
                         .queueCapacity(capacity)
                         .build());
-        // Otherwise, the timeouts of all bodies that finished in the last 30 s would fill the heap
+        // Otherwise, the timeouts of all tasks that finished in the last 30 s would fill the heap
         timer.setRemoveOnCancelPolicy(true);
     }
 

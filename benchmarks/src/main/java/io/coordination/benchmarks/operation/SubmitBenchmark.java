@@ -12,15 +12,14 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Submits bodies that run one at a time on another thread, and awaits them all. */
+/** Measures submitting tasks that run one at a time on another thread, and awaiting their results. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class SubmitBenchmark {
 
     /**
-     * The number of bodies submitted but not yet awaited, across all threads. This is below the capacity of every
-     * queue.
+     * The number of tasks submitted but not yet awaited, across all threads. This is below the capacity of every queue.
      */
     static final int IN_FLIGHT = 64;
 
@@ -36,8 +35,8 @@ public class SubmitBenchmark {
     private final WorkerQueue failsafe = new FailsafePool();
 
     /**
-     * One thread runs this while other threads may still be awaiting their bodies. Bodies run in order, so theirs
-     * finish before the final one submitted here.
+     * Drains and closes the queues. One thread runs this while other threads may still be awaiting their tasks. Tasks
+     * run in order, so those tasks finish before the final task submitted here.
      */
     @TearDown
     public void close() throws InterruptedException, ExecutionException {

@@ -11,7 +11,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.infra.BenchmarkParams;
 
-/** The bodies that one thread has submitted but not yet awaited. */
+/** The tasks that one thread has submitted but not yet awaited. */
 @State(Scope.Thread)
 public class Window {
 
@@ -25,8 +25,8 @@ public class Window {
     }
 
     /**
-     * Submits one more body and awaits the oldest. The first call of an iteration fills the window. As a result, an
-     * iteration runs as many bodies as it counts.
+     * Submits a new task and awaits the oldest pending task. The first call of an iteration fills the window. As a
+     * result, an iteration runs as many tasks as it counts.
      */
     void advance(WorkerQueue queue, Body body) throws InterruptedException, ExecutionException {
         while (pending.size() < size) {
@@ -35,7 +35,7 @@ public class Window {
         pending.remove().get();
     }
 
-    /** Awaits the pending bodies, which would otherwise spill over into the next iteration and be counted there. */
+    /** Awaits the pending tasks, which would otherwise spill over into the next iteration and be counted there. */
     @TearDown(Level.Iteration)
     public void awaitAll() throws InterruptedException, ExecutionException {
         while (!pending.isEmpty()) {
