@@ -89,8 +89,8 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
     }
 
     /**
-     * A voter excludes others slightly longer than the holder relies on the lease, because clocks may run at different
-     * rates.
+     * Returns 100 ms, because a voter excludes other processes slightly longer than the holder relies on the lease, to
+     * allow for clocks that run at different rates.
      */
     @Override
     public Duration slack() {

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 
 /**
- * A lease store that decides between the application and the other instance. The other instance has priority, can
- * revoke the application's leases, and can make the store unavailable to the application.
+ * A lease store that the application and the other instance compete for. The other instance has priority, can revoke
+ * the application's leases, and can make the store unavailable to the application.
  */
 final class CompetingLeaseStore implements LeaseStore, WakeUps {
 
@@ -54,7 +54,10 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     private final Set<LeaseRelease> waiting = new HashSet<>();
     private final Map<Resource, HeldLock> otherInstanceLocks = new HashMap<>();
 
-    /** The locks of which the other instance holds only some permits. It holds all permits of its remaining locks. */
+    /**
+     * The locks of which the other instance holds only some permits. For every other lock that it holds, it holds all
+     * permits.
+     */
     private final Set<Resource> partiallyHeld = new HashSet<>();
 
     private long tickets;
@@ -119,7 +122,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
         }
     }
 
-    /** Also works during an outage, so that the lock is free afterwards. */
+    /** Releases a lease, even during a simulated outage, so that the lock is free afterwards. */
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
         store.release(resource, ticket, reply);
@@ -188,7 +191,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
         }
     }
 
-    /** Takes the lock away once the application holds it. */
+    /** Waits until the application holds the lock, then revokes its lease and acquires the lock. */
     HeldLock takeAway(Resource resource) {
         return take(resource, true, () -> {
             if (!monitor.await(() -> applicationLeases.keySet().stream().anyMatch(Permits.matcher(resource))
@@ -203,7 +206,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
         });
     }
 
-    /** Takes the lock from any holder. The application may wait for it. */
+    /** Acquires the lock, revoking the lease of any holder. The application may wait for the lock. */
     HeldLock seize(Resource resource) {
         return take(resource, false, () -> {});
     }

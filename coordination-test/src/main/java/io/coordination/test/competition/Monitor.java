@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Lets one thread at a time read and change shared state, and wait briefly for other threads to change it. */
 final class Monitor {
 
-    /** A longer wait means that something is wrong. */
+    /** The default timeout for waits. It is generous, so reaching it indicates a failure. */
     static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     private final Duration timeout;
