@@ -8,7 +8,7 @@ import io.coordination.benchmarks.report.Suite;
 import java.util.List;
 import java.util.Map;
 
-/** Defines the suites and the subjects that each one compares. */
+/** Defines the benchmark suites and the implementations (subjects) that each suite compares. */
 final class Suites {
 
     private static final List<Subject> LOCKS = List.of(

@@ -1,4 +1,4 @@
-/** Benchmarks that compare the starter with other libraries and with the best that the machine can achieve. */
+/** Benchmarks that compare the starter with other libraries and with plain baseline implementations. */
 @NullMarked
 package io.coordination.benchmarks;
 

@@ -63,7 +63,10 @@ final class Browsers implements AutoCloseable {
             return null;
         }
 
-        /** Must be delayed, because a WebSocket rejects a message until the previous one is reported as sent. */
+        /**
+         * Subscribes to the destination. The call must be delayed, because a WebSocket rejects a message until the
+         * previous one is reported as sent.
+         */
         private void subscribe(WebSocket socket) {
             socket.sendText("SUBSCRIBE\nid:0\ndestination:/topic/" + destination + "\n\n\0", true)
                     .join();

@@ -39,7 +39,9 @@ class Application {
         environment.getPropertySources().addFirst(new MapPropertySource("jobs", properties));
     }
 
-    /** The starter hooks into scheduling only if the application has a job at startup. */
+    /**
+     * A job that is almost never due. The starter hooks into scheduling only if the application has a job at startup.
+     */
     @Bean
     Job yearlyJob() {
         return new Job("yearly", new RunCounter());
@@ -49,7 +51,7 @@ class Application {
         scheduler().setPoolSize(threads);
     }
 
-    /** Lets Spring initialize each job bean as it would at startup. */
+    /** Adds jobs that use the starter's lock. Spring initializes each job bean as it would at startup. */
     void addStarterJobs(List<String> names, String cron, RunCounter runs) {
         AutowireCapableBeanFactory beans = context.getAutowireCapableBeanFactory();
         properties.put(Job.CRON_PROPERTY, cron);
@@ -62,7 +64,8 @@ class Application {
     }
 
     /**
-     * Uses the executor behind ShedLock's annotation, because the annotation cannot take the lock name from its bean.
+     * Adds jobs that use ShedLock. They call the executor behind ShedLock's annotation, because the annotation cannot
+     * take the lock name from its bean.
      */
     void addShedLockJobs(List<String> names, String cron, Duration lockAtLeastFor, RunCounter runs) {
         LockingTaskExecutor executor = new DefaultLockingTaskExecutor(shedLockProvider());

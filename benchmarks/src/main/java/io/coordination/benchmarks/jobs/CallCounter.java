@@ -73,7 +73,7 @@ final class CallCounter implements Tap {
         jobRowStatements.add(sql.contains(JobTable.DEFAULT_NAME) ? 1 : 0);
     }
 
-    /** A command is an array of length-prefixed strings. */
+    /** Parses Redis commands, each of which is an array of length-prefixed strings. */
     private void readRedis(InputStream in) throws IOException {
         for (int arguments = readLength(in); arguments >= 0; arguments = readLength(in)) {
             boolean touchesJobRows = false;

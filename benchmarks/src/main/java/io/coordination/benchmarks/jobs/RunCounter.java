@@ -3,7 +3,7 @@ package io.coordination.benchmarks.jobs;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The job runs on all instances since the last tick. Thread-safe. */
+/** Counts the job runs on all instances since the last tick (scheduled execution time). Thread-safe. */
 final class RunCounter {
 
     /**

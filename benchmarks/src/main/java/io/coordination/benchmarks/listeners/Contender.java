@@ -1,6 +1,9 @@
 package io.coordination.benchmarks.listeners;
 
-/** A bean that delivers orders from the publisher's transaction to {@link Shipping}. */
+/**
+ * One of the compared implementations: a bean that delivers orders from the publisher's transaction to
+ * {@link Shipping}.
+ */
 interface Contender {
 
     /** Placeholder for the number of handler threads. */
@@ -9,6 +12,6 @@ interface Contender {
     /** Publishes an order. Must be called within a transaction. */
     void publish(Order order);
 
-    /** Whether the contender's tables still contain message rows. */
+    /** Whether the implementation's tables still contain message rows. */
     boolean hasRows();
 }

@@ -26,7 +26,7 @@ final class LargeBacklog {
 
     private static final int SMALL = 1_000;
 
-    /** Handling a million orders would take half an hour. */
+    /** Limits the measurement, because handling a million orders would take half an hour. */
     private static final int MAXIMUM_HANDLED = 12 * SMALL;
 
     private static final double BYTES_PER_MB = 1 << 20;

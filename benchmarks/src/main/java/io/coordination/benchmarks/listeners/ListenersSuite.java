@@ -207,7 +207,7 @@ public final class ListenersSuite {
         long length = iteration.toNanos() * rounds * IDLE_ITERATIONS;
         long start = System.nanoTime();
         do {
-            // A fixed order could synchronize with a contender's polling interval
+            // A fixed order could synchronize with the polling interval of an implementation
             Collections.shuffle(labels);
             for (String label : labels) {
                 Objects.requireNonNull(latencies.get(label))

@@ -6,7 +6,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Uses db-scheduler with one task per order. */
+/** Delivers orders through db-scheduler, with one task per order. */
 final class ScheduledTasks implements Contender, DisposableBean {
 
     private final DbScheduler<Order> scheduler;

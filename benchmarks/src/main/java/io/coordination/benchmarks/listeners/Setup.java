@@ -20,7 +20,7 @@ record Setup(Servers servers, int threads) {
         return 2 * threads;
     }
 
-    /** Returns a pool size large enough that no contender waits for a connection. */
+    /** Returns a pool size large enough that no implementation waits for a connection. */
     int poolSize() {
         return 4 * threads;
     }

@@ -5,13 +5,16 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The bean that every contender calls for each order, in a transaction. It records when calls begin and commit. */
+/**
+ * The bean that every compared implementation calls for each order, in a transaction. It records when calls begin and
+ * commit.
+ */
 final class Shipping {
 
-    /** Aborts a run that has stopped shipping orders. */
+    /** The time after which a run that has stopped shipping orders is aborted. */
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    /** All times are {@link System#nanoTime} values. */
+    /** A snapshot of the progress. All times are {@link System#nanoTime} values. */
     record Progress(long shipped, long firstCall, long latestCall, long latestCommit) {}
 
     private final JdbcTemplate jdbc;

@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The application of one contender, with methods that generate order load. Not thread-safe. */
+/** The application for one of the compared implementations, with methods that generate order load. Not thread-safe. */
 final class Shop {
 
     /** Gives each order its own key. */
@@ -45,7 +45,7 @@ final class Shop {
     }
 
     /**
-     * Publishes all orders in a few transactions that commit together, so that no contender gets a head start.
+     * Publishes all orders in a few transactions that commit together, so that no implementation gets a head start.
      *
      * @param keyOfOrder maps an order id to its key
      * @return orders per second, measured from those commits to the handler's last commit
@@ -93,7 +93,7 @@ final class Shop {
     }
 
     /**
-     * Waits for the contender to finish its cleanup, which would otherwise slow down the next contender, and then
+     * Waits for this implementation to finish its cleanup, which would otherwise slow down the next one, and then
      * verifies the shipments.
      */
     void verify() throws InterruptedException {
@@ -108,7 +108,7 @@ final class Shop {
         return orders * 1e9 / nanos;
     }
 
-    /** {@return the time at which the commit began} */
+    /** Inserts and publishes one order in a transaction, and returns the time at which the commit began. */
     private long sell() {
         return Objects.requireNonNull(transaction.execute(status -> {
             long id = lastId.incrementAndGet();

@@ -15,14 +15,14 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The instances of a run: their processes, their clocks, and the state that survives their crashes. */
+/** The instances of a simulation run: their processes, their clocks, and the state that survives their crashes. */
 final class SimulatedNodes {
 
     static final long GRANT_NANOS = 2_000_000_000L;
 
     /**
-     * The maximum difference between wall clocks. The rest of the configured second is left for hybrid clocks that run
-     * ahead.
+     * The maximum difference between wall clocks. The configured limit is one second, and the remainder is reserved for
+     * hybrid clocks that run ahead.
      */
     private static final int MAX_WALL_OFFSET_MICROS = 900_000;
 
@@ -86,7 +86,7 @@ final class SimulatedNodes {
     /**
      * Starts a process.
      *
-     * @param rollsOut whether it gets the current list of voters
+     * @param rollsOut whether the process is configured with the current list of voters
      */
     void start(String node, boolean rollsOut) {
         long incarnation = incarnations.merge(node, 1L, Long::sum);
@@ -172,8 +172,8 @@ final class SimulatedNodes {
     // ---- the list of voters
 
     /**
-     * Restarts a process that does not have the current list. Once all processes have it and are ready, the list may
-     * change.
+     * Restarts one process that does not have the current list of voters. Once all processes have that list and are
+     * ready, it may change again.
      */
     void rollOut() {
         for (SimulatedProcess process : List.copyOf(running.values())) {
@@ -193,7 +193,10 @@ final class SimulatedNodes {
         }
     }
 
-    /** Leaves each instance with exactly one process, which is not paused and has the current list. */
+    /**
+     * Ends all faults, so that each instance has exactly one process, which is not paused and has the current list of
+     * voters.
+     */
     void heal() {
         older.values().forEach(this::kill);
         older.clear();

@@ -10,7 +10,7 @@ import io.coordination.peer.PeerLeaseStoreBuilder;
 import io.coordination.time.HybridClock;
 import java.util.function.Consumer;
 
-/** One process: its machine, its peer lease store, and the lock manager on top of that store. */
+/** A simulated process: its machine, its peer lease store, and the lock manager on top of that store. */
 final class SimulatedProcess {
 
     final ProcessId id;

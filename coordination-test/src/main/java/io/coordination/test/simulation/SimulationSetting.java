@@ -5,16 +5,16 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a run, derived from its seed.
+ * The settings of a simulation run, derived from its seed.
  *
  * @param voters the initial number of voters
  * @param workers the number of instances that never vote
- * @param faultsPerGrant the number of faults per lease length
+ * @param faultsPerGrant the number of faults per lease duration
  * @param loss the fraction of messages that is lost
  * @param delayMillis the typical delay of a message
- * @param dataDirectories whether voters store a ceiling for their tokens
+ * @param dataDirectories whether voters store an upper bound for their fencing tokens on disk
  * @param rollouts whether the list of voters changes
- * @param fresh whether voters that all restart may vote immediately
+ * @param fresh whether voters may vote immediately after all of them have restarted
  * @param injected a fault that the guarantees exclude but that is injected anyway; null in most runs
  */
 record SimulationSetting(

@@ -1,6 +1,6 @@
 /**
- * Simulates whole processes on one thread in virtual time, on a network that loses, duplicates, delays and cuts
- * traffic. The seed determines the entire run.
+ * Simulates whole processes on one thread in virtual time, on a network that drops, duplicates and delays messages and
+ * can be partitioned. The seed determines the entire run.
  */
 @NullMarked
 package io.coordination.test.simulation;
