@@ -33,7 +33,7 @@ class FileCyclesTests {
             "TransitionFailedException TransitionResult",
             // A sealed type and its implementations
             "Dialect GenericDialect H2Dialect MySqlDialect PostgresDialect",
-            // The state of one operation, claim or handle
+            // The state of one operation, lock claim or lease handle
             "Caller OperationRun RollbackStack Step Turn Wait",
             "CallView OperationCall UntrackedWaitDetector",
             "Claim PendingReplies",

@@ -173,7 +173,7 @@ class AbortedTransactionTests {
                     sell(strict);
                 });
             } catch (DataAccessException endOfTransaction) {
-                // As on PostgreSQL and MariaDB
+                // Expected on PostgreSQL and MariaDB, which abort the whole transaction
             }
         }
         assertThat(sales()).isIn(0, 2);
@@ -199,7 +199,7 @@ class AbortedTransactionTests {
         assertThat(charged).hasValue(1);
     }
 
-    /** Verifies that other callers can see that the actions have started, as they would after a crash. */
+    /** Charges, and verifies that other callers can see that the actions have started, as they would after a crash. */
     private void charge() {
         charged.incrementAndGet();
         assertThat(CompletableFuture.supplyAsync(() -> fire(states.of(order, runId), "reserve"))

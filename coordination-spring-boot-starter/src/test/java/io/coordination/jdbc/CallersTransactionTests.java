@@ -40,7 +40,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionException;
 
-/** Tests the starter's database writes from every transactional context in which an application may call it. */
+/**
+ * Tests the starter's database writes in every transactional context from which an application may call the starter.
+ */
 @ParameterizedClass(name = "{0}, auto-commit {1}")
 @StoreSource({
     "H2, true",

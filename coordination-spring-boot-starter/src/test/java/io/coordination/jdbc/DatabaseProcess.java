@@ -14,11 +14,14 @@ import org.awaitility.Awaitility;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Runs an installed database in a temporary folder. When the JVM exits, the server is killed and the folder is deleted.
+ * Runs a locally installed database server in a temporary folder. When the JVM exits, the server is killed and the
+ * folder is deleted.
  */
 final class DatabaseProcess {
 
-    /** Databases refuse to run as root. */
+    /**
+     * The command prefix that runs a program as the user {@code nobody}, because database servers do not start as root.
+     */
     private static final List<String> AS_NOBODY =
             List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups");
 

@@ -48,8 +48,8 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /**
- * Each pool has a single connection, and logs in as a PostgreSQL user whose table is in a schema that only the pool's
- * settings specify.
+ * Tests dedicated connections with various connection pools. Each pool has a single connection, and logs in as a
+ * PostgreSQL user whose table is in a schema that only the pool's settings specify.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Timeout(120)
