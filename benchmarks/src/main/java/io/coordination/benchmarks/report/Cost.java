@@ -8,7 +8,10 @@ public record Cost(double micros, double bytes) {
         void run() throws Exception;
     }
 
-    /** Measures the cost. The time covers both parts, and the memory is the heap growth between them. */
+    /**
+     * Measures the cost. The time covers both {@code fill} and {@code drain}, and the memory is the heap growth after
+     * {@code fill}.
+     */
     public static Cost of(int items, Work fill, Work drain) throws Exception {
         long before = Heap.used();
         long nanos = time(fill);

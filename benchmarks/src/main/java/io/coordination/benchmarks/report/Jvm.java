@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Starts another JVM of the same kind, for measurements that need their own JVM. */
+/** Starts another JVM from the same Java installation, for measurements that need their own JVM. */
 public final class Jvm {
 
     private Jvm() {}

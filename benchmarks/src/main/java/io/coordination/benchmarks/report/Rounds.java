@@ -24,7 +24,8 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 final class Rounds {
 
     /**
-     * Multithreaded code takes longer to get compiled: after five iterations, two threads were still ten times slower.
+     * Multithreaded code takes longer to be JIT-compiled: after five iterations, a benchmark with two threads was still
+     * ten times slower.
      */
     private static final int WARM_UP_ITERATIONS = 10;
 

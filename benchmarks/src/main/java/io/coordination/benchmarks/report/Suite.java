@@ -3,7 +3,7 @@ package io.coordination.benchmarks.report;
 import java.util.List;
 
 /**
- * The subjects and settings that answer one question.
+ * A set of subjects and the settings under which they are compared.
  *
  * @param name the name used by {@code scripts/benchmark}
  * @param question the heading of the result page

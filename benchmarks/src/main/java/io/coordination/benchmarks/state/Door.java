@@ -7,7 +7,7 @@ import io.coordination.state.StateManagers;
 import org.springframework.statemachine.StateMachine;
 import org.springframework.statemachine.config.StateMachineBuilder;
 
-/** A door that opens and closes, implemented with each of the compared libraries. */
+/** Creates the same example state machine, a door that opens and closes, with each of the compared libraries. */
 final class Door {
 
     enum State {

@@ -16,7 +16,7 @@ import org.openjdk.jmh.annotations.State;
 import org.springframework.messaging.support.MessageBuilder;
 import reactor.core.publisher.Mono;
 
-/** Opens a door and closes it again, which takes two transitions. */
+/** Measures two transitions of an example state machine: opening a door and closing it again. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -8,8 +8,8 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Acquires and releases a lock with one call each, without a library. These calls cannot wait, so threads must not
- * share keys.
+ * Baseline lockers that acquire and release a lock with one plain SQL statement or Redis command each, without a
+ * library. They cannot wait, so threads must not share keys.
  */
 final class BareCalls {
 
@@ -58,7 +58,7 @@ final class BareCalls {
 
     private static void check(boolean changed, String key) {
         if (!changed) {
-            throw new IllegalStateException("A bare call did not change " + key + ". Threads must not share keys.");
+            throw new IllegalStateException("A baseline call did not change " + key + ". Threads must not share keys.");
         }
     }
 }

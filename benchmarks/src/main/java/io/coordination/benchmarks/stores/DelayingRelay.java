@@ -120,7 +120,10 @@ final class DelayingRelay implements Closeable {
         return chunk.dueNanos() - System.nanoTime();
     }
 
-    /** Closes the socket when the transfer ends, which also ends the other threads of its connection. */
+    /**
+     * Runs the transfer on a new thread. Closes the socket when the transfer ends, which also ends the other threads of
+     * its connection.
+     */
     private static void start(Transfer transfer, Closeable socket) {
         Thread thread = new Thread(
                 () -> {

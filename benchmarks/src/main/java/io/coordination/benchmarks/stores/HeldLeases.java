@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
-/** Counts the leases that one instance loses while it holds the maximum number of them. */
+/** Counts the leases that one instance loses while it holds a very large number of them. */
 final class HeldLeases implements Measurement {
 
     private static final int CHUNK = 1_000;

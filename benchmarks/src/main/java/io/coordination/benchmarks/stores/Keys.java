@@ -25,7 +25,7 @@ enum Keys {
                 .toList();
     }
 
-    /** Spreads the threads evenly over the lockers. */
+    /** Creates a load whose threads are spread evenly over the lockers. */
     Load load(int threads, List<Locker> lockers) {
         return new Load(threads, thread -> {
             Locker locker = lockers.get(thread % lockers.size());

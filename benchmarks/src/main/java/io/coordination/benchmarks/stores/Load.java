@@ -24,7 +24,10 @@ public final class Load {
         this.calls = IntStream.range(0, threads).mapToObj(callFactory).toList();
     }
 
-    /** Each thread makes at least one call. The trial lasts until the last call has returned. */
+    /**
+     * Runs the load for the given duration. Each thread makes at least one call, and the trial lasts until the last
+     * call has returned.
+     */
     public Trial run(Duration length) throws InterruptedException {
         Run run = new Run(calls.size(), length);
         List<Latencies> latencies = new ArrayList<>();

@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.transaction.PlatformTransactionManager;
 
-/** The locks of other libraries. All but Redisson use the connections of the application. */
+/** Creates lockers for other libraries. All but Redisson use the application's connections. */
 public final class OtherLibraries {
 
     /**

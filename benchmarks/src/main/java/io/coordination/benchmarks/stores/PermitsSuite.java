@@ -53,7 +53,7 @@ public final class PermitsSuite {
 
     private final Schedule schedule;
 
-    /** For each subject, the calls of its two instances. */
+    /** For each subject, the call factories of its two instances. */
     private final Map<String, List<Function<Setting, Load.Call>>> subjects = new LinkedHashMap<>();
 
     public PermitsSuite(int rounds, Duration iteration) {

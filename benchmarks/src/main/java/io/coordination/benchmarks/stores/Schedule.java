@@ -11,7 +11,10 @@ public record Schedule(int rounds, Duration iteration) {
         Trial unused = load.run(iteration.multipliedBy(iterations));
     }
 
-    /** The loads are interleaved in each round, so that a change in the speed of the machine affects all of them. */
+    /**
+     * Measures the loads. They are interleaved in each round, so that a change in the speed of the machine affects all
+     * of them.
+     */
     <K> Map<K, Trials> measure(String title, Map<K, Load> loads, int iterations) throws InterruptedException {
         Map<K, Trials> results = new LinkedHashMap<>();
         for (int round = 1; round <= rounds; round++) {

@@ -39,7 +39,7 @@ public final class Servers implements Closeable {
         return store.properties(delay.isZero() ? port : relay(new DelayingRelay(port, delay, null)), database);
     }
 
-    /** Returns the properties for a connection through a tap that reads all requests. */
+    /** Returns the properties for a connection through a relay whose {@link Tap} reads all requests. */
     public List<String> properties(Store store, Duration delay, String database, Tap tap) throws IOException {
         return store.properties(relay(new DelayingRelay(port(store, database), delay, tap)), database);
     }

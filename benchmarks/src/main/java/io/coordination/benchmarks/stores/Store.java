@@ -26,7 +26,11 @@ public enum Store {
         return label;
     }
 
-    /** @param database ignored by Redis */
+    /**
+     * Returns the properties that connect an application to this store.
+     *
+     * @param database the name of the database; ignored by Redis
+     */
     List<String> properties(int port, String database) {
         String address = Loopback.host() + ":" + port;
         return switch (this) {

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import org.redisson.Redisson;
 
-/** Compares the rate and latency of locks with those of bare calls and other libraries. */
+/**
+ * Compares the rate and latency of locks with those of plain SQL statements or Redis commands, and of other libraries.
+ */
 final class Throughput implements Measurement {
 
     static final int MANY_THREADS = 200;

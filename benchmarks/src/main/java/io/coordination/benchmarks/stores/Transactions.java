@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The cost of {@code @WithLock} on a short transaction. */
+/** Measures the cost of {@code @WithLock} on a short transaction. */
 final class Transactions implements Measurement {
 
     private static final int THREADS = 100;
