@@ -50,8 +50,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Instances of one application with the durable topic "sales", on a real database and without links. The instances are
- * closed after each test.
+ * Starts instances of one application with the durable topic "sales", on a real database and without links. The
+ * instances are closed after each test.
  */
 final class DurableInstances implements AfterEachCallback, AutoCloseable {
 

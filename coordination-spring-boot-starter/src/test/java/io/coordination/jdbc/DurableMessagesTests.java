@@ -66,7 +66,10 @@ class DurableMessagesTests {
 
     private static final String TOPIC = "sales";
 
-    /** "either" means that the outcome depends on whether the database rejects statements at that point. */
+    /**
+     * The expected outcome of each transaction scenario. "either" means that the outcome depends on whether the
+     * database rejects statements at that point.
+     */
     private static final String EXPECTED = """
             no transaction                      sent
             in transaction                      sent
@@ -142,7 +145,7 @@ class DurableMessagesTests {
             assertThat(refused).hasMessageContaining("cannot be written into the outbox");
             return "refused";
         } catch (DataAccessException aborted) {
-            // As on PostgreSQL after a failed statement
+            // For example, PostgreSQL aborts the transaction after a failed statement
             assertThat(scenario).isEqualTo(TransactionScenario.AFTER_FAILED_STATEMENT);
             return "refused";
         }
@@ -304,7 +307,10 @@ class DurableMessagesTests {
         return messages.publish(TOPIC, payload, UNTIL_HANDLED).toCompletableFuture();
     }
 
-    /** Shortens the two-second interval between outbox scans. Timeouts are longer, and are not affected. */
+    /**
+     * Returns a scheduler that shortens the two-second interval between outbox scans. Timeouts are longer, and are not
+     * affected.
+     */
     private Scheduler fastScanScheduler() {
         return new Scheduler() {
             @Override

@@ -239,8 +239,8 @@ class EncryptedWakeUpsTests {
         }
 
         /**
-         * Returns the wake-ups since the last call. Notifications keep their order, so all of them have arrived once a
-         * later marker has.
+         * Returns the wake-ups since the last call. Notifications keep their order, so all of them have arrived by the
+         * time a marker sent after them arrives.
          */
         List<Resource> wakeUps() {
             Resource end = sendMarker();

@@ -109,7 +109,7 @@ class HandOverTests {
         serveInOrder(waiters.get(0), waiters.subList(1, 4));
     }
 
-    /** Returns the last holder. */
+    /** Verifies that each release wakes only the next expected waiter, and returns the last holder. */
     private LeaseRequest serveInOrder(LeaseRequest first, List<LeaseRequest> expected) throws Exception {
         LeaseRequest current = first;
         for (LeaseRequest next : expected) {

@@ -28,7 +28,7 @@ class JdbcInboxMisuseTests {
                 .isThrownBy(() -> inbox.handleOnce("board", MESSAGE, () -> handled.set(true)))
                 .withMessageContaining("box-b/17#1")
                 .withMessageContaining("does not use the inbox's data source")
-                .withMessageContaining("Give the inbox the transaction manager of its data source");
+                .withMessageContaining("Configure the inbox with the transaction manager of its data source");
         assertThat(handled).isFalse();
     }
 

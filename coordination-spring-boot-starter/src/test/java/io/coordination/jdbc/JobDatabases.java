@@ -6,8 +6,8 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Databases for applications that have jobs and their own pool. They run on the same servers as the databases of other
- * tests, but are separate from them.
+ * Provides databases for test applications that have scheduled jobs and their own connection pool. They run on the same
+ * servers as the databases of other tests, but are separate from them.
  */
 public final class JobDatabases {
 

@@ -136,12 +136,15 @@ final class LeaseStoreFixture {
         return new LeaseRelease(request.resource(), request.ticket());
     }
 
-    /** Makes the server reject every acquisition of the given lock, which must be named seat. */
+    /** Makes the server reject every acquisition of the given lock, whose name must be "seat". */
     void breakLock(Resource resource) {
         breakLock.accept(resource);
     }
 
-    /** Writes the marker that versions 0.1 and 0.2 write when they wait behind the next ticket. */
+    /**
+     * Writes the marker that releases 0.1 and 0.2 write when they wait for a lock that is already reserved for another
+     * ticket.
+     */
     void simulateLegacyWaiter() {
         markUnlisted.run();
     }

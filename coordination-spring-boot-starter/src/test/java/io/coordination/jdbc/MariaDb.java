@@ -17,8 +17,8 @@ public final class MariaDb {
     private MariaDb() {}
 
     /**
-     * Installs one server at a time on this machine, because an installation removes the temporary tables of other
-     * servers.
+     * Installs a server. Only one installation runs at a time on this machine, because an installation removes the
+     * temporary tables of other servers.
      */
     private static DB install(DBConfigurationBuilder settings) throws IOException {
         Path lock = Path.of(System.getProperty("java.io.tmpdir"), "coordination-mariadb.lock");
