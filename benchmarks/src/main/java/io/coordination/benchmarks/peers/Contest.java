@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs all contestants in this JVM. They take turns within each round, so that a slowdown of the machine affects all of
- * them equally. Only one contestant is active at a time.
+ * Runs all lock implementations in this JVM. They run one after another within each round, so that a slowdown of the
+ * machine affects all of them equally. Only one implementation is active at a time.
  */
 final class Contest implements Closeable {
 
@@ -23,8 +23,8 @@ final class Contest implements Closeable {
     private static final int TURNS = 200;
 
     /**
-     * The number of iterations before the first round. A lease takes twice as long until the JIT compiler has warmed
-     * up, after about ten seconds.
+     * The number of iterations before the first round. Acquiring a lease takes twice as long until the JIT compiler has
+     * warmed up, which takes about ten seconds.
      */
     private static final int WARM_UP_ITERATIONS = 10;
 
@@ -33,7 +33,7 @@ final class Contest implements Closeable {
     private final Map<Contestant, Locks> locksByContestant = new LinkedHashMap<>();
     private final Map<Contestant, List<Client>> clients = new HashMap<>();
 
-    /** Starts all contestants. */
+    /** Starts all implementations. */
     Contest(int rounds, Duration iteration) throws Exception {
         this.rounds = rounds;
         this.iteration = iteration;
@@ -48,7 +48,7 @@ final class Contest implements Closeable {
         }
     }
 
-    /** Returns each contestant's trial for each round. */
+    /** Returns each implementation's trial for each round. */
     Map<Contestant, List<Trial>> measureLoad(int clientCount, int nameCount) throws Exception {
         for (int i = 0; i < WARM_UP_ITERATIONS; i++) {
             for (Contestant contestant : locksByContestant.keySet()) {
@@ -68,8 +68,8 @@ final class Contest implements Closeable {
     }
 
     /**
-     * Returns each contestant's handover latencies between two instances for each round. For the baseline, it measures
-     * a round trip after the same pause.
+     * Returns each implementation's handover latencies between two instances for each round. For the baseline, it
+     * measures a round trip after the same pause.
      */
     Map<Contestant, List<Latencies>> measureHandOver() throws Exception {
         Map<Contestant, List<Latencies>> results = new LinkedHashMap<>();

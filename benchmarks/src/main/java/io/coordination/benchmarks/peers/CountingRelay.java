@@ -55,7 +55,10 @@ final class CountingRelay {
         }
     }
 
-    /** If the target is not listening yet, the connection is closed and the dialer retries. */
+    /**
+     * Connects an accepted socket to the target. If the target is not listening yet, the socket is closed and its
+     * client retries.
+     */
     private void connect(Socket source) {
         try {
             Socket target = new Socket(InetAddress.getLoopbackAddress(), targetPort);

@@ -8,7 +8,10 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts the frames that its pipes write, and the number of writes. Each write is one WebSocket message. */
+/**
+ * A transport that counts the frames written to its connections (pipes), and the number of writes. Each write is one
+ * WebSocket message.
+ */
 final class CountingTransport implements Transport {
 
     /** The totals for all transports of a run. */

@@ -31,7 +31,7 @@ import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.tomcat.websocket.server.WsSci;
 import org.springframework.util.FileSystemUtils;
 
-/** A WebSocket echo server, running in a Tomcat with as many threads as a hub. */
+/** A WebSocket echo server, running in a Tomcat with as many threads as the starter's own server for links. */
 final class EchoServer {
 
     private static final int THREADS = 4;
@@ -92,7 +92,7 @@ final class EchoServer {
         }
     }
 
-    /** Instantiated by Tomcat. */
+    /** Sends each binary message back to its sender. Instantiated by Tomcat. */
     public static final class Echo extends Endpoint {
 
         @Override
@@ -111,7 +111,7 @@ final class EchoServer {
         @Override
         public void onError(Session session, Throwable failure) {
             if (!(failure instanceof EOFException)) { // an EOFException is a normal client disconnect
-                System.err.println("The echo failed: " + failure);
+                System.err.println("Failed to echo a message: " + failure);
             }
         }
     }

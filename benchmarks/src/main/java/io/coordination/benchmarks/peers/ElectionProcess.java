@@ -46,8 +46,8 @@ final class ElectionProcess {
     }
 
     /**
-     * Arguments: the contestant, the number of this process, whether all processes are starting fresh, and the location
-     * of the other processes or the server.
+     * Arguments: the election implementation, the index of this process, whether all processes are starting for the
+     * first time, and the address of the other processes or of the server.
      */
     public static void main(String[] arguments) throws Exception {
         LogSilencer.silence();

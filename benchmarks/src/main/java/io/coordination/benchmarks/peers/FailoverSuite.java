@@ -16,7 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Measures how long there is no leader after the leader is killed or steps down. */
+/** Measures the leader failover time after the leader is killed or steps down. */
 public final class FailoverSuite {
 
     private static final int MEMBERS = 3;
@@ -25,7 +25,11 @@ public final class FailoverSuite {
 
     private final int rounds;
 
-    /** @param rounds how many times a leader is killed, and how many times it steps down */
+    /**
+     * Creates the suite.
+     *
+     * @param rounds how many times a leader is killed, and how many times it steps down
+     */
     public FailoverSuite(int rounds) {
         this.rounds = rounds;
     }
@@ -113,7 +117,7 @@ public final class FailoverSuite {
         }
     }
 
-    /** The three processes of one contestant. */
+    /** The three processes of one election implementation. */
     private static final class Members implements AutoCloseable {
 
         private final Contestant contestant;

@@ -39,7 +39,7 @@ final class HazelcastLocks implements Locks {
             instances.add(Hazelcast.newHazelcastInstance(config(port, members)));
         }
         for (HazelcastInstance instance : instances) {
-            Await.until(instance.getPartitionService()::isClusterSafe, "the partitions have moved");
+            Await.until(instance.getPartitionService()::isClusterSafe, "the partition migration has finished");
         }
         salt = salt();
     }

@@ -24,7 +24,10 @@ final class HeapFootprint {
 
     private HeapFootprint() {}
 
-    /** Includes the lease's holder, its claim, and the state that three voters keep for it. */
+    /**
+     * Returns the heap bytes per held lease, including the state of its holder and the state that three voters keep for
+     * it.
+     */
     static double perLease() throws IOException, InterruptedException {
         Voters voters = new Voters();
         try {
@@ -52,7 +55,9 @@ final class HeapFootprint {
         return leases;
     }
 
-    /** Includes both ends of the link, but not the memory that a transport uses without any links. */
+    /**
+     * Returns the heap bytes per link, including both ends but not the memory that a transport uses without any links.
+     */
     static double perLink() throws IOException, InterruptedException {
         SystemTimeSource time = new SystemTimeSource();
         SystemScheduler timer = new SystemScheduler(time);

@@ -14,6 +14,8 @@ final class Traffic {
     private static final double NANOS_PER_MINUTE = 60e9;
 
     /**
+     * The amount of traffic.
+     *
      * @param frames the number of STOMP frames
      * @param messages the number of WebSocket messages
      * @param bytes the number of bytes sent over TCP
@@ -33,7 +35,11 @@ final class Traffic {
     private final AtomicLong bytes = new AtomicLong();
     private final Duration length;
 
-    /** @param length the duration of the idle phase, from which that of the load is derived */
+    /**
+     * Creates the measurement.
+     *
+     * @param length the duration of the idle phase; each load phase lasts a tenth of it
+     */
     Traffic(Duration length) {
         this.length = length;
     }

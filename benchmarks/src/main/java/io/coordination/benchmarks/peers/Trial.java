@@ -4,7 +4,7 @@ import io.coordination.benchmarks.report.Latencies;
 import java.util.List;
 
 /**
- * The result of one contestant in one scenario and round. Times are in microseconds.
+ * The result of one lock implementation in one scenario and round. Times are in microseconds.
  *
  * @param perSecond the number of locks acquired and released per second
  */

@@ -32,7 +32,7 @@ import java.util.function.UnaryOperator;
  */
 final class Voters implements Locks {
 
-    /** A benchmark that measures waiting must not time out. */
+    /** Options with a long maximum wait, because a benchmark that measures waiting must not time out. */
     static final LockOptions LONG_WAIT_OPTIONS =
             LockOptions.defaults().withWaitAtMost(Duration.ofMinutes(5)).withLease(Duration.ofSeconds(10));
 
@@ -53,6 +53,8 @@ final class Voters implements Locks {
     }
 
     /**
+     * Starts the voters.
+     *
      * @param decorator wraps each transport
      * @param advertisedPort maps an instance's listening port to the port that other instances dial
      */
@@ -77,7 +79,11 @@ final class Voters implements Locks {
         }
     }
 
-    /** @param fresh whether no earlier process of any voter can still run */
+    /**
+     * Creates an instance without starting it.
+     *
+     * @param fresh whether it is certain that no earlier process of any voter is still running
+     */
     static Node node(
             String name,
             int port,

@@ -23,7 +23,11 @@ final class ZooKeeperEnsemble implements Closeable {
     private final Path directory;
     private final TestingCluster ensemble;
 
-    /** @param tickMillis the tick length; a session lasts at least two ticks */
+    /**
+     * Starts the servers.
+     *
+     * @param tickMillis the tick length; a session lasts at least two ticks
+     */
     ZooKeeperEnsemble(int tickMillis) throws Exception {
         System.setProperty("zookeeper.forceSync", "no");
         System.setProperty("zookeeper.admin.enableServer", "false");

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.recovery;
 
-/** The statements of a sale. */
+/** The SQL statements that one sale runs. */
 public enum Body {
     INSERT("one insert"),
     READ_UPDATE_INSERT("a read, an update and an insert");

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Kills processes that have open operations, and times the rollbacks on a survivor. */
+/** Kills processes that have operations in progress, and times the rollbacks on a surviving instance. */
 final class CrashBenchmark {
 
     private static final int GOAL_SECONDS = 15;

@@ -10,7 +10,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /** DBOS Transact with one workflow for each sale. The caller starts it directly, without a queue. */
 final class DbosSales implements Seller, DisposableBean {
 
-    /** DBOS proxies interfaces only. */
+    /** The workflow's interface, because DBOS can proxy only interfaces. */
     public interface Checkout {
         Receipt sell(Order order);
     }

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.recovery;
 
-/** The durable operation with an id. */
+/** Runs each sale as a durable operation with an id, which makes it idempotent. */
 record IdempotentSales(Sales sales) implements Seller {
 
     @Override

@@ -18,8 +18,8 @@ import java.util.Set;
 
 /**
  * Compares durable operations with DBOS Transact, db-scheduler and a plain transaction, and measures their recovery
- * after a kill. The environment variables {@code RECOVERY} and {@code CONTENDERS} select the parts and the contenders;
- * the default is all.
+ * after a kill. The environment variables {@code RECOVERY} and {@code CONTENDERS} select the parts of the suite and the
+ * implementations; the default is all.
  */
 public final class RecoverySuite {
 
@@ -41,7 +41,7 @@ public final class RecoverySuite {
         this.contenders = contenders(environment);
     }
 
-    /** Whether all parts and contenders are selected. */
+    /** Whether all parts and implementations are selected. */
     public static boolean isComplete(Map<String, String> environment) {
         return parts(environment).size() == Part.values().length
                 && contenders(environment).size() == Contender.values().length;

@@ -10,14 +10,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Records when the rollback of each order first begins and first commits, as readings of {@link System#nanoTime}. */
 final class RollbackRecorder {
 
-    /** @param calls includes repeated rollbacks */
+    /**
+     * The recorded times.
+     *
+     * @param calls the number of rollback calls, including repeated ones
+     */
     record Times(long firstBegin, long lastCommit, int calls) {}
 
     private final Map<Long, Long> begins = new ConcurrentHashMap<>();
     private final Map<Long, Long> commits = new ConcurrentHashMap<>();
     private final AtomicInteger calls = new AtomicInteger();
 
-    /** Must be called within a transaction. */
+    /** Records the start of a rollback. Must be called within a transaction. */
     void began(Order order) {
         begins.putIfAbsent(order.id(), System.nanoTime());
         calls.incrementAndGet();

@@ -1,11 +1,13 @@
 package io.coordination.benchmarks.recovery;
 
-/** Runs the transaction of a sale using one contender. */
+/** Runs the transaction of a sale using one of the compared implementations. */
 interface Seller {
 
-    /** Returns after the commit. Called concurrently by many threads. */
+    /** Runs a sale, and returns after the commit. Called concurrently by many threads. */
     Receipt sell(Order order) throws Exception;
 
-    /** Fails unless the contender's own records match the sales made so far, of which the given order is the last. */
+    /**
+     * Fails unless the implementation's own records match the sales made so far, of which the given order is the last.
+     */
     default void verify(long sales, Order last) throws Exception {}
 }

@@ -16,15 +16,21 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** One application in which the contenders take turns, so that all use the same pool and tables. Not thread-safe. */
+/**
+ * One application in which the compared implementations run one after another, so that all use the same pool and
+ * tables. Not thread-safe.
+ */
 final class Shop implements AutoCloseable {
 
     static final int MAXIMUM_THREADS = 100;
 
-    /** One slot is reserved for critical operations. */
+    /** One more than the number of threads, because one execution slot is reserved for critical operations. */
     static final int CONCURRENCY = MAXIMUM_THREADS + 1;
 
-    /** The starter closes finished operations in the background. That must be counted, and must not slow the next trial. */
+    /**
+     * The time allowed for the starter to close finished operations in the background. Those commits must be counted,
+     * and must not slow the next trial.
+     */
     private static final long CLEANUP_MILLIS = 150;
 
     record Result(Trial trial, double commitsPerSale) {}
@@ -62,7 +68,10 @@ final class Shop implements AutoCloseable {
                 "the pool has opened its connections");
     }
 
-    /** Each thread sells to its own account without a pause. Fails unless the contender has done all of its work. */
+    /**
+     * Runs a trial in which each thread sells to its own account without a pause. Fails unless the implementation has
+     * done all of its work.
+     */
     Result run(Contender contender, Body body, int threads, Duration length) throws Exception {
         Seller seller = seller(contender);
         long afterId = lastId.get();

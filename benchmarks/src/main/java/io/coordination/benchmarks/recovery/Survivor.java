@@ -15,7 +15,7 @@ final class Survivor implements AutoCloseable {
 
     private static final String CONCURRENCY = "coordination.operations.concurrency=";
 
-    /** Times are measured from the kill. */
+    /** The result of one recovery. Times are measured from the kill. */
     record Recovery(double secondsToFirstBegin, double secondsToLastCommit, int repeatedRollbacks) {}
 
     private final List<String> properties;
@@ -41,7 +41,7 @@ final class Survivor implements AutoCloseable {
         List<String> arguments =
                 new ArrayList<>(List.of(method.name(), Long.toString(refunded), Integer.toString(operations)));
         arguments.addAll(properties);
-        // One slot is reserved for critical operations
+        // One execution slot is reserved for critical operations
         arguments.add(CONCURRENCY + (operations + 1));
         arguments.add("coordination.node-id=victim-" + refunded);
         // The victim's speed is not measured, and this option shortens its startup

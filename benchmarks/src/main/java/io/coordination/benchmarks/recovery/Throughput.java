@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Measures the throughput of the contenders on one database. */
+/** Measures the throughput of the compared implementations on one database. */
 final class Throughput {
 
     /** The JIT compiler is considered idle when it runs for less than this fraction of a trial. */
@@ -46,7 +46,7 @@ final class Throughput {
         this.goals = goals;
     }
 
-    /** Adds a table for each number of threads and each body. */
+    /** Adds a table for each number of threads and each workload. */
     void measure(Store store, int poolSize, List<Integer> threadCounts, List<Body> bodies, Set<Contender> selected)
             throws Exception {
         Set<Contender> contenders = EnumSet.copyOf(selected);
@@ -65,7 +65,10 @@ final class Throughput {
         }
     }
 
-    /** On two cores, the JIT compiler uses a third of the CPU for up to a minute, which slows the contender. */
+    /**
+     * Runs trials until the JIT compiler is idle. On two cores, it uses a third of the CPU for up to a minute, which
+     * slows the implementation under test.
+     */
     private void warmUp(Shop shop, Contender contender, List<Body> bodies) throws Exception {
         CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
         Duration length = schedule.iteration().multipliedBy(3);
