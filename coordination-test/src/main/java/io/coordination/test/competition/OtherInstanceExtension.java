@@ -33,8 +33,8 @@ final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallb
     }
 
     /**
-     * In a Spring test, Spring resolves constructor parameters, annotated parameters, and all types except the other
-     * instance.
+     * Returns whether this extension resolves the parameter. In a Spring test, Spring resolves constructor parameters,
+     * annotated parameters, and all types except {@link OtherInstance}.
      */
     @Override
     public boolean supportsParameter(ParameterContext parameterContext, ExtensionContext context) {
@@ -55,8 +55,8 @@ final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallb
     }
 
     /**
-     * Returns one object per test, unless the test class already has one. With Spring, there is one per application
-     * context.
+     * Returns the object of the given type. It is created once per test, unless the test class already has one. With
+     * Spring, it is shared by all tests of an application context.
      */
     private static <T> T getOrCreate(Class<T> type, ExtensionContext context) {
         Store store = context.getStore(NAMESPACE);

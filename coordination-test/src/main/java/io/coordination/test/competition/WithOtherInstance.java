@@ -26,8 +26,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * }
  * }</pre>
  *
- * <p>With Spring, the application's locks are decided within the test regardless of its configuration, and it opens no
- * links to the instances listed there. The other instance is also available as a bean. Without Spring, pass the
+ * <p>With Spring, an in-memory store replaces the configured lock store, and the application opens no links to the
+ * configured instances. The other instance is also available as a bean. Without Spring, pass the
  * {@code DistributedLockManager}, which is also provided as a parameter, to the code under test.
  *
  * <p>After each test, the other instance releases everything that it holds. Tests of annotated classes do not run

@@ -26,10 +26,16 @@ final class Crash {
     /** Whether the attempt is hidden from recovery polls, so that the test decides when it is rolled back. */
     volatile boolean isHidden = true;
 
-    /** Whether a recovery has committed its verdict. Before that, all writes come from the crashed owner. */
+    /**
+     * Whether a recovery has taken over the attempt and committed its outcome. Before that, all writes come from the
+     * crashed owner.
+     */
     volatile boolean isTakenOver;
 
-    /** Completes when the current rollback attempt has ended, with its problem or with an empty string. */
+    /**
+     * Completes when the current rollback attempt has ended, with a description of its failure, or with an empty string
+     * if it succeeded.
+     */
     volatile CompletableFuture<String> recovery = new CompletableFuture<>();
 
     Crash(String step, Point point) {
@@ -37,7 +43,10 @@ final class Crash {
         this.point = point;
     }
 
-    /** Returns whether the crash occurs now that this intent has been committed. */
+    /**
+     * Called when a step's intent has been committed. Triggers the crash if it is planned for this point, and returns
+     * whether it did.
+     */
     boolean triggersAt(Intent intent) {
         if (intent.name().equals(step) || intent.operationId().equals(step)) {
             candidates.add(intent.id());
@@ -45,7 +54,10 @@ final class Crash {
         return point == Point.BEFORE_BODY && triggers(intent.id());
     }
 
-    /** Returns whether the crash occurs now that the body of a step has returned. */
+    /**
+     * Called when the body of a step has returned. Triggers the crash if it is planned for this point, and returns
+     * whether it did.
+     */
     boolean triggersAfter(String stepId) {
         return point == Point.AFTER_BODY && triggers(stepId);
     }

@@ -22,8 +22,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notifies the owner of a crashed attempt that the attempt has been taken over, and drops the owner's writes. The owner
- * then commits nothing, begins no step and runs no rollback, so the rows stay as a kill would leave them. Thread-safe.
+ * A journal decorator that simulates a crash. It notifies the owner of the crashed attempt that the attempt has been
+ * taken over, and drops the owner's writes. The owner then commits nothing, begins no step and runs no rollback, so the
+ * rows stay as if the process had been killed. Thread-safe.
  */
 final class CrashingJournal implements Journal {
 
@@ -34,8 +35,8 @@ final class CrashingJournal implements Journal {
     private final Map<String, Crash> crashes = new ConcurrentHashMap<>();
 
     /**
-     * The dropped copies by id. An owner that was taken over copies its steps to have them rolled back again, which a
-     * dead owner would not do.
+     * The step copies that were dropped, by id. An owner whose attempt was taken over copies its steps to have them
+     * rolled back again, which a killed process would not do.
      */
     private final Map<String, Intent> droppedCopies = new ConcurrentHashMap<>();
 
@@ -93,7 +94,10 @@ final class CrashingJournal implements Journal {
         return holder;
     }
 
-    /** Returns whether the success of a step must not be written. */
+    /**
+     * Triggers a crash that is planned after the body of this step. Returns whether the step's attempt has crashed, in
+     * which case its success must not be recorded.
+     */
     private boolean isCrashedAt(End success) {
         Crash crash = planned;
         if (crash != null && crash.triggersAfter(success.stepId())) {

@@ -14,8 +14,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 
 /**
- * A TCP proxy between a process and a process that it connects to. It can cut connections, or silently hold back
- * traffic. Data that is in flight during a silence arrives after healing, as it would with retransmission. Thread-safe.
+ * A TCP proxy between two processes, for injecting network faults. It can cut connections, or silently hold back
+ * traffic. Data that was held back arrives after {@link #heal}, as it would with retransmission. Thread-safe.
  */
 public final class Wire implements AutoCloseable {
 

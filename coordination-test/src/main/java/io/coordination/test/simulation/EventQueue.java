@@ -11,7 +11,7 @@ final class EventQueue {
     private long now;
     private long nextSequence;
 
-    /** Returns the true time in nanoseconds, which no simulated process can read. */
+    /** Returns the global simulation time in nanoseconds, which no simulated process can read. */
     long now() {
         return now;
     }

@@ -3,8 +3,8 @@ package io.coordination.test.simulation;
 import java.util.Arrays;
 
 /**
- * Faults that the guarantees exclude. After such a fault, two processes may consider their leases valid, or tokens may
- * decrease. The fenced register is still checked.
+ * Faults that the guarantees do not cover. After such a fault, two processes may consider their leases valid, or tokens
+ * may decrease. The {@link FencedRegister} is still checked.
  */
 enum Exemption {
     /** A clock rate deviates from true time by more than one percent. */
@@ -16,7 +16,8 @@ enum Exemption {
     },
 
     /**
-     * Wall clocks differ by more than the configured limit, and a voter without a data directory has lost its floors.
+     * Wall clocks differ by more than the configured limit, and a voter without a data directory has lost its fencing
+     * token floors.
      */
     WALL_CLOCKS(false, true) {
         @Override

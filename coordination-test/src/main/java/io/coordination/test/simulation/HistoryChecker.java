@@ -80,13 +80,16 @@ final class HistoryChecker {
         if (last != null && last >= lease.token().value()) {
             reportUnlessExempt(
                     occurredFaults.allowsDecreasingTokens(),
-                    "tokens that fell",
+                    "decreasing tokens",
                     "the token of " + lease.resource() + " did not increase: " + lease.token() + " of " + process
                             + " after " + last);
         }
     }
 
-    /** Closing a lease that was already lost does not release it, so its outcome stays open in the history. */
+    /**
+     * Closes a lease and records its release. Closing a lease that was already lost does not release it, so its outcome
+     * stays open in the history.
+     */
     void close(Lease lease) {
         boolean isHeld = lease.state() == LeaseState.HELD || lease.state() == LeaseState.AT_RISK;
         lease.close();

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Runs lock managers on voters under all kinds of faults. The faults then stop, and all waiters must be served. The
- * seed determines the entire run. {@link HistoryChecker} checks each event.
+ * A deterministic simulation of lock managers and voters under all kinds of faults. The faults then stop, and all
+ * waiters must get their locks. The seed determines the entire run. {@link HistoryChecker} checks each event.
  */
 public final class PeerSimulation {
 

@@ -11,7 +11,8 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /**
- * The target list of voters, and the list that each instance was started with. One voter is added or removed at a time.
+ * A simulated rolling change of the voter list: the target list, and the list that each instance was started with. One
+ * voter is added or removed at a time.
  */
 final class Rollout {
 
@@ -53,8 +54,8 @@ final class Rollout {
     }
 
     /**
-     * Removes the previous list from the settings, so that instances that start from now on may recover by reading
-     * again.
+     * Removes the previous list from the settings, so that instances that start from now on may again recover by
+     * reading the state of other voters.
      */
     void settle() {
         previous = voters;

@@ -99,7 +99,10 @@ final class SimulatedFaults {
         }
     }
 
-    /** A worker may run twice, because its processes are different owners. A voter may not. */
+    /**
+     * Starts a second process with the same node id. This is legal for a worker, whose processes are different lease
+     * owners, but not for a voter.
+     */
     private void startTwice(String node, @Nullable SimulatedProcess process) {
         boolean injected =
                 setting.injects(Exemption.TWO_LIVE_PROCESSES) || setting.injects(Exemption.FRESH_WITH_SURVIVOR);

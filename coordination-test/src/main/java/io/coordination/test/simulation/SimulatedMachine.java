@@ -28,7 +28,7 @@ final class SimulatedMachine implements TimeSource, Scheduler {
     /**
      * Creates a machine.
      *
-     * @param rate the nanoseconds that pass on its monotonic clock per nanosecond of true time
+     * @param rate the nanoseconds that pass on its monotonic clock per nanosecond of simulation time
      * @param wallOffsetMicros how far its wall clock, which is synchronized with the others, is ahead
      */
     SimulatedMachine(EventQueue eventQueue, double rate, long wallOffsetMicros) {
