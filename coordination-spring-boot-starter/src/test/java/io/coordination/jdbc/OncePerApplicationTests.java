@@ -160,7 +160,10 @@ class OncePerApplicationTests {
         assertThat(shop.shipments()).hasSize(301);
     }
 
-    /** On PostgreSQL, messages after an instance's first one are recorded together with their commit. */
+    /**
+     * On PostgreSQL, every message after an instance's first one is marked as handled in the same round trip as the
+     * commit, so both cases are tested.
+     */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void onlyOneOfTwoConcurrentHandlersCommits(int handledBefore) throws Exception {

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * Starts a real PostgreSQL server that stops when the tests end. The installed server is used if installed servers
- * {@linkplain ServerProgram#areInUse are in use}.
+ * Starts a real PostgreSQL server that stops when the tests end. The server is embedded, unless the run
+ * {@linkplain ServerProgram#areInUse uses the servers installed on this machine}.
  */
 public final class Postgres {
 

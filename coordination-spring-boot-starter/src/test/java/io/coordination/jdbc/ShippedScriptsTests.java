@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The per-feature scripts are the source for the per-database scripts and the changelog. Run with
- * {@code -Dscripts=write} to regenerate them.
+ * Verifies the per-database scripts and the Liquibase changelog, which are generated from the per-feature scripts. Run
+ * with {@code -Dscripts=write} to regenerate them.
  */
 class ShippedScriptsTests {
 

@@ -14,7 +14,10 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/** Creates stores in real databases, each with its own table and with a clock that is read from a row. */
+/**
+ * Creates lease stores in real databases, each with its own table and a manual clock: the current time is read from a
+ * row that the test updates.
+ */
 final class StoppedClock {
 
     private static final AtomicInteger SEQUENCE = new AtomicInteger();

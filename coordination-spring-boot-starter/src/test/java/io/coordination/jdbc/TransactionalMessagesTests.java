@@ -184,7 +184,10 @@ class TransactionalMessagesTests {
         assertThat(stage.join().sender()).isEqualTo(new ProcessId("box-a", 1));
     }
 
-    /** Publishes a message. The result waits for the message to be handled only if the handler has been released. */
+    /**
+     * Publishes a message. The returned future waits for the message to be handled only if the handler is no longer
+     * blocked.
+     */
     private CompletableFuture<MessageId> publish(String word) {
         Guarantee guarantee = mayHandle.getCount() == 0 ? Guarantee.HANDLED : Guarantee.ACCEPTED;
         return messages.publish(TOPIC, word, PublishOptions.defaults().withGuarantee(guarantee))

@@ -25,7 +25,9 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
-/** Tests with driver settings under which only changed rows are counted, or the rows of a batch are not counted. */
+/**
+ * Tests with driver settings that change update counts: only changed rows are counted, or a batch reports no counts.
+ */
 @ParameterizedClass
 @StoreSource({
     "MARIADB, useAffectedRows=true",

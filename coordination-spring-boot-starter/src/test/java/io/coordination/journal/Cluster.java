@@ -32,7 +32,7 @@ final class Cluster {
     final Instance survivor;
     final Instance owner;
 
-    /** Accesses the database directly, not through a {@link Wire}. */
+    /** Accesses the database directly, bypassing the {@link Wire} proxies through which the instances connect. */
     final JdbcTemplate jdbc;
 
     private final HikariDataSource pool = new HikariDataSource();
@@ -81,7 +81,10 @@ final class Cluster {
         return new Instance(node, this, beans, settings);
     }
 
-    /** Returns a third shared instance. It has the default of one slot, and scans only when a test requests it. */
+    /**
+     * Returns a third shared instance. It has the default of one execution slot, and scans the journal only when a test
+     * requests it.
+     */
     Instance third() {
         if (third == null) {
             third = start("third", beans -> {}, "--coordination.operations.concurrency=1");
@@ -94,7 +97,9 @@ final class Cluster {
         return third == null ? List.of(survivor, owner) : List.of(survivor, owner, third);
     }
 
-    /** Waits for a condition while making the instances that take over poll for work. */
+    /**
+     * Waits for a condition while making all instances except the owner poll the journal for operations to take over.
+     */
     void pollUntil(Callable<Boolean> condition) {
         await(() -> {
             if (condition.call()) {
@@ -137,7 +142,10 @@ final class Cluster {
         update("state = 'CLOSED'");
     }
 
-    /** Updates by id, as the journal does, because MariaDB would otherwise take gap locks. */
+    /**
+     * Makes the matching operations due now. Updates by id, as the journal does, because MariaDB would otherwise take
+     * gap locks.
+     */
     private void update(String condition) {
         jdbc.queryForList("select id from coordination_operation where due_at > 0 and " + condition, String.class)
                 .forEach(id ->

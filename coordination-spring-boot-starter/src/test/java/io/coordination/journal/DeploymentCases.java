@@ -10,8 +10,8 @@ import io.coordination.journal.Shop.Receipt;
 import org.junit.jupiter.api.Test;
 
 /**
- * Instances of different application versions. Each test registers its own operation programmatically, with a different
- * definition on each instance.
+ * Test cases for instances that run different application versions. Each test registers its own operation
+ * programmatically, with a different definition on each instance.
  */
 abstract class DeploymentCases extends Scenario {
 

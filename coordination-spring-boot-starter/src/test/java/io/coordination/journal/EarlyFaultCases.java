@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Faults that occur before the body of an operation has returned. */
+/** Test cases for faults that occur before the body of an operation has returned. */
 abstract class EarlyFaultCases extends Scenario {
 
     @ParameterizedTest

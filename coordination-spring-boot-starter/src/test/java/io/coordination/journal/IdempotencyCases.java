@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Several calls with the same id. */
+/** Test cases for several calls with the same operation id. */
 abstract class IdempotencyCases extends Scenario {
 
     private final Order otherSeats = new Order(order.id(), List.of("other"));
