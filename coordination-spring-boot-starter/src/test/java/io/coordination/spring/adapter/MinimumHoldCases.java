@@ -23,7 +23,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests minimum holds on a real store with a stopped clock. The holder is disconnected without shutting down. */
+/**
+ * Tests the minimum hold time of locks on a real store with a manually advanced clock. The holder is disconnected
+ * without shutting down.
+ */
 @Timeout(120)
 public abstract class MinimumHoldCases {
 
@@ -47,7 +50,9 @@ public abstract class MinimumHoldCases {
 
     protected abstract StoreUnderTest newStore();
 
-    /** Runs the command from the manual that ends the hold of node id {@code box-a} on the lock {@code newsletter}. */
+    /**
+     * Runs the documented command that ends the minimum hold of instance {@code box-a} on the lock {@code newsletter}.
+     */
     protected abstract void endNewsletterHold();
 
     /** Verifies that the store's cleanup of old locks keeps {@code newsletter}, which is held for a year. */

@@ -21,7 +21,11 @@ final class ConfiguredApplications {
 
     private ConfiguredApplications() {}
 
-    /** @param variables the environment variables, each in the form {@code NAME=value} */
+    /**
+     * Creates a context runner with the given configuration.
+     *
+     * @param variables the environment variables, each in the form {@code NAME=value}
+     */
     static ApplicationContextRunner application(String yaml, String... variables) {
         Map<String, Object> environment = new LinkedHashMap<>();
         for (String variable : variables) {

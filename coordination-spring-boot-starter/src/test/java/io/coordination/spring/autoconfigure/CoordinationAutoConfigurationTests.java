@@ -381,7 +381,10 @@ class CoordinationAutoConfigurationTests {
         await().untilAsserted(() -> assertThat(coordinationThreads(group)).isEmpty());
     }
 
-    /** Shutdown threads are started by a JDK timer and belong to another group, so they are matched by name. */
+    /**
+     * Returns the starter's threads in the given group. Shutdown threads are started by a JDK timer and belong to
+     * another group, so they are matched by name.
+     */
     private static List<Thread> coordinationThreads(ThreadGroup group) {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().startsWith("coordination"))

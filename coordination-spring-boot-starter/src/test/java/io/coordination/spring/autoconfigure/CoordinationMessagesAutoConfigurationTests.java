@@ -166,7 +166,10 @@ class CoordinationMessagesAutoConfigurationTests {
                 .run(started -> assertThat(started).hasSingleBean(JsonPayloadCodec.class));
     }
 
-    /** The application's Jackson 2 mapper writes kebab case, and its Jackson 3 mapper writes snake case. */
+    /**
+     * Asserts the JSON name of a payload property. The application's Jackson 2 mapper writes kebab case, and its
+     * Jackson 3 mapper writes snake case.
+     */
     private static void assertPropertyIsNamed(String name, ApplicationContextRunner application) {
         application
                 .withBean(
