@@ -134,7 +134,7 @@ class DataSourcesTests {
     void startsIfTablesCanOnlyBeCreatedInTheLockDatabase() {
         new JdbcTemplate(data).execute("create user guest password 'guest'");
         JdbcDataSource guest = new JdbcDataSource();
-        // Only an administrator may have settings in the URL
+        // H2 allows only an administrator to specify settings in the URL
         guest.setURL(data.getURL().replace(SETTINGS, ""));
         guest.setUser("guest");
         guest.setPassword("guest");

@@ -90,7 +90,7 @@ class DurableTopicsAutoConfigurationTests {
 
         final List<Order> shipped = new CopyOnWriteArrayList<>();
 
-        /** The first orders can proceed only if they are handled concurrently. */
+        /** Blocks the first four orders until they are all being handled concurrently. */
         private final CountDownLatch allStarted = new CountDownLatch(4);
 
         @CausalListener(topic = "sales", oncePerApplication = true, key = "#order.id")

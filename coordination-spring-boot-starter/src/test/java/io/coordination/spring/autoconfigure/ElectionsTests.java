@@ -66,7 +66,8 @@ class ElectionsTests {
 
     @Test
     void highestPriorityInstanceLeadsAndRunsTheWork() throws Exception {
-        // An election ends when all instances have responded, or after the window without the late instances
+        // An election ends when all instances have responded, or when the window elapses, in which case late instances
+        // are left out
         String window = GROUP + "window=5s";
         instances.start("box-a", GROUP + "priority=1", window);
         instances.start("box-b", GROUP + "priority=7", window);

@@ -34,7 +34,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Instances start and stop normally, over real links. No instance misses a message or logs a warning. */
+/**
+ * Verifies that no instance misses a message or logs a warning when instances start and stop normally. Uses real links.
+ */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
 class GracefulShutdownTests {

@@ -31,8 +31,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The application shuts down while work is in flight. The work needs a lock and an operation turn at the latest point
- * at which Spring still waits for it.
+ * Tests shutting down the application while work is in flight. The work acquires a lock and runs an operation at the
+ * latest point at which Spring still waits for it.
  */
 @Timeout(120)
 class InFlightWorkAtShutdownTests {

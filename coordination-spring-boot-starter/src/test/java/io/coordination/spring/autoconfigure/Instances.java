@@ -17,14 +17,14 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Instances of one application in this JVM, with three voters that listen on free ports. */
+/** Runs several instances of one application in this JVM, including three voters that listen on free ports. */
 final class Instances implements AutoCloseable {
 
     static final List<String> VOTERS = List.of("box-a", "box-b", "box-c");
 
     /**
-     * A grant of 5 s outlasts a pause of 3 s. Voters that all start fresh do not wait for the grant to expire, only for
-     * the maximum clock difference.
+     * A grant duration of 5 s tolerates a JVM pause of 3 s. Voters that all start without previous state
+     * ({@code fresh}) do not wait for earlier grants to expire, only for the maximum clock difference.
      */
     private static final Map<String, Object> DEFAULTS = Map.of(
             "coordination.peers.grant", "5s",
@@ -38,7 +38,11 @@ final class Instances implements AutoCloseable {
     private final Map<String, Integer> ports = new TreeMap<>();
     private final Map<String, ConfigurableApplicationContext> running = new TreeMap<>();
 
-    /** @param settings arguments for all instances */
+    /**
+     * Creates the fixture without starting any instance.
+     *
+     * @param settings the command-line arguments for all instances
+     */
     Instances(Class<?> application, WebApplicationType type, String... settings) {
         this.application = application;
         this.type = type;
