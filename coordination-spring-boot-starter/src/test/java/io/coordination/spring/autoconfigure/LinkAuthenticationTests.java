@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 
-/** Tests that a secret or an SSL bundle keeps other processes out, both over direct links and through the store. */
+/** Tests that a secret or an SSL bundle rejects untrusted instances, both over direct links and through the store. */
 class LinkAuthenticationTests {
 
     @TempDir

@@ -43,7 +43,8 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
- * Tests the shutdown of applications on Redis. A shutdown that waits for a phase or a lease exceeds the test's timeout.
+ * Tests the shutdown of applications on Redis. A shutdown that waits for a lifecycle phase to time out or for a lease
+ * to expire exceeds the test's timeout.
  */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LocksAtShutdownTests {

@@ -24,7 +24,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** Waiters detect a free lock without a notification, long before the lease would have expired. */
+/** Tests that waiters detect a free lock without a notification, long before the lease would have expired. */
 class LostWakeUpsTests {
 
     private static final Resource SEAT = Resource.of("seat", "lost wake-ups");

@@ -31,7 +31,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
-/** Several instances in one JVM publish and receive messages over real WebSockets. */
+/** Tests that several instances in one JVM publish and receive messages over real WebSockets. */
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
 class MessagesTests {

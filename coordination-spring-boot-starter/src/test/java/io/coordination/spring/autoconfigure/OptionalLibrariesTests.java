@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Starts complete applications, each on its own classpath that lacks the jars of some libraries. For any two of
- * Actuator, Micrometer, JDBC, web, Reactor and Jackson, one application lacks the first and has the second.
+ * Starts complete applications, each on its own classpath that lacks the jars of some libraries. For every ordered pair
+ * of Actuator, Micrometer, JDBC, web, Reactor and Jackson, some application lacks the first library and has the second.
  */
 class OptionalLibrariesTests {
 

@@ -20,7 +20,7 @@ class PeerReadinessTests {
 
     @Test
     void readyOnceVoteCountsUnlessApplicationRefusesTraffic() {
-        // With such a long grant, no vote counts until all three voters are running
+        // With such a long grant duration, no voter may vote until all three are running
         try (Instances instances =
                 new Instances(Application.class, WebApplicationType.NONE, "--coordination.peers.grant=5m")) {
             instances.start("box-a");

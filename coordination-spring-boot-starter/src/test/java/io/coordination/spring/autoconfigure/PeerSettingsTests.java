@@ -27,7 +27,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** Invalid {@code coordination.peers} settings fail startup with a readable message. */
+/** Tests that invalid {@code coordination.peers} settings fail startup with a readable message. */
 @ExtendWith(OutputCaptureExtension.class)
 class PeerSettingsTests {
 
@@ -212,8 +212,8 @@ class PeerSettingsTests {
         SpringApplication application = application();
         application
                 .run(
-                        // The instance with the smaller node id dials, so this instance sends nothing to the other
-                        // machine
+                        // The instance with the smaller node id opens the connection, so this instance sends nothing to
+                        // the other machine
                         "--coordination.peers.members.box-a=ws://192.0.2.7:8090",
                         member("box-b"),
                         "--coordination.peers.members.box-c=ws://127.0.0.1:" + FreePort.find(),

@@ -34,7 +34,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
-/** Instances authenticate each other with certificates from their configured SSL bundles. */
+/** Tests that instances authenticate each other with certificates from their configured SSL bundles. */
 class PeersOverTlsTests {
 
     private static final List<String> VOTERS = List.of("box-a", "box-b");

@@ -119,7 +119,7 @@ class PeersTests {
 
     @Test
     void workerAcquiresLocksWithoutVoting() throws Exception {
-        // If workers may request locks, voters wait for a whole grant at startup
+        // If workers may request locks, voters wait for the full grant duration at startup
         try (Instances withWorkers = new Instances(
                 Instance.class,
                 WebApplicationType.NONE,

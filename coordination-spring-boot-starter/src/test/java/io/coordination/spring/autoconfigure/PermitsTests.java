@@ -105,7 +105,10 @@ class PermitsTests {
         }
     }
 
-    /** Each caller releases its permit only together with two others, so all permits must be in use repeatedly. */
+    /**
+     * Asserts that there are never more than three holders. A caller releases its permit only after three callers hold
+     * one, so all permits must be in use repeatedly.
+     */
     private static void assertLimitHolds(List<ApplicationContext> instances) throws Exception {
         CyclicBarrier threeHolders = new CyclicBarrier(3);
         Set<Resource> held = ConcurrentHashMap.newKeySet();
