@@ -128,8 +128,8 @@ final class Instance implements AutoCloseable {
     }
 
     /**
-     * Stops scanning. The instance then rolls back another instance's operation only for a caller that needs its lock
-     * or id.
+     * Stops scanning the journal. The instance then rolls back another instance's operation only for a caller that
+     * needs its lock or id.
      */
     void stopScans() {
         isScanning = false;
@@ -156,8 +156,8 @@ final class Instance implements AutoCloseable {
     }
 
     /**
-     * Like {@link #pause}, but the lease is still valid according to the instance's own clock. Only the unique key of
-     * the verdict then stops the instance.
+     * Like {@link #pause}, but the lease is still valid according to the instance's own clock. Only the unique key on
+     * the operation's verdict (its recorded outcome) then prevents the instance from committing.
      */
     void pauseUnnoticed() {
         wire.silence(true, true);

@@ -12,7 +12,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Cases in which an owner is presumed dead and then resumes. */
+/** Cases in which the instance that owns an operation is presumed dead and then resumes. */
 abstract class PausedOwnerCases extends Scenario {
 
     @OnEachDatabase
@@ -94,8 +94,8 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     /**
-     * Uses the caller's transaction because, on PostgreSQL, the verdict of a method's own transaction is sent with the
-     * commit and is never open.
+     * Uses the caller's transaction because, on PostgreSQL, the verdict of a method's own transaction is sent together
+     * with the commit and so is never left uncommitted.
      */
     private Receipt chargeInCallersTransaction() {
         return owner.transaction().execute(status -> owner.shop.charge(order));
