@@ -60,7 +60,10 @@ class TypedValuesTests {
                 .isEqualTo(boundProperties(application("")));
     }
 
-    /** Returns all properties except the one for which an empty string is a valid value. */
+    /**
+     * Returns the names of all properties except {@code coordination.jdbc.application}, for which an empty string is a
+     * valid value.
+     */
     private static List<String> properties() {
         return new ConfigurationMetadata()
                 .propertiesWithMapsExpanded().keySet().stream()

@@ -34,7 +34,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Text with a line break that comes from another instance or from the store must not start a new log line. */
+/**
+ * Verifies that text from another instance or from the store cannot start a new log line, even if it contains a line
+ * break.
+ */
 @ExtendWith(OutputCaptureExtension.class)
 class ForgedLogLinesTests {
 

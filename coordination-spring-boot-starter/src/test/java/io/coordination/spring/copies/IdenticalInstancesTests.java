@@ -64,7 +64,10 @@ class IdenticalInstancesTests {
                 .members();
     }
 
-    /** Each store has its own mailbox implementation, whereas direct links work the same way for all stores. */
+    /**
+     * Runs the "store" route on each store, because each store has its own mailbox implementation. Direct links work
+     * the same way for all stores.
+     */
     @ParameterizedTest
     @StoreSource({"POSTGRESQL, direct", "POSTGRESQL, store", "MARIADB, store", "MYSQL, store", "REDIS, store"})
     void instancesShareMessagesLeaderAndConnections(String store, String route) {

@@ -52,8 +52,8 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * A web application that uses open-in-view for two persistence units, plus database access that simulates another
- * instance.
+ * A web application that uses Open EntityManager in View for two persistence units, plus separate database access that
+ * simulates another instance.
  */
 final class Bank {
 
@@ -70,7 +70,8 @@ final class Bank {
     ConfigurableApplicationContext application;
 
     /**
-     * The second persistence unit. Its pool has a single connection without auto-commit, and it uses batch fetching.
+     * The entity manager of the second persistence unit. Its pool has a single connection without auto-commit, and it
+     * uses batch fetching.
      */
     final EntityManager secondUnit;
 
@@ -249,7 +250,7 @@ final class Bank {
         transaction.executeWithoutResult(status -> work.run());
     }
 
-    /** Creates a wallet, lets {@code content} populate it, and saves it. */
+    /** Creates a wallet, lets {@code initializer} populate it, saves it, and returns its id. */
     long wallet(Consumer<Model.Wallet> content) {
         Model.Wallet wallet = new Model.Wallet();
         wallet.id = newId();

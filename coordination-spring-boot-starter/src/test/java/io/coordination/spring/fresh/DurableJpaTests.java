@@ -35,7 +35,7 @@ import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Durable operations under JPA, with more threads than connections. */
+/** Tests durable operations with JPA, using more threads than connections. */
 class DurableJpaTests {
 
     private static final AtomicLong IDS = new AtomicLong(7_000_000);
@@ -54,7 +54,10 @@ class DurableJpaTests {
             entities = SharedEntityManagerCreator.createSharedEntityManager(unit);
         }
 
-        /** The insert is flushed only on commit, after the verdict. */
+        /**
+         * Opens a wallet. The insert is flushed only on commit, after the verdict (the outcome of the operation) has
+         * been written to the journal.
+         */
         @AtomicOperation(name = "open", id = "#call", rollback = "refund", durable = true)
         @WithLock(name = "wallet", key = "#wallet")
         @Transactional
