@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The calls recorded by the methods of an application on all of its instances. Thread-safe. */
 final class RecordedRuns {
 
-    /** One recorded call. The tick is null for a direct call. */
+    /** One recorded call. The tick (the scheduled execution) is null for a direct call. */
     record Run(String job, @Nullable JobTick tick, String instance, String thread) {}
 
     /** The exceptions that have reached the error handler of a scheduler. */
@@ -54,7 +54,7 @@ final class RecordedRuns {
         await(job, runsOf(job).size() + count);
     }
 
-    /** Returns a future that completes when the test releases the job or ends. */
+    /** Returns a future that completes when the test lets the job continue, or when the test ends. */
     CompletableFuture<Boolean> released(String job) {
         CompletableFuture<Boolean> gate = gates.computeIfAbsent(job, name -> new CompletableFuture<>());
         if (isAllReleased) {

@@ -19,7 +19,7 @@ final class Recorder {
         this.node = node;
     }
 
-    /** Records the call and returns its number among the calls of the job, starting at 1. */
+    /** Records the call, and returns how many calls of the job have been recorded, including this call. */
     int record(String job) {
         return record(job, jobs.currentTick().orElse(null));
     }
@@ -29,7 +29,7 @@ final class Recorder {
         return runs.runsOf(job).size();
     }
 
-    /** Records the call, and blocks until the test has released the job. */
+    /** Records the call, and blocks until the test lets the job continue. */
     void recordAndWait(String job) throws InterruptedException, ExecutionException {
         record(job);
         runs.released(job).get();

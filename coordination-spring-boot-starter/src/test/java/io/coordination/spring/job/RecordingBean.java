@@ -5,7 +5,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 /** A bean whose methods record their calls. */
 class RecordingBean {
 
-    /** February 30, so that the job runs only on request. */
+    /** A cron expression for February 30, so that the job runs only when it is triggered manually. */
     static final String NEVER = "0 0 0 30 2 *";
 
     static final String EACH_SECOND = "* * * * * *";

@@ -156,7 +156,7 @@ class JacksonVersionsTests {
         assertThat(read).as(json).usingRecursiveComparison().isEqualTo(written.value());
     }
 
-    /** Corresponds to spring.jackson.use-jackson2-defaults. */
+    /** Covers the mapper that Spring Boot creates with {@code spring.jackson.use-jackson2-defaults}. */
     @Test
     void jackson3WithJackson2DefaultsMatchesJackson2() throws Exception {
         record Due(Month month, Instant at, Duration within, Status status) {}

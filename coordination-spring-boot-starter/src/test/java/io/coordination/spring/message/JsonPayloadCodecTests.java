@@ -58,7 +58,7 @@ class JsonPayloadCodecTests {
 
     @Test
     void unknownPropertiesAreIgnoredAndMissingOnesAreNull() throws Exception {
-        // Jackson 2 fails by default
+        // Jackson 2 fails on unknown properties by default
         PayloadCodec strict = jacksonVersion()
                 .payloads(
                         mapper -> mapper, builder -> builder.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));

@@ -52,7 +52,9 @@ class DurableDeclarationTests {
 
     static class ValidOperation {
 
-        /** Neither its argument nor its result needs to be stored. */
+        /**
+         * Valid although its types cannot be stored, because neither its argument nor its result needs to be stored.
+         */
         @AtomicOperation(name = "upload", durable = true)
         public Object upload(InputStream data) {
             return data;
