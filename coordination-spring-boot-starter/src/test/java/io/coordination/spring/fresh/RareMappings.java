@@ -118,7 +118,7 @@ final class RareMappings {
         }
     }
 
-    /** A value that does not implement {@code equals}. */
+    /** Opening hours: a JSON value that does not implement {@code equals}. */
     public static class Hours {
         public int opens;
     }

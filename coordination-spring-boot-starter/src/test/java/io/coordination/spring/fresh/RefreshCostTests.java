@@ -22,13 +22,16 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Verifies the statements and connections that re-reading needs, and its limits. */
+/**
+ * Verifies how many statements and connections are needed to re-read entities, and how many entities are re-read at
+ * most.
+ */
 @ExtendWith({Bank.CloseApplications.class, OutputCaptureExtension.class})
 class RefreshCostTests {
 
     private final Bank bank = Bank.on(Database.POSTGRESQL);
 
-    /** Returns the ids of new rates, in order. */
+    /** Inserts rates, and returns their ids in order. */
     private List<Long> rates(int count) {
         List<Long> ids = Stream.generate(Bank::newId).limit(count).toList();
         bank.onOtherInstance(

@@ -28,7 +28,10 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Each warning is logged only once per method, so most tests acquire the lock from their own code. */
+/**
+ * Tests the warnings about stale reads. Each warning is logged only once per calling method, so most tests acquire the
+ * lock in the test method itself.
+ */
 @ExtendWith({Bank.CloseApplications.class, OutputCaptureExtension.class})
 class StaleReadWarningsTests {
 

@@ -40,7 +40,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
  */
 final class JobInstances implements AutoCloseable {
 
-    /** The job calls on all instances. */
+    /** Records the job calls of all instances. */
     final RecordedRuns runs = new RecordedRuns();
 
     private final String application = "shop-" + UUID.randomUUID();
@@ -80,7 +80,10 @@ final class JobInstances implements AutoCloseable {
         return new JobInstance(node, context);
     }
 
-    /** Returns a wire to a server on this machine. The wire is closed after the instances. */
+    /**
+     * Returns a TCP proxy to a server on this machine, which a test can disconnect. The proxy is closed after the
+     * instances.
+     */
     Wire wireTo(int port) {
         Wire wire = new Wire(0, port);
         wires.add(wire);

@@ -65,7 +65,7 @@ class JobLifecycleTests {
         }
     }
 
-    /** Releases the runs while Spring waits for its scheduler to stop. */
+    /** Lets the blocked runs finish while Spring waits for its scheduler to stop. */
     static class ReleaseAtShutdown extends RecordingBean implements SmartLifecycle {
 
         @Override

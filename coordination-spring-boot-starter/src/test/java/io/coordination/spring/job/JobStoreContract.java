@@ -34,7 +34,10 @@ public abstract class JobStoreContract {
     private final String job = "job-" + UUID.randomUUID();
     private JobStore store;
 
-    /** Returns the store as seen by an additional instance. All stores of a test must see the same rows. */
+    /**
+     * Returns a new client of the store, as an additional instance would use. All stores of a test must see the same
+     * rows.
+     */
     protected abstract JobStore store();
 
     @BeforeEach
