@@ -21,7 +21,11 @@ class Shop {
 
     record Order(String id, List<String> seats) {}
 
-    /** @param attemptId empty if the body did not read it */
+    /**
+     * The result of a payment.
+     *
+     * @param attemptId the attempt id, or empty if the body did not read it
+     */
     record Receipt(Order order, String node, String attemptId) {}
 
     private final String node;

@@ -112,7 +112,7 @@ abstract class StuckCases extends Scenario {
         assertThat(awaitStuck(stuck -> true).problem()).contains("has not ended");
     }
 
-    /** To the journal, an attempt without a final write looks like a crash. */
+    /** The journal cannot distinguish an attempt whose final write failed from a crash. */
     @Test
     void rollbackThatKeepsCrashingWaitsForOperator() {
         script.always("survivor before write", Script::fail);

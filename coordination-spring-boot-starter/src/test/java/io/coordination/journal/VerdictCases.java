@@ -24,7 +24,10 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Cases with faults between the end of the body and the response to the caller. */
+/**
+ * Cases with faults between the end of the body and the response to the caller, which is when the verdict (the
+ * operation's outcome) is recorded.
+ */
 abstract class VerdictCases extends Scenario {
 
     @OnEachDatabase

@@ -18,7 +18,7 @@ public final class Program {
     /**
      * Finds a program, and fails the test if it is missing.
      *
-     * @param advice what to install
+     * @param advice installation instructions for the failure message
      * @param names the possible executable names; the first is also the name of the property or environment variable
      *     that overrides the path
      */

@@ -51,7 +51,7 @@ public final class RealRedis {
         return cluster;
     }
 
-    /** Prepares an additional server, which the caller must start and stop. */
+    /** Returns a builder for an additional server, which the caller must start and stop. */
     static RedisServerBuilder server(int port) throws IOException {
         RedisServerBuilder server = RedisServer.newRedisServer().port(port);
         if (!ServerProgram.areInUse()) {
