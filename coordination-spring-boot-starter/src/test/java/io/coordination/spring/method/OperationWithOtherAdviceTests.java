@@ -39,9 +39,9 @@ class OperationWithOtherAdviceTests {
                     worker.transactional();
                     assertThat(worker.events())
                             .containsExactly(
-                                    "transactional:before the transaction", "in a transaction", "committed in turn");
+                                    "transactional:before the transaction", "in a transaction", "committed within the operation");
                     assertThatThrownBy(worker::rolledBack).hasMessage("failed");
-                    assertThat(worker.events()).endsWith("rolled back in turn", "undone, in a transaction: false");
+                    assertThat(worker.events()).endsWith("rolled back within the operation", "undone, in a transaction: false");
                 });
     }
 
@@ -106,7 +106,10 @@ class OperationWithOtherAdviceTests {
         }
     }
 
-    /** Registers the transaction advice before ours, so that it would be the outer advice if the orders were equal. */
+    /**
+     * Registers the transaction advice before the starter's advice, so that it would be the outer advice if both had
+     * the same order.
+     */
     @Configuration(proxyBeanMethods = false)
     @EnableTransactionManagement
     static class TransactionsFirst {}
@@ -133,7 +136,7 @@ class OperationWithOtherAdviceTests {
                 @Override
                 public void afterCompletion(int status) {
                     String outcome = status == STATUS_COMMITTED ? "committed" : "rolled back";
-                    events.add(outcome + (executor.counts().running() == 1 ? " in turn" : " too late"));
+                    events.add(outcome + (executor.counts().running() == 1 ? " within the operation" : " too late"));
                 }
             });
         }

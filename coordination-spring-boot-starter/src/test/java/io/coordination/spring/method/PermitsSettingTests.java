@@ -87,7 +87,10 @@ class PermitsSettingTests {
                 .withUserConfiguration(Recorder.class);
     }
 
-    /** Wraps the manager as an application might, with a proxy that runs the default methods itself. */
+    /**
+     * Records the requested permits. It wraps the lock manager as an application might, with a proxy that runs the
+     * default methods itself.
+     */
     static class Recorder implements BeanPostProcessor {
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {
