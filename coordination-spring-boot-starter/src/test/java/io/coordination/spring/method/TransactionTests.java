@@ -199,7 +199,7 @@ class TransactionTests {
     @EnableTransactionManagement
     static class TransactionsFirst {}
 
-    /** Called to evaluate the key, just before the lock is acquired. */
+    /** Reports whether a transaction is active. Called by the key expression, just before the lock is acquired. */
     @Component("probe")
     static class Probe {
 

@@ -66,7 +66,11 @@ final class ChatInstances implements AfterEachCallback {
         client.setMessageConverter(new StringMessageConverter());
     }
 
-    /** @param beans an additional configuration source for the application, or {@code Object} for none */
+    /**
+     * Starts an instance.
+     *
+     * @param beans an additional configuration source for the application, or {@code Object} for none
+     */
     ConfigurableApplicationContext start(String node, LinkMode linkMode, Class<?> beans, String... properties) {
         ConfigurableApplicationContext instance = new SpringApplicationBuilder(Chat.class, beans)
                 .properties(

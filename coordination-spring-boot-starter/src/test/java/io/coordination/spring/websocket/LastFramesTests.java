@@ -27,7 +27,7 @@ import org.springframework.web.socket.messaging.SessionDisconnectEvent;
 class LastFramesTests {
     private static final int SESSIONS = 30;
 
-    /** The frames add up to seven times the window of a link. */
+    /** In total, the frames are seven times as large as the flow control window of a link. */
     private static final int FRAMES_PER_SESSION = 15;
 
     private static final String PADDING = " ".repeat(4_000);

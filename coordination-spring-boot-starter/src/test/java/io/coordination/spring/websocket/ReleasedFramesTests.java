@@ -35,8 +35,8 @@ import org.springframework.web.socket.messaging.DefaultSimpUserRegistry;
 import org.springframework.web.socket.messaging.SessionConnectedEvent;
 
 /**
- * Browser frames and subscriptions in the form in which instances of version 0.2 exchange them. These bytes must never
- * change.
+ * Tests the wire format in which instances of release 0.2 exchange browser frames and subscriptions. These bytes must
+ * never change.
  */
 @Timeout(60)
 class ReleasedFramesTests {
@@ -138,7 +138,7 @@ class ReleasedFramesTests {
         return new Member(OTHER.nodeId(), process, state, null, null, null, null, null);
     }
 
-    /** A channel to an instance of the released version, which exchanges messages as hexadecimal strings. */
+    /** A channel to an instance of release 0.2, which exchanges messages as hexadecimal strings. */
     private static final class FakeChannel implements Channel {
 
         private final Map<String, Receiver> receivers = new HashMap<>();

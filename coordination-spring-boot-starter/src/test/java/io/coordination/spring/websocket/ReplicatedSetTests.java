@@ -91,7 +91,7 @@ class ReplicatedSetTests {
         }
     }
 
-    /** Eleven of these facts fill a batch, so with 22 facts the last batch is exactly full. */
+    /** Eleven of these entries fill a batch, so with 22 entries the last batch is exactly full. */
     @ParameterizedTest
     @ValueSource(ints = {0, 22, 23})
     void factsAreCompleteAfterLastBatchAndKeptInResync(int count) throws MalformedMessageException {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** The timeout is zero, so a wait either has nothing to wait for or logs a warning. */
+/**
+ * Tests the wait for other instances' subscriptions. The timeout is zero, so a wait either has nothing to wait for or
+ * logs a warning.
+ */
 @ExtendWith(OutputCaptureExtension.class)
 class SubscriptionWaitTests {
     private static final Secret SECRET = Secret.of("a secret for tests only");
