@@ -144,7 +144,10 @@ class ReactiveOperationTests {
         });
     }
 
-    /** Documents a limitation: Reactor does not signal when such work ends. */
+    /**
+     * Documents a limitation: Reactor does not signal when a canceled blocking call ends, so the rollback cannot wait
+     * for it.
+     */
     @Test
     void uninterruptibleCallIsRolledBackWhileStillRunning() {
         run((feed, executor) -> {
@@ -257,10 +260,10 @@ class ReactiveOperationTests {
                         return Mono.just("done");
                     })
                     .block(TIMEOUT);
-            assertThat(feed.mono("late", () -> Mono.just("own turn"))
+            assertThat(feed.mono("late", () -> Mono.just("own slot"))
                             .contextWrite(context -> context.put(OperationContext.class, outerContext.get()))
                             .block(TIMEOUT))
-                    .isEqualTo("own turn");
+                    .isEqualTo("own slot");
         });
     }
 
