@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** Verifies that a hub has no lasting side effects on its process. */
+/** Verifies that a {@link Hub}, the WebSocket server for links, has no lasting side effects on its process. */
 @ExtendWith(OutputCaptureExtension.class)
 class HubSideEffectTests {
 

@@ -24,8 +24,8 @@ class MemoryBoundTests {
     private static final Logger LOG = LoggerFactory.getLogger(MemoryBoundTests.class);
 
     /**
-     * The bound for one connection: the head and body of a frame, a greeting at two bytes per character, the frames
-     * waiting to be written, and subscriptions, receipts and all small objects.
+     * The memory bound for one connection: the head and body of a frame, a greeting at two bytes per character, the
+     * frames waiting to be written, and an allowance for subscriptions, receipts and other small objects.
      */
     static final int CONNECTION_BYTES =
             2 * Limits.BYTES_BEFORE_ACCEPTANCE + 2 * Limits.HEAD_BYTES + 2 * Limits.BYTES_BEFORE_ACCEPTANCE + 16 * 1024;
@@ -88,7 +88,7 @@ class MemoryBoundTests {
         for (int i = 1; i < Limits.PENDING_CONNECTIONS; i++) {
             open.add(new BareClient(hub.port, input.apply(i)));
         }
-        // The hub accepts connections in order, so it has read the others when it responds to this one
+        // The server accepts connections in order, so it has read all earlier ones when it responds to this request
         BareClient.responseTo(hub.port, "GET / HTTP/1.1\r\n\r\n");
         long retained = hub.retained();
         for (BareClient client : open) {

@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Loads the inputs from {@code nasty-frames.txt}. */
+/** Loads the malformed and edge-case STOMP inputs from {@code nasty-frames.txt}. */
 final class NastyFrames {
 
     private NastyFrames() {}

@@ -58,7 +58,7 @@ final class RawClient implements WebSocket.Listener, AutoCloseable {
                 .join();
     }
 
-    /** Returns a client that is connected and has been accepted by the hub. */
+    /** Returns a client that is connected to the hub (the WebSocket server) and has completed the link handshake. */
     static RawClient accepted(URI endpoint) {
         RawClient client = new RawClient(endpoint);
         client.send("CONNECT\naccept-version:1.2\nhost:x\n\n\0");

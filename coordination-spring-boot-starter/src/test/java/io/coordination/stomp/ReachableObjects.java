@@ -25,7 +25,10 @@ final class ReachableObjects {
 
     private ReachableObjects() {}
 
-    /** Does not follow references to the excluded objects, which belong to the test. */
+    /**
+     * Collects the objects that are reachable from the root. Does not follow references to the excluded objects, which
+     * belong to the test.
+     */
     static ReachableObjects from(Object root, Object... excluded) {
         ReachableObjects reachable = new ReachableObjects();
         Collections.addAll(reachable.found, excluded);

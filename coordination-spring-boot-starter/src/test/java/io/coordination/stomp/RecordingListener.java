@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the bytes from the other end, in any fragmentation, and records the resulting events. */
+/** Reads bytes from the remote end, in chunks of any size, and records the resulting events. */
 final class RecordingListener implements Conversation.Listener {
 
     final List<Frame> frames = new ArrayList<>();

@@ -29,7 +29,10 @@ import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundle;
 
-/** A process with a small heap that runs only a channel and its port. It exits when it runs out of heap. */
+/**
+ * A child process with a small heap that runs only a channel and its hub (the WebSocket server). It exits when it runs
+ * out of heap.
+ */
 final class SmallHeapHub implements AutoCloseable {
 
     private static final String RESPONSE_PREFIX = "answer ";
@@ -42,7 +45,7 @@ final class SmallHeapHub implements AutoCloseable {
     /**
      * Starts a hub process.
      *
-     * @param keyStore empty, or the file of the certificate that the hub presents and trusts
+     * @param keyStore the optional key store file with the certificate that the hub presents and trusts
      */
     SmallHeapHub(int heapMebibytes, String... keyStore) throws IOException {
         this(heapMebibytes, SmallHeapHub.class, keyStore);

@@ -23,7 +23,10 @@ import org.springframework.web.socket.WebSocketHttpHeaders;
 import org.springframework.web.socket.client.standard.StandardWebSocketClient;
 import org.springframework.web.socket.messaging.WebSocketStompClient;
 
-/** Tests the hub with Spring's standard STOMP client, which is unaware of the link protocol. */
+/**
+ * Tests the {@link Hub}, the WebSocket server for links, with Spring's standard STOMP client, which is unaware of the
+ * link protocol.
+ */
 class SpringClientTests {
 
     private record ReceivedFrame(StompHeaders headers, String body) {}

@@ -8,7 +8,10 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** A plain socket client that a hub has accepted, and that reads only when the test asks it to. */
+/**
+ * A plain socket client that has completed the link handshake, and that reads only when the test calls
+ * {@link #readToEnd}.
+ */
 final class StuckClient implements AutoCloseable {
 
     private static final String HANDSHAKE = "CONNECT\naccept-version:1.2\nhost:x\n\n\0"

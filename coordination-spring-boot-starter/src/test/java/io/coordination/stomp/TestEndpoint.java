@@ -22,7 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * One end of a pipe that records its callbacks and responds as the test specifies. It does not know the shared secret.
+ * One end of a {@link Pipe} (a connection between two instances) that records its callbacks and responds as the test
+ * specifies. It does not know the shared secret.
  */
 final class TestEndpoint implements Pipe.Listener {
 
@@ -48,14 +49,14 @@ final class TestEndpoint implements Pipe.Listener {
         this.responder = responder;
     }
 
-    /** Creates an end that only records and never responds. */
+    /** Creates an endpoint that only records frames and never responds. */
     static TestEndpoint silent() {
         return new TestEndpoint(frame -> List.of());
     }
 
     /**
-     * Creates an end that acts as a hub: it accepts any proof, acknowledges data, and returns messages sent to "echo"
-     * unchanged.
+     * Creates an endpoint that acts as the server: it accepts any authentication proof, acknowledges data, and returns
+     * messages sent to "echo" unchanged.
      */
     static TestEndpoint trusting() {
         return new TestEndpoint(frame -> {
@@ -79,7 +80,7 @@ final class TestEndpoint implements Pipe.Listener {
         });
     }
 
-    /** Creates an end that acts as an instance dialing a trusting hub. */
+    /** Creates an endpoint that acts as the client of a server that accepts any authentication proof. */
     static TestEndpoint dialing() {
         return new TestEndpoint(frame -> frame instanceof Frame.Welcome ? List.of(new Frame.Proof("")) : List.of());
     }

@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.springframework.boot.ssl.SslBundle;
 
-/** A real hub on the loopback interface that attaches a {@link TestEndpoint} to each pipe. */
+/**
+ * A real {@link Hub} (the WebSocket server for links) on the loopback interface that attaches a {@link TestEndpoint} to
+ * each accepted connection.
+ */
 final class TestHub implements AutoCloseable {
 
     final Queue<Cause> refused = new ConcurrentLinkedQueue<>();
@@ -46,11 +49,11 @@ final class TestHub implements AutoCloseable {
         return address().resolve("/coordination");
     }
 
-    /** Returns the end of the next accepted pipe. */
+    /** Returns the endpoint of the next accepted connection. */
     TestEndpoint nextEnd() {
         try {
             TestEndpoint end = ends.poll(20, TimeUnit.SECONDS);
-            assertThat(end).as("an accepted pipe at the hub").isNotNull();
+            assertThat(end).as("an accepted connection at the hub").isNotNull();
             return end;
         } catch (InterruptedException e) {
             throw new AssertionError(e);

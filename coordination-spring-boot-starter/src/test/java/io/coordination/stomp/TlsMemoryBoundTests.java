@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.ssl.SslBundle;
 
-/** Like {@link MemoryBoundTests}, but for a hub with an SSL bundle and clients without a certificate. */
+/** Like {@link MemoryBoundTests}, but for a server with an SSL bundle and clients without a certificate. */
 class TlsMemoryBoundTests {
 
     /**
