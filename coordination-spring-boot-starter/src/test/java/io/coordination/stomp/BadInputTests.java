@@ -29,8 +29,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /**
- * Tests the invalid input that a hub may receive on an open port. The hub must refuse and count it, log no stack
- * traces, and keep serving other clients.
+ * Tests the invalid input that a hub (the WebSocket server that accepts links) may receive on an open port. The hub
+ * must refuse and count it, log no stack traces, and keep serving other clients.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class BadInputTests {

@@ -8,7 +8,7 @@ import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A transport whose pipes a test can close without going through their links. */
+/** A transport that lets a test close its connections ({@link Pipe}s) directly, bypassing the links that use them. */
 final class BreakableTransport implements Transport {
 
     private final Transport transport;
