@@ -313,7 +313,7 @@ class ArchitectureTests {
                     "java..", "javax.crypto..", "javax.net.ssl..", "org.slf4j..", "org.jspecify..", "io.coordination..")
             .allowEmptyShould(true);
 
-    /** Protocols have time, threads and randomness injected, so that a simulator can run them. */
+    /** Protocol classes receive their clock, threads and randomness by injection, so that a simulator can run them. */
     @ArchTest
     static final ArchRule onlyRuntimeUsesClocksThreadsAndRandomness = noClasses()
             .that()

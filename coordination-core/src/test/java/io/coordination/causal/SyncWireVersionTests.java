@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Version 1 was recorded from an earlier build, and its bytes must never change. Any change to the format requires a
- * version 2.
+ * Tests version 1 of the synchronization wire format. Its bytes were recorded from an earlier build and must never
+ * change. Any change to the format requires a version 2.
  */
 class SyncWireVersionTests {
 

@@ -77,7 +77,7 @@ class VectorClockManagerTests {
     void impossibleStampIsRefused() {
         manager.stamp();
         assertThat(receive("b", "c:1"))
-                .as("the stamp does not count its own message")
+                .as("the stamp does not include the message itself")
                 .isEqualTo(new Refused<>(Why.IMPOSSIBLE));
         assertThat(receive("b", "b:1,self:2"))
                 .as("depends on a message that was never sent")
@@ -134,7 +134,7 @@ class VectorClockManagerTests {
                 .isEqualTo(handled("b:2,c:9"));
     }
 
-    /** Another member may not know yet that c has left, and may still receive c's message. */
+    /** Another member may not know yet that member c has left, and may still receive a message from c. */
     @Test
     void messagesOfDepartedMemberStayInCausalHistory() {
         VectorClockManager<String> other = new VectorClockManager<>("d", List.of("self", "c"));
@@ -176,7 +176,7 @@ class VectorClockManagerTests {
             repeated += simulation.duplicates();
         }
         assertThat(waited).as("messages that arrived too early").isGreaterThan(10_000);
-        assertThat(refused).as("messages refused because the buffer was full").isGreaterThan(1_000);
+        assertThat(refused).as("messages rejected because the buffer was full").isGreaterThan(1_000);
         assertThat(repeated).as("duplicate messages").isGreaterThan(10_000);
     }
 

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests a link between two instances of release 0.2. The resource file contains the bytes that this release wrote. */
+/**
+ * Tests the encryption of a link between two instances of release 0.2. The resource file contains the bytes that
+ * release 0.2 wrote.
+ */
 class EncryptedFramesTests {
 
     private static final Map<String, Body> RELEASED = WireLines.of(EncryptedFramesTests.class, "format-2.txt");

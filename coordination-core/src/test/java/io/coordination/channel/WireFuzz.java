@@ -19,7 +19,10 @@ public final class WireFuzz {
 
     private static final long SEED = Long.getLong("wire.seed", 1);
 
-    /** The allocation limit per input byte. A lease of nine bytes becomes seven objects. */
+    /**
+     * The allocation limit per input byte. For example, a lease that is encoded in nine bytes is decoded into seven
+     * objects.
+     */
     private static final long MAX_ALLOCATED_PER_BYTE = 64;
 
     private static final long MAX_ALLOCATED_OVERHEAD = 16 * 1024;

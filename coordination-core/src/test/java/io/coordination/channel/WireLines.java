@@ -16,7 +16,11 @@ public final class WireLines {
 
     private WireLines() {}
 
-    /** @param test the class in whose package the file is located */
+    /**
+     * Reads the messages of a file, by name.
+     *
+     * @param test the class in whose package the file is located
+     */
     public static Map<String, Body> of(Class<?> test, String file) {
         Map<String, Body> lines = new LinkedHashMap<>();
         for (String line : read(test, file).lines().toList()) {

@@ -69,7 +69,7 @@ class DeadlockWireTests {
         assertThat(read).isEqualTo(resources.subList(0, read.size()));
     }
 
-    /** Reporting only some of its resources could make a wait appear stuck when it is not. */
+    /** If only some of the awaited resources were reported, a wait could be mistaken for part of a deadlock. */
     @Test
     void waitTooLargeForOneBodyIsOmitted() {
         assertThat(DeadlockWire.write(response("t", longResources(1_000)))).isEmpty();

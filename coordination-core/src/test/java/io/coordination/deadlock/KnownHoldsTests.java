@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A local thread holds A and waits for B. The other instance reports the opposite. */
+/**
+ * Tests deadlock detection while a local thread holds A and waits for B, and another instance reports a thread that
+ * holds B and waits for A.
+ */
 class KnownHoldsTests {
 
     private static final Resource A = Resource.named("a");

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the limits on packets from unauthenticated processes. */
+/**
+ * Tests the limits that {@code StoreTransport} places on packets from unauthenticated processes. A pipe is a connection
+ * whose packets travel through the store.
+ */
 class StoreBoundsTests {
     private static final String LOCAL_ADDRESS = "f".repeat(32);
     private static final String FULL_PACKET = Base64.getEncoder()
