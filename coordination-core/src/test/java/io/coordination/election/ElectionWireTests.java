@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests version 1 against the bytes that an earlier build wrote. These bytes must never change; any change requires
- * version 2.
+ * Tests version 1 of the wire format against the bytes that an earlier build wrote. These bytes must never change; any
+ * change requires version 2.
  */
 class ElectionWireTests {
 

@@ -82,7 +82,7 @@ class TicksTests {
         assertThat(searches).hasValueLessThan(30);
     }
 
-    /** Favors small values, so that times often coincide. */
+    /** Returns a random time that is biased toward small values, so that times often coincide. */
     private Instant unevenTime() {
         return at(random.nextLong(1L << random.nextInt(1, 36)));
     }

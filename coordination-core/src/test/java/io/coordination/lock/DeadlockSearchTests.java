@@ -79,7 +79,10 @@ class DeadlockSearchTests {
         assertThat(search()).singleElement().asString().endsWith("; and 9990 more");
     }
 
-    /** Earlier waits have earlier deadlines. */
+    /**
+     * Adds the wait of a thread that holds one resource and requests any one of the others. Earlier waits have earlier
+     * deadlines.
+     */
     private Wait addWait(String held, String... requested) {
         Wait wait = new Wait(
                 CALLER,
