@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Connects both conversations without a socket, so that each receives what the other sends. */
+/**
+ * Connects the STOMP conversations of a dialer (client) and a hub (server) without a socket, so that each receives what
+ * the other sends.
+ */
 class ConversationTests {
 
     private static final String SPECIAL_CHARACTERS = "a:b\\c%41+ \u00fc\u20ac\ud83d\ude00 &=\"';,/ \\n";

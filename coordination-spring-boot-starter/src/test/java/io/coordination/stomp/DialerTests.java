@@ -31,7 +31,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests a real dialer against a real hub, and against servers that are not hubs. */
+/**
+ * Tests a real dialer (the client side of a link) against a real hub (the server side), and against servers that are
+ * not hubs.
+ */
 class DialerTests {
 
     private final StompTransport dialer =
@@ -81,7 +84,8 @@ class DialerTests {
     }
 
     /**
-     * The test hub automatically replies to pings and data. Those replies are recognized by their content, and skipped.
+     * Returns the next frame, skipping the test hub's automatic replies to pings and data. They are recognized by their
+     * content.
      */
     private static Frame nextIgnoringAutoReplies(TestEndpoint end) {
         while (true) {

@@ -80,8 +80,8 @@ class DiscoveryMemoryBoundTests {
     }
 
     /**
-     * Each pipe starts a handshake, followed by a message that never ends. Together they send more data than the heap
-     * can hold.
+     * Opens many connections through the store, and returns the maximum retained heap. Each connection starts a
+     * handshake, followed by a message that never ends. Together they send more data than the heap can hold.
      */
     private static long retainedAfterPackets(SmallHeapHub instance, String hello) throws IOException {
         byte[] first = FrameBytes.write(List.of(

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Feeds large amounts of malformed input to the readers of both ends. Each input is read in one piece and again in
- * several pieces. Both must produce the same events, no exception may be thrown, and the retained memory must stay
- * within its limit. Use {@code -Dcoordination.fuzz.inputs=1000000} for a longer run, and
+ * several pieces. Both reads must produce the same events, no exception may be thrown, and the retained memory must
+ * stay within its limit. Use {@code -Dcoordination.fuzz.inputs=1000000} for a longer run, and
  * {@code -Dcoordination.fuzz.seed=N} for different inputs.
  */
 class FuzzTests {
@@ -182,7 +182,8 @@ class FuzzTests {
                 for (int i = 1; i < Limits.PENDING_CONNECTIONS; i++) {
                     clients.add(new BareClient(hub.port, connectionInput(random)));
                 }
-                // The hub accepts connections in order, so it has read the others when it responds to this one
+                // The hub accepts connections in order, so it has read all earlier connections when it responds to this
+                // request
                 BareClient.responseTo(hub.port, "GET / HTTP/1.1\r\n\r\n");
                 assertThat(onLoop(loop, () -> sizesOfConnections(hub, loop)))
                         .as("round %d of seed %d", round, SEED)

@@ -44,7 +44,7 @@ class GoldenFramesTests {
     /** Releases 0.1 and 0.2 send this header only with data, and ignore it in all frames. */
     private static final String ADDED_ACK = "ack:[0-9]+/[0-9]+\\\\0a";
 
-    /** In the order in which one end sends them. */
+    /** The frames of the dialer (client), in the order in which it sends them. */
     private static final Map<String, Frame> DIALER = inOrder(
             new Hello(GREETING),
             new Proof("cHJvb2Y="),

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Verifies each server requirement of STOMP 1.2 over a real WebSocket. */
+/**
+ * Verifies that the hub (the server side of a link) meets each server requirement of STOMP 1.2, over a real WebSocket.
+ */
 class HubConformanceTests {
 
     private static final String SUBSCRIBE_ALL =
