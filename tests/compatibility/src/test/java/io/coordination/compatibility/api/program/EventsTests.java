@@ -29,7 +29,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An application's event listeners, and the tests that publish events to them. */
+/** Tests the API that an application's event listeners use. */
 class EventsTests {
 
     static class Alarms {

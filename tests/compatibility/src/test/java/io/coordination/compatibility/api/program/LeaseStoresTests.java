@@ -44,7 +44,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Custom lease stores, and the events that a lock manager reports to its observers. */
+/** Tests custom lease stores, and the events that a lock manager reports to its observers. */
 class LeaseStoresTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
@@ -54,7 +54,7 @@ class LeaseStoresTests {
 
     private final VirtualTime time = new VirtualTime();
 
-    /** Keeps leases in a map, in place of a store that keeps them on a server. */
+    /** A lease store that keeps its leases in a map instead of on a server. */
     private static final class MapStore implements BlockingLeaseStore {
 
         private final Map<Resource, LeaseRequest> leases = new HashMap<>();
@@ -83,7 +83,7 @@ class LeaseStoresTests {
         }
     }
 
-    /** Refuses leases that are longer than its server allows. */
+    /** A lease store that declares a maximum lease duration. */
     private record BoundedStore(LeaseStore server) implements LeaseStore {
 
         @Override

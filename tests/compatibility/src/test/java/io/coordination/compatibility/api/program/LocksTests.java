@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** An application that sells seats under a lock. */
+/** Tests the lock API, as used by an application that sells seats under a lock. */
 class LocksTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");

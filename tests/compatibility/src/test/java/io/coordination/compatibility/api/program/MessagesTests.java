@@ -37,7 +37,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Instances that notify each other of sold seats. */
+/** Tests the messaging API with instances that notify each other of sold seats. */
 class MessagesTests {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -94,7 +94,7 @@ class MessagesTests {
         }
     }
 
-    /** The sold seats, which are transferred to an instance that starts later. */
+    /** Tracks the sold seats, and transfers them to an instance that starts later. */
     private static final class Board implements MessageHandler<String>, StateTransfer<String> {
 
         private final List<String> sold = new ArrayList<>();

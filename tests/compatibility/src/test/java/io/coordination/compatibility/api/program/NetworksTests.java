@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Networks in which a test can inject failures. */
+/** Tests the test networks that support fault injection. A {@code Wire} is a TCP proxy that can be cut or silenced. */
 class NetworksTests {
 
     @Test

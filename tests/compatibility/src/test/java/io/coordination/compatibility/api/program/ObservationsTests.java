@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** An application that binds meters and observations itself. */
+/** Tests the metrics API, as used by an application that binds meters and observations itself. */
 @BoxOffice.Open
 class ObservationsTests {
 

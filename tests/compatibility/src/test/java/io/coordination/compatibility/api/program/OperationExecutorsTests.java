@@ -33,12 +33,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** An executor with every setting configured, and the status that it exposes. */
+/** Tests an executor with every setting configured, and the status that it exposes. */
 class OperationExecutorsTests {
 
     private final List<String> log = new CopyOnWriteArrayList<>();
 
-    /** Opens a resource around the application's code, such as a session. */
+    /** Opens and closes a resource, such as a session, around the application's code. */
     private final class Session implements OperationSurroundings.Surrounding {
 
         @Override

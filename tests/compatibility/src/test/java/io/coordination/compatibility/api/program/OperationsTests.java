@@ -37,7 +37,9 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Purchases with several steps, each of which is rolled back if a later one fails. */
+/**
+ * Tests the operation API with purchases that have several steps, each of which is rolled back if a later step fails.
+ */
 class OperationsTests {
 
     private static final class SoldOut extends CoordinationException {

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An application's tests, in which another instance competes for its locks. */
+/** Tests the API for application tests in which another instance competes for the application's locks. */
 @WithOtherInstance
 class OtherInstanceTests {
 

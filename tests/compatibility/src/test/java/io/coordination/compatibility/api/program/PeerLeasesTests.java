@@ -33,7 +33,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Instances that decide among themselves which one holds a lease, without Spring. */
+/** Tests leases that are granted by a majority of the instances, without Spring. */
 class PeerLeasesTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
@@ -42,7 +42,7 @@ class PeerLeasesTests {
 
     private final Cluster cluster = new Cluster();
 
-    /** A token ceiling that is kept in memory for the lifetime of the process. */
+    /** Keeps the upper bound of the issued fencing tokens in memory, for the lifetime of the process. */
     private static final class InMemoryCeiling implements TokenCeiling {
 
         private long ceiling;

@@ -34,7 +34,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** An application that reads the starter's settings. */
+/** Tests the API through which an application reads the starter's settings. */
 class PropertiesTests {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()

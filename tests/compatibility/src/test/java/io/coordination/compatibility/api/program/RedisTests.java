@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import redis.embedded.RedisServer;
 
-/** Locks and states in Redis, without auto-configuration. */
+/** Tests locks and states in Redis, without auto-configuration. */
 class RedisTests {
 
     @Test

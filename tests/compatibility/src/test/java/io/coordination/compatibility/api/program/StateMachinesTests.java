@@ -32,7 +32,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Orders that are paid, issued or cancelled. */
+/** Tests the state machine API with orders that are paid, issued or cancelled. */
 class StateMachinesTests {
 
     private enum Order {

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** Instances that are linked over WebSocket, without Spring. */
+/** Tests instances that are linked over WebSocket, without Spring. */
 class StompTests {
 
     private static final Secret SECRET = Secret.of("a secret for tests only");

@@ -39,7 +39,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** The author of a store or transport verifies it with the contracts in {@code coordination-test}. */
+/** Tests the contracts in {@code coordination-test}, with which the author of a store or transport verifies it. */
 class StoreContractsTests {
 
     private static final class LocalStore implements StoreUnderTest {

@@ -21,7 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Clocks, timers and threads, as the author of a store uses them. */
+/** Tests the clocks, timers and threads that are available to the author of a store. */
 class TimeAndThreadsTests {
 
     @Test

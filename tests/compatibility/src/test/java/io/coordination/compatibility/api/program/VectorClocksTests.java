@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Causal ordering for an application that transports its own messages. */
+/** Tests causal ordering, as used by an application that transports its own messages. */
 class VectorClocksTests {
 
     @Test
