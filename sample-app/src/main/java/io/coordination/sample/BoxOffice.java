@@ -63,7 +63,10 @@ public class BoxOffice {
         }
     }
 
-    /** If one instance fails to start, closes the others, because their threads would keep the JVM alive. */
+    /**
+     * Starts all instances in this JVM. If one fails to start, the others are closed, because their threads would keep
+     * the JVM alive.
+     */
     private static void startAll(String... args) throws InterruptedException {
         List<ConfigurableApplicationContext> started = new ArrayList<>();
         try {

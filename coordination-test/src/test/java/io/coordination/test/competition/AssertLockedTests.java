@@ -137,7 +137,7 @@ class AssertLockedTests {
                         .hasMessageEndingWith("but it has \"seat\" [13]."));
     }
 
-    // ---- what the other instance cannot do
+    // ---- invalid actions of the other instance
 
     @Test
     void otherInstanceCannotHoldLockHeldByApplication() throws Exception {

@@ -22,7 +22,7 @@ class TestIsolationTests {
 
     private static final Resource SEAT = Resource.named("seat");
 
-    /** Requesting the other instance here makes all tests of this class share it. */
+    /** Injecting the other instance here makes all tests of this class share it. */
     @BeforeAll
     static void shareOtherInstance(OtherInstance other) {
         assertThat(other).isNotNull();

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/demo/crash")
 class CrashController {
 
-    /** Longer than the queue timeout and the timeout of a purchase together. */
+    /** The request timeout, which exceeds the sum of a purchase's queue timeout and execution timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
     private final CrashSwitch crash;

@@ -40,7 +40,11 @@ public class CrashSwitch {
         this.isEnabled = environment.getProperty(PROPERTY, Boolean.class, false);
     }
 
-    /** @throws ResponseStatusException with the reason, if this request must not crash an instance */
+    /**
+     * Checks that this request may crash an instance.
+     *
+     * @throws ResponseStatusException with the reason, if it may not
+     */
     public void requireAllowed(HttpServletRequest request) {
         refusal(request).ifPresent(reason -> {
             throw new ResponseStatusException(HttpStatus.FORBIDDEN, reason);

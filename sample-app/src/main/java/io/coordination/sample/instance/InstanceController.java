@@ -22,11 +22,11 @@ class InstanceController {
     }
 
     /**
-     * An instance.
+     * The status of one instance, as shown on the page.
      *
      * @param self whether it is the instance that serves this request
      * @param ready whether its readiness probe succeeds
-     * @param report its {@code actuator/coordination}; null if it does not respond
+     * @param report the response of its {@code actuator/coordination} endpoint; null if it does not respond
      */
     record InstanceView(
             String name,

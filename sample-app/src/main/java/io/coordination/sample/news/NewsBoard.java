@@ -19,7 +19,11 @@ class NewsBoard {
 
     private final Deque<SeatNews> news = new ArrayDeque<>();
 
-    /** @param latest whether this is the most recent line for its seat */
+    /**
+     * One line on the board.
+     *
+     * @param latest whether this is the most recent line for its seat
+     */
     record Line(@JsonUnwrapped SeatNews news, boolean latest) {}
 
     @CausalListener(topic = "seats")
@@ -39,8 +43,9 @@ class NewsBoard {
     }
 
     /**
-     * Messages arrive in causal order, so a purchase is reserved before it is sold. But two purchases of one seat on
-     * different instances can arrive in either order. The larger fencing token identifies the later purchase.
+     * Messages arrive in causal order, so the reservation of a purchase always arrives before its sale. But two
+     * purchases of one seat on different instances can arrive in either order. The larger fencing token identifies the
+     * later purchase.
      */
     private static SeatNews later(SeatNews previous, SeatNews received) {
         return received.token() >= previous.token() ? received : previous;

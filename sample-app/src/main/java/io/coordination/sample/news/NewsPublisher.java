@@ -25,8 +25,8 @@ class NewsPublisher {
     }
 
     /**
-     * Runs on the thread of the step, so that the news items of a purchase stay in order. If the message is refused,
-     * the sale remains valid, and only the news line is missing.
+     * Runs on the thread of the purchase step, so that the news items of a purchase stay in order. If the message is
+     * refused, the sale remains valid, and only the news line is missing.
      */
     @TransactionalEventListener
     void publish(SeatNews news) {

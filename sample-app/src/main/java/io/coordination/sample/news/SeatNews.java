@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 /**
  * A change that a purchase has made to a seat.
  *
- * <p>Sales in a rush produce no news. They have only one step, so their order does not matter, and they would flood the
- * board.
+ * <p>Sales made by the rush demo, in which many buyers compete, produce no news. They have only one step, so their
+ * order does not matter, and they would flood the board.
  *
  * @param seat the name of the seat, such as D5
  * @param instance the instance that made the change

@@ -24,8 +24,8 @@ public class SeatNewsReporter {
     }
 
     /**
-     * Must be called in the transaction of the step, under the lock of the seat. The news is published only after the
-     * commit.
+     * Must be called in the transaction of the purchase step, while the seat's lock is held. The news is published only
+     * after the commit.
      */
     public void report(String purchase, long seatId, SeatNews.Change change) {
         String seat = jdbc.sql("select row_name || seat_number from seat where id = :seat")

@@ -8,7 +8,7 @@ import java.io.IOException;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** Sets security headers that forbid foreign resources, inline scripts and framing. */
+/** Sets security headers that forbid cross-origin resources, inline scripts and framing. */
 @Component
 class SecurityHeadersFilter extends OncePerRequestFilter {
 

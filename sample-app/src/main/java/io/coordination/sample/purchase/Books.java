@@ -3,7 +3,7 @@ package io.coordination.sample.purchase;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The accounts of a show.
+ * The accounting totals of a show.
  *
  * @param tickets the number of issued tickets
  * @param charges the number of charges

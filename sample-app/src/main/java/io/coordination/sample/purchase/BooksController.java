@@ -24,7 +24,7 @@ class BooksController {
         return books(evening.current().id());
     }
 
-    /** All totals are zero if the show does not exist. */
+    /** Returns the accounting totals of a show. All totals are zero if the show does not exist. */
     @GetMapping("/{id}/books")
     Books books(@PathVariable long id) {
         return jdbc.sql("""

@@ -70,7 +70,7 @@ class OrderRepository {
         }
     }
 
-    /** Empty if there is no such order. */
+    /** Returns the state of an order, or an empty result if there is no such order. */
     Optional<OrderState> state(String order) {
         boolean isKnown = jdbc.sql("select count(*) from purchase where id = :id")
                         .param("id", order)

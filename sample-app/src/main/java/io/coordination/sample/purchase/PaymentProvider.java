@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 @Component
 class PaymentProvider implements DisposableBean {
 
-    /** Longer than the timeout of a purchase. */
+    /** The duration of a slow payment, which exceeds the timeout of a purchase. */
     private static final Duration SLOW_PAYMENT_DELAY = Duration.ofSeconds(8);
 
     private final ExecutorService threads =

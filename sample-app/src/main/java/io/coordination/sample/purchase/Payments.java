@@ -55,7 +55,10 @@ class Payments {
         });
     }
 
-    /** A rollback may run although nothing was charged, and may run twice. So it refunds only a charge that has no refund yet. */
+    /**
+     * Refunds the charge, if there is one that has no refund yet. A rollback may run although nothing was charged, and
+     * may run twice.
+     */
     @Transactional
     void refund(Order order) {
         fence.check(locks.current().orElseThrow());

@@ -91,7 +91,7 @@ class PurchaseController {
                 : ResponseEntity.ok(new Timeline(state, finished, entries));
     }
 
-    /** The buyer must get the response even if it cannot be recorded. */
+    /** Adds the response to the timeline. A failure is only logged, because the buyer must still get the response. */
     private void recordResponse(PurchaseRequest request, String message) {
         try {
             timelines.responded(request, message);

@@ -21,7 +21,7 @@ final class PurchaseRefusedException extends RuntimeException {
         return status;
     }
 
-    /** Fails the step, and so the purchase, unless the buyer got the seat. */
+    /** Fails the step, and therefore the purchase, unless the buyer got the seat. */
     static void throwUnlessDone(SaleOutcome outcome) {
         if (outcome instanceof Refused refused) {
             throw new PurchaseRefusedException(HttpStatus.CONFLICT, refused.reason());

@@ -70,8 +70,8 @@ class Purchases {
     }
 
     /**
-     * The future fails at the timeout, so the buyer gets a response immediately. The rollbacks wait for the payment
-     * provider.
+     * Waits for a step. The future fails at the timeout, so the buyer gets a response immediately, whereas the
+     * rollbacks wait for the payment provider.
      */
     private static void await(CompletableFuture<Order> step) {
         try {

@@ -49,11 +49,14 @@ class Reservations {
         news.report(order.id(), order.seatId(), Change.RESERVED);
     }
 
-    /** Releases only the reservation that this purchase made. An earlier reservation stays, even if it is the same buyer's. */
+    /**
+     * Releases only the reservation that this purchase made. An earlier reservation is kept, even if it belongs to the
+     * same buyer.
+     */
     @Transactional
     void release(Order order) {
         if (orders.state(order.id()).isEmpty()) {
-            // The transaction of reserve was not committed
+            // The reservation was never committed
             return;
         }
         fence.check(locks.current().orElseThrow());

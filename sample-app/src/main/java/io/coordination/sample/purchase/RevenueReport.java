@@ -7,7 +7,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Logs the revenue every minute. All instances schedule this job, and each tick runs on only one of them. */
+/** Logs the revenue every minute. All instances schedule this job, but each execution runs on only one of them. */
 @Component
 class RevenueReport {
 

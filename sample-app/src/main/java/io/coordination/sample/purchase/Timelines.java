@@ -37,7 +37,11 @@ class Timelines {
         UNDONE
     }
 
-    /** @param millis the time since the first entry */
+    /**
+     * One event in a timeline.
+     *
+     * @param millis the time since the first entry
+     */
     record Entry(Kind kind, String text, String instance, long millis) {}
 
     void ran(Order order, String text) {
