@@ -8,7 +8,9 @@ import java.util.stream.IntStream;
 /** A seat, and the buyers who request it concurrently. */
 record ContestedSeat(Seat seat, List<String> buyers) {
 
-    /** Enough buyers for a race, but few enough that a rush for 500 seats ends quickly. */
+    /**
+     * Enough buyers to cause a race condition, but few enough that a rush (the load test) with 500 seats ends quickly.
+     */
     private static final int MAX_BUYERS_PER_SEAT = 32;
 
     /** Assigns the same number of buyers to each seat, and about the same number of seats to each buyer. */

@@ -12,7 +12,10 @@ import org.springframework.stereotype.Service;
 import org.springframework.web.server.ResponseStatusException;
 import tools.jackson.databind.JsonNode;
 
-/** Runs a rush: creates a show, sends concurrent buyers to all instances, and counts the sold tickets. */
+/**
+ * Runs a rush, which is the sample's load test: creates a show, sends concurrent buyers to all instances, and counts
+ * the sold tickets.
+ */
 @Service
 class Rush {
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The running rush and the latest results of this instance, newest first. A restart clears them. */
+/** Holds the running rush (load test) and the latest results of this instance, newest first. A restart clears them. */
 @Component
 class RushBoard {
 

@@ -22,7 +22,7 @@ class RushController {
         this.client = client;
     }
 
-    /** Responds when the rush has ended. */
+    /** Runs a rush (load test), and responds when it has ended. */
     @PostMapping("/api/rush")
     RushResult run(
             @RequestParam boolean locked,

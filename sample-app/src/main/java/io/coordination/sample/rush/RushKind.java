@@ -1,6 +1,6 @@
 package io.coordination.sample.rush;
 
-/** Whether the buyers of a rush use the endpoint with the lock or without it. */
+/** Whether the buyers of a rush (load test) use the endpoint with the lock or the one without it. */
 enum RushKind {
     WITHOUT_LOCK("purchase-without-lock"),
     WITH_LOCK("purchase-with-lock");

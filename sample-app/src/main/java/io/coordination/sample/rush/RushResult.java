@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The result of a rush.
+ * The result of a rush (load test).
  *
  * @param show the id of the show, which was created only for this rush
  * @param buyers the number of buyers
@@ -75,7 +75,7 @@ record RushResult(
                 millis(percentile(sorted, 99)));
     }
 
-    /** Includes instances that sold nothing. */
+    /** Counts the successful sales of each instance, including instances that sold nothing. */
     private static Map<String, Long> soldBy(List<Attempt> attempts) {
         return attempts.stream()
                 .collect(Collectors.groupingBy(

@@ -33,7 +33,7 @@ public class CheckThenAct {
     /**
      * Sells the seat if it is free, or reserved for this buyer.
      *
-     * @param purchase the id of the ticket's purchase, or null for a ticket of a rush
+     * @param purchase the id of the ticket's purchase, or null for a ticket sold in a load test
      */
     public SaleOutcome sell(long seatId, String buyer, @Nullable String purchase) {
         return ifFree(

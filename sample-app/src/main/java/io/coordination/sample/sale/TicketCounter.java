@@ -6,7 +6,7 @@ import io.coordination.lock.DistributedLockManager;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The same sale with a lock and without one. The buyers of a rush call these methods. */
+/** Implements the same sale with and without a lock. The simulated buyers of the load test call these methods. */
 @Service
 class TicketCounter {
 
@@ -48,7 +48,10 @@ class TicketCounter {
         return seats.release(seatId, buyer);
     }
 
-    /** A lease can expire unnoticed, for example while the machine is suspended. The database then refuses the write. */
+    /**
+     * Fails if the lease is stale. A lease can expire unnoticed, for example while the machine is suspended; the
+     * database then rejects the write.
+     */
     private void refuseStaleLease() {
         fence.check(locks.current().orElseThrow());
     }

@@ -12,7 +12,7 @@ import org.springframework.jdbc.support.GeneratedKeyHolder;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The shows in the database. */
+/** Stores and loads shows and their seats. */
 @Repository
 public class Shows {
 
@@ -104,7 +104,7 @@ public class Shows {
         return reserved ? SeatStatus.RESERVED : SeatStatus.FREE;
     }
 
-    /** A, B, ... Z, AA, AB, ... */
+    /** Returns the name of the row with the given zero-based index: A, B, ... Z, AA, AB, and so on. */
     private static String rowName(int row) {
         String last = String.valueOf((char) ('A' + row % 26));
         return row < 26 ? last : rowName(row / 26 - 1) + last;

@@ -35,7 +35,10 @@ record Released(String name) {
                 .toList();
     }
 
-    /** {@code program} for the first release, {@code program.since02} for 0.2, and so on. */
+    /**
+     * Returns the package of the program for this release: {@code program} for the first release,
+     * {@code program.since02} for 0.2, and so on.
+     */
     String programPackage() {
         return all().indexOf(this) == 0 ? PROGRAM : PROGRAM + ".since" + name.replace(".", "");
     }

@@ -14,13 +14,13 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * The program, compiled against the released jars.
+ * The result of compiling the compatibility test program against the jars of a release.
  *
- * @param unused the public types and members that it does not use
+ * @param unused the public types and members that the program does not use
  */
 record ReleasedCompilation(List<String> unused) {
 
-    /** Writes the class files to a folder. */
+    /** Compiles the program and writes the class files to the given folder. */
     static ReleasedCompilation into(Path classes, Released release) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();

@@ -53,7 +53,10 @@ final class UnusedMembers {
                 && !Released.isInternal(element + " " + element.asType());
     }
 
-    /** An inherited member exists as long as the type keeps its supertypes, which the jar comparison verifies. */
+    /**
+     * Whether the member is inherited. Such a member exists as long as the type keeps its supertypes, which the jar
+     * comparison verifies.
+     */
     private boolean isInherited(Element member, TypeElement type) {
         return member instanceof ExecutableElement method
                 && (!overrides.of(method).isEmpty()

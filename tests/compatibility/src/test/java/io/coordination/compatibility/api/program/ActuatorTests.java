@@ -39,7 +39,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ApplicationContext;
 
-/** An application that displays its coordination status on a custom page. */
+/** Uses the Actuator API as an application that displays its coordination status on a custom page would. */
 @BoxOffice.Open
 class ActuatorTests {
 

@@ -31,7 +31,7 @@ import org.springframework.context.event.EventListener;
 @EnableAutoConfiguration
 class BoxOffice {
 
-    /** Marks tests that share one running application. */
+    /** Marks tests that share one running {@link BoxOffice} application. */
     @Retention(RetentionPolicy.RUNTIME)
     @SpringBootTest(
             classes = BoxOffice.class,

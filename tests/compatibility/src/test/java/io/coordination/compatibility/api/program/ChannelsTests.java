@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Instances that exchange messages, and an application that writes and reads its own wire format. */
+/** Uses the channel API: instances exchange messages, and an application writes and reads its own wire format. */
 class ChannelsTests {
 
     private static final Destination NEWS = new Destination("news");

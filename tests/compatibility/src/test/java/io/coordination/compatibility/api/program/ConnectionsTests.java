@@ -18,7 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Every instance knows the state of the other instances' connections to the bank. */
+/**
+ * Uses the connection state API: each instance sees the state of the other instances' connections to an example bank
+ * service.
+ */
 class ConnectionsTests {
 
     private final Cluster cluster = new Cluster();

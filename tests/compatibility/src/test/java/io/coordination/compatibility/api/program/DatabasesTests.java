@@ -40,7 +40,7 @@ import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Locks, fences, inboxes and states in a database, without auto-configuration. */
+/** Uses locks, fencing, inboxes and states in a database, without auto-configuration. */
 class DatabasesTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");

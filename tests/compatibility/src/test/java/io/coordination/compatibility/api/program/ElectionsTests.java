@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** One of two instances is elected to expire reservations. */
+/** Uses the election API: one of two instances is elected to expire reservations. */
 class ElectionsTests {
 
     private static final String EXPIRY = "expiry";
