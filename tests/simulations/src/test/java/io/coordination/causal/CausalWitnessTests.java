@@ -10,14 +10,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Scripted scenarios for rules that the walks exercise too rarely. Each scenario fails without its rule and passes with
- * it.
+ * Scripted scenarios (witnesses) for rules that the random walks exercise too rarely. Each scenario fails without its
+ * rule and passes with it.
  */
 class CausalWitnessTests {
 
     private static final Duration PARTITION_DURATION = Duration.ofMillis(2_500);
 
-    /** The state that a subscriber builds from its messages: their concatenated text. */
+    /** A subscriber whose state is the concatenated text of its messages. */
     private static final class Story implements MessageHandler<String>, StateTransfer<String> {
 
         private String text = "";
@@ -51,8 +51,8 @@ class CausalWitnessTests {
     }
 
     /**
-     * The other instances run out of capacity and stop waiting early. The partitioned instance still has its own
-     * message, which they have not received.
+     * Returns the state of a partitioned instance after it has rejoined. The other instances run out of capacity and
+     * stop waiting for it early. The partitioned instance still has its own message, which they have not received.
      */
     private static String storyAfterPartition() {
         Instances cluster = new Instances();
@@ -91,8 +91,8 @@ class CausalWitnessTests {
     }
 
     /**
-     * The new instance starts from the position of {@code d}. Instance {@code d} has learned from {@code v} that the
-     * effect was handled, but nothing about the cause, whose sender has left permanently.
+     * Returns the state of a new instance that starts from the position of {@code d}. Instance {@code d} has learned
+     * from {@code v} that the effect was handled, but nothing about the cause, whose sender has left permanently.
      */
     private static String storyOfJoiningInstance() {
         Instances cluster = new Instances();

@@ -53,7 +53,7 @@ final class HappensBefore {
         knownMessages.set(message);
     }
 
-    /** Removes a message whose publication was refused. It must be the most recent one. */
+    /** Removes a message whose publication was rejected. It must be the most recently recorded message. */
     void withdraw(int message) {
         Message withdrawn = messages.remove(message);
         knownTo(withdrawn.sender).clear(message);

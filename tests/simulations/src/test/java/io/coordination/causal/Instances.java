@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/** Synchronizers that communicate over fault-free links in virtual time. Payloads are strings. */
+/**
+ * A simulated cluster of synchronizers that communicate over fault-free links in virtual time. Payloads are strings.
+ */
 public final class Instances {
 
     static final Duration SETTLE_TIME = Duration.ofMillis(300);
@@ -55,8 +57,8 @@ public final class Instances {
     }
 
     /**
-     * Returns a subscriber with an inbox, which receives no messages. Its instance stops without leaving the cluster,
-     * so that messages are retained for its return.
+     * Returns a subscriber that has an inbox and receives no messages. An instance with such a subscriber stops without
+     * leaving the cluster, so that messages are retained until it restarts.
      */
     static Subscriber<String> withInbox() {
         Inbox inbox = new Inbox() {

@@ -240,7 +240,7 @@ class PublishingTests {
         assertThat(handled).containsExactly("first", "second");
     }
 
-    /** Messages are retained for the frozen instance as long as they fit into the reserve. */
+    /** Messages are retained for the frozen instance as long as they fit into the reserve capacity. */
     @ParameterizedTest
     @ValueSource(ints = {20, 200})
     void frozenInstanceDelaysOthersForAtMostASecond(int messages) {
@@ -275,8 +275,8 @@ class PublishingTests {
     }
 
     /**
-     * Each of three instances publishes one message for each order that it receives, and all instances subscribe to
-     * those messages.
+     * Returns the dead letters of a run in which each of three instances publishes one message for each order that it
+     * receives, and all instances subscribe to those messages.
      */
     private static List<DeadLetter> refusalsOfHandlers() {
         Instances cluster = new Instances();

@@ -15,8 +15,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Listed voters and workers stop gracefully and restart, one at a time, while the others publish. Nothing fails, but
- * links take a while to come up. No message may be missed, no publisher may wait, and no process may report a loss.
+ * A random walk (seeded simulation) in which listed voters and workers stop gracefully and restart, one at a time,
+ * while the others publish. No faults are injected, but links take a while to come up. No message may be missed, no
+ * publisher may wait, and no process may report a loss.
  */
 final class RestartWalk {
 

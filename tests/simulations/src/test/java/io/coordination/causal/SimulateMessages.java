@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Runs more walks than a build has time for. Started by {@code scripts/simulate --messages}. */
+/** Runs more random walks than fit into a regular build. Started by {@code scripts/simulate --messages}. */
 public final class SimulateMessages {
 
     private SimulateMessages() {}

@@ -44,7 +44,10 @@ final class WalkProcess implements MessageObserver {
     private long joinedAt;
     private MessagesStatus statusWhenFrozen;
 
-    /** The messages that are being published. A message published from the handler of another message comes first. */
+    /**
+     * The messages that are being published, innermost first: a handler may publish while another message is being
+     * published.
+     */
     private final Deque<Integer> publishing = new ArrayDeque<>();
 
     /** The messages that were published before this process joined. */
@@ -159,7 +162,10 @@ final class WalkProcess implements MessageObserver {
         return isJoined() && walk.time.now().nanos() - joinedAt > JOIN_PROPAGATION_NANOS;
     }
 
-    /** Reading the status is a step, and a frozen process runs no steps. */
+    /**
+     * Returns the current status, or the last status before the freeze, because reading the status would make a frozen
+     * process run a step.
+     */
     private MessagesStatus status() {
         return end.isFrozen() ? statusWhenFrozen : synchronizer.status();
     }

@@ -22,8 +22,8 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
     private final SplittableRandom random;
 
     /**
-     * The messages that were handled or became dead letters, in this process or in the process whose state was taken
-     * over.
+     * The messages that were handled or became dead letters, in this process or in the process from which its state was
+     * restored.
      */
     private final BitSet done = new BitSet();
 
