@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The current or a released build of the product, together with the samples in this package.
+ * The current or a released build of the starter, together with the samples in this package.
  *
- * @param application the owner of its rows in tables that have an application column; empty if the release does not
- *     know that column
+ * @param application the application name for tables that have an application column; empty if the release does not
+ *     have that column
  */
 record Build(String name, ClassLoader classes, String application) {
 
@@ -75,7 +75,7 @@ record Build(String name, ClassLoader classes, String application) {
         return name;
     }
 
-    /** Loads all of the product's classes from the released jars, and none from the current build. */
+    /** Loads all of the starter's classes from the released jars, and none from the current build. */
     private static final class ReleasedClasses extends URLClassLoader {
 
         ReleasedClasses(URL[] jars) {

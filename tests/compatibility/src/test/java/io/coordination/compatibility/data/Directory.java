@@ -5,7 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The data directory of an instance. Its sample is a copy of the directory. */
+/**
+ * The data directory of an instance, as a {@link Store}. Its sample is a copy of the directory.
+ *
+ * @param connections the path of the directory
+ */
 record Directory(Path connections) implements Store {
 
     @Override

@@ -9,7 +9,7 @@ import io.coordination.lock.StaleTokenException;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The highest tokens that the guard has seen. */
+/** A sample of the highest fencing tokens that the fencing guard has recorded. */
 final class FenceSample {
 
     private static final long HIGHEST_TOKEN = Long.MAX_VALUE - 1_024;

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A version of the data that the product stores.
+ * A version of the format in which the starter stores its data.
  *
  * @param writer the first release that writes this format
  */

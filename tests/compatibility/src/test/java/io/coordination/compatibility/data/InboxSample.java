@@ -9,7 +9,7 @@ import io.coordination.jdbc.JdbcInbox;
 import java.util.List;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
-/** The last messages that subscribers have handled. */
+/** A sample of the inbox, which records the last message that each subscriber has handled. */
 final class InboxSample {
 
     private static final List<String> SUBSCRIBERS = List.of("mails", "sums für 'Kasse'");

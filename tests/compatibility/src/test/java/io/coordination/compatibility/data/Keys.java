@@ -12,8 +12,8 @@ import org.springframework.data.redis.core.HashOperations;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /**
- * The keys in a Redis server, each of which holds a hash. The sample contains the key in brackets, followed by one line
- * per field. Continuation lines of a value start with a tab.
+ * A {@link Store} for the keys in a Redis server, each of which holds a hash. The sample file contains each key in
+ * brackets, followed by one line per field. Continuation lines of a value start with a tab.
  */
 record Keys(RedisConnectionFactory connections) implements Store {
 

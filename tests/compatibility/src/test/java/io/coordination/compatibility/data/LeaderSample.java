@@ -18,7 +18,7 @@ import io.coordination.runtime.SystemScheduler;
 import io.coordination.runtime.SystemTimeSource;
 import java.time.Duration;
 
-/** The lock of the instance that leads a group. Its token is the term. */
+/** A sample of the lock that the leader of a group holds. Its fencing token is the term. */
 final class LeaderSample {
 
     private static final String GROUP = "expiry";

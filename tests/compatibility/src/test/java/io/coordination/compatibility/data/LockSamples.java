@@ -18,7 +18,7 @@ import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.List;
 
-/** Locks that an instance holds, and for which others wait. */
+/** Samples of locks that are held, contended or expired. */
 final class LockSamples {
 
     /** A lease that is still held whenever a sample is read. */
@@ -27,7 +27,10 @@ final class LockSamples {
     /** A lease that has expired whenever a sample is read, even if the clock is off by years. */
     static final Duration EXPIRED_LEASE = Duration.ofDays(-18_250);
 
-    /** Some databases may treat several of these as the same string. */
+    /**
+     * The resources to lock. They include names that differ only in case or trailing whitespace, which some databases
+     * treat as equal.
+     */
     static final List<Resource> RESOURCES = List.of(
             Resource.named("report"),
             Resource.of("seat", "A-12"),
@@ -111,7 +114,10 @@ final class LockSamples {
         assertThat(leases.renew(before)).as("renewal of the previous lease").isEqualTo(new RenewAnswer.NotHeld());
     }
 
-    /** Stores the token in the thread name, so that {@link #verifyAndRelease} can verify it. */
+    /**
+     * Acquires the lock and stores its token in the holder's thread name, so that {@link #verifyAndRelease} can verify
+     * it.
+     */
     static void hold(BlockingLeaseStore leases, Resource resource) throws Exception {
         long token = acquireGranted(leases, request(resource, FIRST, UNEXPIRED_LEASE));
         acquireGranted(leases, new LeaseRequest(resource, FIRST, UNEXPIRED_LEASE, holder(token), new Moment(0, 0)));

@@ -18,7 +18,8 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Packets that the store does not persist. Instances of release 0.2 send them to these channels, and listen on them.
+ * Verifies the names of the channels for mailbox packets, which the store does not persist. Instances of release 0.2
+ * send to these channels and listen on them.
  */
 class MailboxChannelsTests {
 

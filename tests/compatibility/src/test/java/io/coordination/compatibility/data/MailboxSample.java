@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Packets that wait in the table for an instance without a direct link. */
+/** A sample of the packets that wait in the mailbox table for an instance without a direct link. */
 final class MailboxSample {
 
     private static final String RECEIVER = "0123456789abcdef0123456789abcdef";

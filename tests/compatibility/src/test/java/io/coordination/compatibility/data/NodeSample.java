@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coordination.peer.DataDirectory;
 
 /**
- * The state that a voter keeps across a restart: its incarnation, and an upper bound on the tokens that it has granted.
+ * A sample of the state that a voter keeps across a restart: its incarnation, and an upper bound on the fencing tokens
+ * that it has granted.
  */
 final class NodeSample {
 

@@ -58,7 +58,10 @@ final class NotifiedInstance implements AutoCloseable {
         return received.remove(ACCOUNT);
     }
 
-    /** Notifications keep their order, so all earlier ones have arrived once a marker has. */
+    /**
+     * Waits until all notifications sent so far have arrived. Notifications keep their order, so it is sufficient to
+     * send a marker and wait for it.
+     */
     private void awaitNotifications() {
         Resource marker = Resource.of("marker", UUID.randomUUID().toString());
         Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(() -> {

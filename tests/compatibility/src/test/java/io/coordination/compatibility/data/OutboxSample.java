@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 
-/** Durable messages of a terminated instance: one that it had sent, and one that it had not. */
+/** A sample of the durable messages of a terminated instance: one sent message and one unsent message. */
 final class OutboxSample {
 
     private static final String TOPIC = "Verkäufe 'heute'";

@@ -19,8 +19,8 @@ import javax.sql.DataSource;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
- * The product on one store, as provided by {@link Store#connections()}. Without an application name, it uses only the
- * constructors of release 0.1.
+ * Creates the starter's components on the connections that {@link Store#connections()} provides. Without an application
+ * name, it uses only the constructors of release 0.1.
  */
 record Product(Object connections, String application) {
 

@@ -11,7 +11,7 @@ import io.coordination.redis.RedisRegistry;
 import java.time.Duration;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/** The registry entries through which instances discover each other. */
+/** A sample of the registry entries through which instances discover each other. */
 final class RegistrySample {
 
     private static final String CLUSTER = "Kasse";

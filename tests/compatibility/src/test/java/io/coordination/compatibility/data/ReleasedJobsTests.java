@@ -21,7 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** An application on release 0.2 and one on the current build have the same job, as during a rolling update. */
+/**
+ * Runs the same job in an application on release 0.2 and in an application on the current build, as during a rolling
+ * update.
+ */
 class ReleasedJobsTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -60,7 +63,10 @@ class ReleasedJobsTests {
         assertThat(jobs.warning()).get().asString().contains("R__coordination_tables.sql");
     }
 
-    /** Returns the jobs of the instance on the current build. */
+    /**
+     * Verifies that the released and the current instance never run the job concurrently, and returns the jobs of the
+     * current instance.
+     */
     private ScheduledJobs assertRunsAlternate(Store store) throws Exception {
         Job old = new Job();
         Job current = new Job();

@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /**
- * The current version encrypts its wake-ups on PostgreSQL. Released versions cannot read encrypted wake-ups, and 0.1
- * would wait until the lease expires.
+ * Tests wake-ups between the current version and released versions on PostgreSQL. The current version encrypts its
+ * wake-ups, which released versions cannot read. An instance of release 0.1 that misses a wake-up waits until the lease
+ * expires.
  */
 @ParameterizedClass
 @MethodSource("io.coordination.compatibility.data.Format#all")

@@ -22,7 +22,7 @@ enum Sample {
     FENCE("A token of the guard", FenceSample::check, FenceSample::assertKept, DataSource.class),
     INBOX("A handled message", InboxSample::handle, InboxSample::assertKept, DataSource.class),
     NODE("The persistent data of an instance", NodeSample::store, NodeSample::assertKept, Path.class),
-    // Use lambdas, because a method reference would load types that 0.1 does not have
+    // Use lambdas, because a method reference would load types that release 0.1 does not have
     REGISTRATION(
             "The registration of an instance",
             2,
@@ -70,7 +70,11 @@ enum Sample {
         this(description, 1, write, check, stores);
     }
 
-    /** @param stores the supported types of {@link Store#connections()} */
+    /**
+     * Creates a sample.
+     *
+     * @param stores the supported types of {@link Store#connections()}
+     */
     Sample(String description, int firstFormat, Step write, Step check, Class<?>... stores) {
         this.description = description;
         this.firstFormat = firstFormat;

@@ -16,7 +16,7 @@ import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** An application with one job, which runs on any {@link Build}. It uses only the API of 0.2. */
+/** An application with one job, which runs on any {@link Build}. It uses only the API of release 0.2. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration(exclude = {DataSourceAutoConfiguration.class, DataRedisAutoConfiguration.class})
 @EnableScheduling
@@ -29,6 +29,8 @@ class ScheduledInstance {
     }
 
     /**
+     * Starts the application.
+     *
      * @param connections the result of {@link Store#connections()}
      * @param calls counts the calls that the scheduler has completed, whether or not the job ran
      */

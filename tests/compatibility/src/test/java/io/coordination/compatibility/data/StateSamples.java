@@ -160,7 +160,11 @@ final class StateSamples {
                 .isTrue();
     }
 
-    /** @param token the token base of the lock, which this JVM derives from the clock */
+    /**
+     * Fires an event while holding the order's lock.
+     *
+     * @param token the fencing token base of the lock, which this JVM derives from the clock
+     */
     private static TransitionStatus fireUnderLock(Product product, Event event, long token) throws Exception {
         SystemTimeSource clock = new SystemTimeSource();
         try (StateManagers managers = StateManagers.create();

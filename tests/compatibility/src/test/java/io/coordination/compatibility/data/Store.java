@@ -14,7 +14,11 @@ interface Store {
     /** Runs the scripts of a build, as every startup does with {@code initialize-schema: always}. */
     default void createTables(Build build) throws Exception {}
 
-    /** @param writer the build that created the tables */
+    /**
+     * Saves the content of the store as a sample.
+     *
+     * @param writer the build that created the tables
+     */
     void save(Path sample, Build writer) throws Exception;
 
     void load(Path sample) throws Exception;

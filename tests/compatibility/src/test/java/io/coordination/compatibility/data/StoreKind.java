@@ -113,7 +113,11 @@ enum StoreKind {
         this.sample = sample;
     }
 
-    /** @param number a number that is unique among the stores of this kind */
+    /**
+     * Creates an empty store with the given number.
+     *
+     * @param number a number that is unique among the stores of this kind
+     */
     abstract Store create(int number) throws Exception;
 
     /** Creates an empty store. */

@@ -58,7 +58,7 @@ import org.springframework.messaging.support.ExecutorSubscribableChannel;
 import org.springframework.web.socket.messaging.DefaultSimpUserRegistry;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An application that reads its settings, and calls the beans behind the endpoints. */
+/** Uses the API as an application that reads its settings and calls the beans behind the endpoints. */
 @Shop.Open
 class ApplicationTests {
 

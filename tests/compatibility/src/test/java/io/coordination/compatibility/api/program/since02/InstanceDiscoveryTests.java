@@ -54,7 +54,7 @@ import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 
-/** Instances that discover each other and link, without auto-configuration. */
+/** Tests instances that discover each other and link, without auto-configuration. */
 class InstanceDiscoveryTests {
 
     private static final ProcessId ONE = new ProcessId("one", 1);

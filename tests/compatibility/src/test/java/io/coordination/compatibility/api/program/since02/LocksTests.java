@@ -32,7 +32,7 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Locks that an application inspects, and that code written for ShedLock or Spring Integration acquires. */
+/** Tests how an application inspects locks, and how code written for ShedLock or Spring Integration acquires them. */
 class LocksTests {
 
     private static final Resource SEAT = Resource.named("seat");

@@ -25,7 +25,7 @@ class Shop implements WebSocketMessageBrokerConfigurer {
 
     final List<String> attempts = new CopyOnWriteArrayList<>();
 
-    /** For tests that share one running application. */
+    /** Marks a test class that runs against the shared {@link Shop} application context. */
     @Retention(RetentionPolicy.RUNTIME)
     @SpringBootTest(
             classes = Shop.class,

@@ -61,7 +61,10 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import redis.embedded.RedisServer;
 
-/** The stores of one application that shares them with others, without auto-configuration. */
+/**
+ * Tests the stores of an application that shares its database or Redis with other applications, without
+ * auto-configuration.
+ */
 class StoresTests {
 
     private static final ProcessId SELF = new ProcessId("shop-a", 1);

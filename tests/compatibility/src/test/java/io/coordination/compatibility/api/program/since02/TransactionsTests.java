@@ -43,7 +43,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Messages and operations that follow the caller's transaction. */
+/** Tests messages and operations that depend on the outcome of the caller's transaction. */
 class TransactionsTests {
 
     private static final ProcessId SELF = new ProcessId("shop-a", 1);

@@ -1,6 +1,4 @@
-/**
- * The part of the program that uses the public API added in release 0.2. It must never be changed to make a build pass.
- */
+/** Client code that uses the public API added in release 0.2. It must never be changed to make a build pass. */
 @NullMarked
 package io.coordination.compatibility.api.program.since02;
 
