@@ -168,7 +168,10 @@ class HandshakeTests {
         assertThat(dialer.cause).isEqualTo(Cause.TOO_LATE);
     }
 
-    /** Tests the state table from outside: any frame that is not expected next ends the conversation. */
+    /**
+     * Tests the link's state machine through its frames: any frame that is not expected in the current state closes the
+     * link.
+     */
     @TestFactory
     Stream<DynamicTest> outOfOrderFramesCloseTheLink() {
         List<Frame> frames = List.of(
@@ -294,7 +297,7 @@ class HandshakeTests {
         assertThat(acceptor.outgoing()).singleElement().asString().contains("more than 100000 frames");
     }
 
-    // ---- ends
+    // ---- helpers
 
     private static Greeting withChangedField(Greeting greeting, String field) {
         Map<String, String> fields = new TreeMap<>(greeting.fields());

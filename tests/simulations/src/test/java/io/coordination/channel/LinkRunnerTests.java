@@ -18,7 +18,7 @@ class LinkRunnerTests {
 
     private final VirtualTime time = new VirtualTime();
 
-    /** Completes each write immediately, except for one that the test holds back. */
+    /** A connection that completes each write immediately, unless the test asks it to delay the next one. */
     private static final class TestPipe implements Pipe {
 
         private final Queue<Frame> frames = new ArrayDeque<>();
@@ -129,7 +129,7 @@ class LinkRunnerTests {
         pipe.held.run();
 
         assertThat(pipe.frames).hasSize(60);
-        assertThat(pipe.writes).as("the first alone, then four at a time").isEqualTo(16);
+        assertThat(pipe.writes).as("one write for the first frame, then one for every four frames").isEqualTo(16);
         assertThat(pipe.maxDepth).isEqualTo(1);
     }
 }

@@ -112,7 +112,7 @@ class MembershipTests {
         PeerChannel hub = started("a", 1);
         PeerChannel worker = started("worker", 1);
         awaitUp(worker);
-        // Its machine is gone, so the hub's end of the link stays open.
+        // The worker's machine is gone, so the voter's end of the link stays open.
         network.network.unplug("worker");
         long diedAt = network.time.now().nanos();
         PeerChannel successor = channel("worker", 2, "elsewhere");

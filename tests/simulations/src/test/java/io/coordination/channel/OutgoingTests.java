@@ -28,8 +28,8 @@ class OutgoingTests {
     }
 
     /**
-     * The last data notifies the other processes that this process is leaving. Without it, they and their publishers
-     * would wait for the process.
+     * The last data messages notify the other processes that this process is leaving. Without them, those processes and
+     * their publishers would wait for it.
      */
     @Test
     void queuedDataIsSentBeforeGoodbyeUpToWindow() {

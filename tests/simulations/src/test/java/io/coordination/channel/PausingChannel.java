@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** The links of a process that can be paused. Messages that arrive during a pause are processed when it resumes. */
+/**
+ * A channel of a simulated process that can be paused. Messages that arrive during a pause are processed when the
+ * process resumes.
+ */
 public record PausingChannel(Channel links, Executor process) implements Channel {
 
     @Override

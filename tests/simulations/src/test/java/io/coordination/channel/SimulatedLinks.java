@@ -38,10 +38,10 @@ public final class SimulatedLinks {
     /** Whether any link has ever been cut. */
     public boolean hasBeenCut;
 
-    /** Whether the members of each end are registered, and therefore known to be running. */
+    /** Whether members are discovered through a registry, and are therefore known to be running. */
     public boolean areDiscovered;
 
-    /** Whether an end without links reports that it is alone. */
+    /** Whether an endpoint without links reports that it is the only instance. */
     public boolean reportsAlone;
 
     public SimulatedLinks(
@@ -91,7 +91,7 @@ public final class SimulatedLinks {
         previouslyLinked.forEach(other -> other.notifyChange(end, MemberState.SUSPECTED));
     }
 
-    /** Leaves, and notifies the linked processes that this is a normal stop. */
+    /** Removes a process, and notifies the linked processes that it has stopped normally. */
     public void shutDown(End end) {
         List<End> previouslyLinked = ends.values().stream()
                 .filter(other -> other != end && areLinked(end, other))

@@ -21,9 +21,9 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * A random walk in which threads of several instances acquire random locks and permits, and some abandon their waits.
- * The production detectors communicate over faulty links. The walk knows all holders and checks each victim. When the
- * faults stop, all threads must finish and the detectors must become idle.
+ * A random walk (a seeded, randomized simulation) in which threads of several instances acquire random locks and
+ * permits, and some abandon their waits. The production detectors communicate over faulty links. The walk knows all
+ * holders and checks each victim. When the faults stop, all threads must finish and the detectors must become idle.
  */
 final class DeadlockWalk {
 
@@ -230,7 +230,10 @@ final class DeadlockWalk {
             });
         }
 
-        /** A caller of {@code tryAcquire} may keep its locks. */
+        /**
+         * Ends the wait. The caller then either releases its locks or keeps them, as a caller of {@code tryAcquire}
+         * may.
+         */
         void giveUp() {
             endWait();
             after(random.nextInt(50), random.nextBoolean() ? this::releaseAll : this::pause);

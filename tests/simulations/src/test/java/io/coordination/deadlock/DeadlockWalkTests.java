@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code -Dwalk.seeds=N} sets the number of walks, and {@code -Dwalk.seed=N} runs a single walk. */
+/**
+ * Runs {@link DeadlockWalk} with many seeds. {@code -Dwalk.seeds=N} sets the number of walks, and {@code -Dwalk.seed=N}
+ * runs a single walk.
+ */
 class DeadlockWalkTests {
 
     private static final int SEEDS = Integer.getInteger("walk.seeds", 200);
@@ -33,7 +36,7 @@ class DeadlockWalkTests {
                 .as("victims")
                 .isGreaterThan(SEEDS);
         assertThat(counts.stream().mapToInt(walkCounts -> walkCounts[1]).sum())
-                .as("victims of knots")
+                .as("victims of deadlocks that involve permits")
                 .isGreaterThan(SEEDS / 20);
         assertThat(counts.stream().mapToInt(walkCounts -> walkCounts[2]).sum())
                 .as("abandoned waits")

@@ -330,7 +330,10 @@ class LinkSecurityTests {
         return a;
     }
 
-    /** Injects a frame as the pipe's next packet, whose number anyone who can read the store can determine. */
+    /**
+     * Injects a frame as the next packet of the connection through the store. An attacker who can read the store can
+     * determine that packet's number.
+     */
     private void inject(SimulatedInstance to, Frame frame) {
         lastPacket[2] = Long.toString(Long.parseLong(lastPacket[2]) + 1);
         String data = Base64.getEncoder().encodeToString(FrameBytes.write(List.of(frame)));
