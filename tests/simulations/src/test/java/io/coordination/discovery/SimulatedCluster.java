@@ -38,7 +38,7 @@ import java.util.function.UnaryOperator;
 final class SimulatedCluster {
     final VirtualTime time = new VirtualTime();
 
-    /** Bandwidth is unlimited, because signatures vary in length and that must not change the run for a seed. */
+    /** Bandwidth is unlimited, because signatures vary in length, which must not make a seeded run nondeterministic. */
     final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), Long.MAX_VALUE);
 
     final Map<String, Entry> rows = new HashMap<>();
@@ -60,7 +60,7 @@ final class SimulatedCluster {
     /** Modifies the details of a registration in the store. */
     UnaryOperator<String> registrationFilter = details -> details;
 
-    /** Handles direct dials instead of the network, or null to use the network. */
+    /** Handles direct connection attempts instead of the network, or null to use the network. */
     Consumer<Pipe.Listener> intercept;
 
     private final Map<String, SimulatedInstance> mailboxes = new HashMap<>();

@@ -26,10 +26,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * A random walk in which instances start with new node ids, stop, are killed and are paused while messages are
- * published. Polls fail before or after their commit, and listeners fail. Each instance has a once-per-application
- * listener, a per-instance listener, or both. The faults then end, except that one key keeps failing until all other
- * keys are done.
+ * A random walk (a seeded, randomized simulation) in which instances start with new node ids, stop, are killed and are
+ * paused while messages are published. Polls fail before or after their commit, and listeners fail. Each instance has a
+ * once-per-application listener, a per-instance listener, or both. The faults then end, except that one key keeps
+ * failing until the messages of all other keys have been handled.
  */
 final class DurableWalk {
 
@@ -56,7 +56,7 @@ final class DurableWalk {
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
     private final List<Instance> instances = new ArrayList<>();
 
-    /** The positions that have not been shipped yet, by key. */
+    /** The positions that the once-per-application listener has not handled yet, by key. */
     private final Map<String, Deque<Long>> unshipped = new TreeMap<>();
 
     private final Set<Long> unmailed = new TreeSet<>();
@@ -228,7 +228,7 @@ final class DurableWalk {
             after(SECOND, this::heartbeat);
         }
 
-        /** Some instances are slower than others. */
+        /** Handles a random number of messages, so that some instances are slower than others. */
         private void mail() {
             for (int count = random.nextInt(now < FAULTS_END ? 6 : 50); count > 0 && position < tables.head; count--) {
                 check(tables.log.containsKey(position + 1) || wasEvicted, "a running instance has missed a message");

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code -Dwalk.seeds=N} sets the number of walks, and {@code -Dwalk.seed=N} runs a single walk. */
+/**
+ * Runs {@link DurableWalk} with many seeds. {@code -Dwalk.seeds=N} sets the number of walks, and {@code -Dwalk.seed=N}
+ * runs a single walk.
+ */
 class DurableWalkTests {
 
     private static final int SEEDS = Integer.getInteger("walk.seeds", 150);

@@ -71,7 +71,7 @@ final class SimulatedTables implements KeyTransaction {
         changes.delete().forEach(cursor -> cursors.remove(id(cursor.listener(), cursor.node())));
     }
 
-    /** Returns whether the instance is still registered. */
+    /** Records a heartbeat, and returns whether the instance is still registered. */
     boolean heartbeat(String listener, String node) {
         return cursors.computeIfPresent(
                         id(listener, node),

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Verifies that the walks detect each weakened rule. */
+/** Verifies that {@link ElectionWalk} detects each mutation, that is, each deliberately weakened rule. */
 class ElectionMutationTests {
 
     private static final int MAX_SEEDS = 200;
@@ -24,7 +24,7 @@ class ElectionMutationTests {
         return Stream.of(
                 Arguments.of(
                         new Mutation(
-                                "knowledge takes precedence over priority",
+                                "the vector clock takes precedence over priority",
                                 ".* won instead of .*",
                                 Mutant.of(
                                         Ballot.class,

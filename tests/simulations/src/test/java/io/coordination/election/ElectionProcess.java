@@ -27,7 +27,7 @@ final class ElectionProcess {
     private @Nullable Leader reportedLeader;
     private long lastTerm;
 
-    /** Whether work that was asked to stop is still running while the lease is not lost. */
+    /** Whether work that was asked to stop is still running although the lease has not been lost. */
     private boolean isStopping;
 
     ElectionProcess(ProcessId self, int priority, ElectionWalk walk) {

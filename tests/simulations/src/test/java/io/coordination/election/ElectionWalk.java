@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A random walk with complete coordinators that share one store and one group. Links lose, duplicate and reorder
- * messages. Processes are killed, paused and partitioned, step down, hand over and restart. A single seed determines
- * the whole run.
+ * A random walk (a seeded, randomized simulation) with real coordinators that share one store and one group. Links
+ * lose, duplicate and reorder messages. Processes are killed, paused and partitioned, step down, hand over and restart.
+ * A single seed determines the whole run.
  */
 final class ElectionWalk {
 
@@ -53,7 +53,7 @@ final class ElectionWalk {
     /**
      * A defect that applies to all processes of a walk.
      *
-     * @param unguarded the name of the leases that provide no mutual exclusion, or empty for none
+     * @param unguarded the name of the lock that provides no mutual exclusion, or empty for none
      */
     record Weakness(String unguarded, Duration stopWithin) {
 

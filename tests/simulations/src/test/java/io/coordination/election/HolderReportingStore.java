@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Reports the current holder to a refused caller, as databases and Redis do. */
+/** A lease store that reports the current holder when a lock is busy, as the database and Redis stores do. */
 record HolderReportingStore(LeaseStore store, Map<Resource, LockStatus.Elsewhere> holders) implements LeaseStore {
 
     HolderReportingStore(LeaseStore store) {

@@ -8,7 +8,8 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * The clock and scheduler of one process, which runs nothing while paused and then runs everything that has become due.
+ * The clock and scheduler of one simulated process. No tasks run while the process is paused; all tasks that have
+ * become due run when it resumes.
  */
 public final class PausingTime implements TimeSource, Scheduler {
 

@@ -148,7 +148,7 @@ final class BoxOfficeInstance {
                 // A backoff before another attempt would block all processes, because they share one thread
                 .withOptions(options -> options.withRollbackAttempts(1))
                 .withRollback(purchase::undo));
-        lease.onLost(loss -> handle.cancel("its lease is lost"));
+        lease.onLost(loss -> handle.cancel("its lease was lost"));
         Object unused = handle.result().whenComplete((sold, failure) -> {
             simulation.recordOutcome(order, failure);
             if (failure == null) {
