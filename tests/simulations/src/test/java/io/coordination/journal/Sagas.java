@@ -14,8 +14,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application of an instance, with random callers, bodies and rollbacks. A step's name is used as both its argument
- * and its result.
+ * The simulated application of an instance, with random callers, bodies and rollbacks. A step's name is used as both
+ * its argument and its result.
  */
 final class Sagas {
 

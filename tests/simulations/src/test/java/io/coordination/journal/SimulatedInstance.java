@@ -107,8 +107,8 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
     }
 
     /**
-     * A call that needs an id or a lock would block until a worker has undone an earlier call. The calling task
-     * therefore runs that work itself, outside its transaction.
+     * Runs a task on a simulated thread. A call that needs an id or a lock would block until a worker has undone an
+     * earlier call, so the calling task runs such work itself, outside its transaction.
      */
     private void execute(Runnable task) {
         Class<?> origin = task.getClass().getNestHost();
@@ -124,7 +124,10 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
         transaction.set(callerTransaction);
     }
 
-    /** The executor blocks for the duration of a retry delay, so that time is advanced directly in this method. */
+    /**
+     * Schedules a task in virtual time. For a retry delay, this method advances the time directly, because the executor
+     * blocks for that duration.
+     */
     @Override
     public Scheduled at(long nanos, Runnable task) {
         if (task.getClass().getNestHost().getSimpleName().equals("CallRunner")) {

@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One instance's connection to the tables. Calls take time, and may fail or take effect after they have failed. */
+/**
+ * One instance's connection to the journal tables. Calls take time, may fail, and may take effect even after a failure
+ * was reported.
+ */
 record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements Journal {
 
     /** Has no stack trace, because a walk throws thousands of these exceptions. */
@@ -28,7 +31,8 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
     }
 
     /**
-     * Runs a statement that may decide a success. Most rules matter only for such calls, so more faults are injected.
+     * Runs a statement that may commit a success verdict. Most rules matter only for such calls, so more faults are
+     * injected.
      */
     <T> T decide(String name, Object subject, Supplier<T> statement) {
         instance.ensureAlive();
@@ -147,7 +151,7 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
         return call("find under locks", locks, () -> walk.tables.attemptsUnder(locks));
     }
 
-    /** One page is enough for a walk. */
+    /** Returns all due attempts at once, because a random walk never needs more than one page. */
     @Override
     public Map<String, String> due(Progress.State state, String owner, String after, int maximum) {
         return poll(() -> walk.tables.due(state, owner));

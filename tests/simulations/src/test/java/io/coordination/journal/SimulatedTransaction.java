@@ -28,7 +28,11 @@ final class SimulatedTransaction implements Journal.Transaction {
         this.canWrite = canWrite;
     }
 
-    /** @param committed runs when the database commits, which may be after this method has thrown */
+    /**
+     * Runs the work in this transaction.
+     *
+     * @param committed runs when the database commits, which may be after this method has thrown
+     */
     <T> T run(Callable<T> work, Runnable committed) throws Exception {
         instance.transaction.set(this);
         Commit outcome = null;

@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a single string and marks it when it is read, so that a rollback can tell that it is part of a recovery. All
- * calls have the same fingerprint.
+ * A codec that stores a single string and prefixes it with a marker when it is read, so that a rollback can detect that
+ * it is part of a recovery. All calls have the same fingerprint.
  *
  * @param fails whether reading a value should currently fail, as it might in another version of the application
  */

@@ -23,9 +23,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Two processes use several locks, each through its own {@link CallQueue}. The store runs their batches late, fails
- * them completely or partially, either before or after doing the work, and answers some requests later than the rest of
- * their batch. The walk is fully determined by its seed. A tick is 25 milliseconds.
+ * A random walk (a seeded simulation) in which two processes use several locks, each through its own {@link CallQueue}.
+ * The store runs their batches late, fails them completely or partially, either before or after doing the work, and
+ * answers some requests later than the rest of their batch. The walk is fully determined by its seed. A tick is 25
+ * milliseconds.
  */
 final class BatchWalk {
 
@@ -90,7 +91,7 @@ final class BatchWalk {
             instances.forEach(instance -> SEATS.forEach(instance::close));
             advance(1);
         }
-        require(instances.stream().allMatch(Instance::isIdle), "calls are still pending after healing");
+        require(instances.stream().allMatch(Instance::isIdle), "calls are still pending after the faults have stopped");
     }
 
     private void deliver() {

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real threads block on locks. Time stands still, so no wait ends with a timeout. */
+/**
+ * Tests deadlock detection with real threads that block on locks. Virtual time does not advance by itself, so no wait
+ * ends with a timeout.
+ */
 @Timeout(60)
 @SuppressWarnings("try") // Leases and frames are declared only to be closed
 class DeadlockTests {

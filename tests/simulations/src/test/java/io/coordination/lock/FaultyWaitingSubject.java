@@ -1,6 +1,6 @@
 package io.coordination.lock;
 
-/** {@link WaitingSubject} over a store that may grant twice. */
+/** A {@link WaitingSubject} whose store may grant the same lock to two callers. */
 public class FaultyWaitingSubject extends WaitingSubject {
 
     public FaultyWaitingSubject() {

@@ -1,6 +1,6 @@
 package io.coordination.lock;
 
-/** The sequential specification of which of three handles are open. */
+/** The sequential specification for {@link HandlesSubject}, which tracks which of its three handles are open. */
 public class HandlesSpecification {
 
     private final boolean[] closed = new boolean[3];

@@ -9,10 +9,10 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.jetbrains.lincheck.datastructures.Validate;
 
 /**
- * Three handles on one grant, which every thread closes, inspects and re-enters. A re-entered handle is closed
- * immediately, so that the grant may end at any point; while a handle is open, the lease must be held. The check does
- * not require the lock to be free as soon as the last handle is marked as closed, because the closing thread first
- * marks the handle and then ends the grant.
+ * A Lincheck subject with three handles on one grant, which every thread closes, inspects and re-enters. A re-entered
+ * handle is closed immediately, so that the grant may end at any point; while a handle is open, the lease must be held.
+ * The check does not require the lock to be free as soon as the last handle is marked as closed, because the closing
+ * thread first marks the handle and then ends the grant.
  */
 @Param(name = "handle", gen = IntGen.class, conf = "0:2")
 public class HandlesSubject {

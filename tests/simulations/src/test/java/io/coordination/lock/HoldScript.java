@@ -5,7 +5,10 @@ import io.coordination.test.FaultyStore.Fault;
 import io.coordination.test.VirtualTime;
 import java.time.Duration;
 
-/** Two instances on one store, in virtual time. The connection of the first instance can fail. */
+/**
+ * A fixture for minimum hold tests: two instances on one store, in virtual time. The first instance's connection to the
+ * store can fail.
+ */
 class HoldScript {
 
     static final Resource JOB = Resource.named("job");
