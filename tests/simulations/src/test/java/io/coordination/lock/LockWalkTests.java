@@ -14,8 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the locking rules under random interleavings, and checks that weakening any rule is detected.
- * {@code -Dwalk.seed=N} runs one seed and prints its trace; {@code -Dwalk.seeds=N} runs more seeds than the default.
+ * Checks the locking rules under random interleavings (seeded random walks), and checks that weakening any rule is
+ * detected. {@code -Dwalk.seed=N} runs one seed and prints its trace; {@code -Dwalk.seeds=N} runs more seeds than the
+ * default.
  */
 class LockWalkTests {
 
@@ -84,7 +85,7 @@ class LockWalkTests {
     static Stream<Mutation> mutations() {
         return Stream.of(
                 new Mutation(
-                        "the lease counts from the receipt of the grant",
+                        "the lease is measured from the receipt of the grant",
                         OVERLAP,
                         Mutant.of(Tenure.class, "granted.countsFrom()", "now")),
                 new Mutation(
@@ -92,7 +93,7 @@ class LockWalkTests {
                         ".*was revived.*",
                         Mutant.of(ResourceLock.class, "grant.tenure.isExpired(now)", "false")),
                 new Mutation(
-                        "the holder relies on more than its lease",
+                        "the holder uses the lock beyond its lease duration",
                         OVERLAP,
                         Mutant.of(
                                 Tenure.class,
@@ -107,11 +108,11 @@ class LockWalkTests {
                         ".*serves a later waiter.*",
                         Mutant.of(ResourceLock.class, "remove(), current", "removeLast(), current")),
                 new Mutation(
-                        "a wait may outlast its bound",
+                        "a wait may exceed its timeout",
                         ".*beyond the end.*",
                         Mutant.of(ResourceLock.class, "refuseTimedOutWaiters(now);", "")),
                 new Mutation(
-                        "a waiter that gives up keeps its grant",
+                        "a canceled waiter keeps its grant",
                         ".*keeps a grant.*",
                         Mutant.of(ResourceLock.class, "grant.waiter == waiter", "false")),
                 new Mutation(
@@ -131,7 +132,7 @@ class LockWalkTests {
                         OVERLAP,
                         Mutant.of(LocalRecord.class, "lease.toNanos()", "$0 / 2")),
                 new Mutation(
-                        "a base is reused",
+                        "a fencing token base is reused",
                         ".*does not rise",
                         Mutant.of(LocalRecord.class, "bases.next(now.micros())", "1_700_000_000_000_000L")));
     }

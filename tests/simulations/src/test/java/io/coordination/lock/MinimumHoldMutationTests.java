@@ -10,7 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Weakens each rule of a stored minimum hold. A test from {@link MinimumHoldTests} serves as the witness. */
+/**
+ * Weakens each rule for storing a minimum hold, and verifies that a test from {@link MinimumHoldTests} (the witness)
+ * then fails.
+ */
 @Tag("mutations")
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MinimumHoldMutationTests {

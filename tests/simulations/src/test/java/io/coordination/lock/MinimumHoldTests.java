@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests minimum holds. {@link MinimumHoldMutationTests} depends on the descriptions of these assertions. */
+/** Tests minimum hold times. {@link MinimumHoldMutationTests} depends on the descriptions of these assertions. */
 @Timeout(60)
 class MinimumHoldTests extends HoldScript {
 

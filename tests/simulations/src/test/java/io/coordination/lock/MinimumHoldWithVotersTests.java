@@ -20,7 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-/** Voters keep a lease only for its own length, and at most for their maximum grant. */
+/**
+ * Tests minimum hold times with the peers store, whose voters keep a lease only for the lease duration, and at most for
+ * their maximum grant duration.
+ */
 @Timeout(60)
 class MinimumHoldWithVotersTests {
 
@@ -99,7 +102,10 @@ class MinimumHoldWithVotersTests {
                         line -> assertThat(line).contains("job", "PT1M"));
     }
 
-    /** Voters keep a lease 2% longer than its holder does, which the rounding hides. */
+    /**
+     * Returns the whole seconds until another instance acquires the lock. Voters keep a lease 2% longer than its holder
+     * does, which the rounding hides.
+     */
     private long secondsUntilFree() {
         long start = voters.time().nanos();
         CompletableFuture<Long> served = remote.acquireAsync(JOB, DEFAULTS.withWaitAtMost(Duration.ofMinutes(6)))

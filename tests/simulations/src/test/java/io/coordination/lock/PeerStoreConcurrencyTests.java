@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Verifies that a voter and its claims respond to several threads, and to a recovering voter, as if the calls were
+ * Verifies that a peer lease store responds to several threads, and to a recovering voter, as if the calls were
  * sequential.
  */
 @Tag("system")

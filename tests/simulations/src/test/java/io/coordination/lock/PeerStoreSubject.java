@@ -21,8 +21,9 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 
 /**
- * One of three voters, whose claims are called by several threads. The other voters respond synchronously, and one of
- * them reads this voter's state as a recovering voter would. Time stops once all voters are ready.
+ * The Lincheck subject for the peer lease store: one of three voters, whose store is called by several threads. The
+ * other voters respond synchronously, and one of them reads this voter's state as a recovering voter would. Time stops
+ * once all voters are ready.
  */
 @Param(name = "ticket", gen = IntGen.class, conf = "0:2")
 @Param(name = "resource", gen = IntGen.class, conf = "0:1")
@@ -109,7 +110,9 @@ public class PeerStoreSubject {
                 RESOURCES.get(resource), TICKETS.get(ticket), LEASE, new Holder(SELF, "" + ticket), time.now());
     }
 
-    /** The response may come from whichever thread runs the store's effects. */
+    /**
+     * Makes a call and spins until it is answered. The response may come from any thread that runs the store's effects.
+     */
     private static <A> A callAndAwait(Consumer<Consumer<A>> call) {
         AtomicReference<A> answer = new AtomicReference<>();
         call.accept(answer::set);

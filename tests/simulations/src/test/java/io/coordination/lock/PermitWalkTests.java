@@ -78,7 +78,7 @@ class PermitWalkTests {
                         "a release serves no waiter|a free permit is not used",
                         Mutant.of(PermitQueue.class, "number < limit;", "number < 1;")),
                 new Mutation(
-                        "a grant that no caller wants is kept",
+                        "a grant that no caller needs is kept",
                         "a free permit is not used|a release serves no waiter|.*not idle.*",
                         Mutant.of(PermitQueue.class, "} else { effects.leave(placeholder);", "} else {")));
     }

@@ -10,10 +10,10 @@ import org.jetbrains.lincheck.datastructures.Validate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A manager that is shut down while each thread acquires and releases its own resource. The resources are separate
- * because an attempt may be refused on account of another attempt that the shutdown then rejects; no sequential order
- * explains that, and none is promised. Completion of the shutdown future is checked only at the end, because it is
- * completed by whichever thread cleans up after a release.
+ * The Lincheck subject for shutdown: a manager that is shut down while each thread acquires and releases its own
+ * resource. The threads use separate resources, because an attempt may fail due to a competing attempt that the
+ * shutdown then rejects. That outcome is not linearizable, and the manager does not guarantee that it is. The shutdown
+ * future is checked only at the end, because any thread that cleans up after a release may complete it.
  */
 public class ShutDownSubject {
 

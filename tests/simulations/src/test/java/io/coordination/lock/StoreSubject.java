@@ -10,12 +10,12 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 
 /**
- * A store as {@link StoreSpecification} models it: three processes with one ticket each, two resources, and a frozen
- * clock.
+ * The Lincheck subject for a store, as {@link StoreSpecification} models it: three processes with one ticket each, two
+ * resources, and a frozen clock.
  *
  * <p>The clock is frozen because a call takes effect as of the moment it read the clock. If the clock advances between
  * that reading and the effect, a lease may be granted for a period that has already ended. That is allowed, because the
- * requester counts from an even earlier reading, but no sequential order of the calls explains it. The walks cover the
+ * requester measures its lease from an even earlier reading, but it is not linearizable. The random walks cover the
  * passage of time.
  */
 @Param(name = "ticket", gen = IntGen.class, conf = "0:2")
