@@ -12,7 +12,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests operations that are run by a rollback. They are not affected by whatever ended the body. */
+/**
+ * Tests operations that are run by a rollback. The timeout or cancellation that ended the body does not affect them.
+ */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NestedInRollbackTests {
 

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests operations that run within the turn of another operation. */
+/**
+ * Tests nested operations, which run in the execution slot of an enclosing operation, and the lending of that slot to
+ * an awaited operation.
+ */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NestingTests {
 

@@ -27,7 +27,7 @@ class ObserversTests {
         ops.close();
     }
 
-    /** A worker completes the futures of an operation before it notifies the observers. */
+    /** Waits for an event, because a worker completes the futures of an operation before it notifies the observers. */
     private void awaitEvent(String prefix) throws InterruptedException {
         while (List.copyOf(events).stream().noneMatch(event -> event.startsWith(prefix))) {
             if (Thread.interrupted()) {

@@ -67,7 +67,7 @@ final class OperationsUnderTest implements AutoCloseable {
         return Operation.of(name, context -> log.add(name));
     }
 
-    /** Occupies a slot with an operation that blocks until it is released or cancelled. */
+    /** Occupies an execution slot with an operation that blocks until it is released or cancelled. */
     OperationHandle<String> occupy() throws InterruptedException {
         return submitAndAwaitEntry(Operation.of("occupies", context -> {
                     entered.release();

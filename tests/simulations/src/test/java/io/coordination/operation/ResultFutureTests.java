@@ -85,7 +85,9 @@ class ResultFutureTests {
         assertThat(stage).isCompletedExceptionally();
     }
 
-    /** Tests the methods that match those added in JDK 19. */
+    /**
+     * Tests {@code resultNow} and {@code exceptionNow}, which mirror the methods that JDK 19 added to {@code Future}.
+     */
     @Test
     void resultNowAndExceptionNowReflectTheState() throws Exception {
         ResultFuture<String> done = (ResultFuture<String>) ops.occupy().result();
