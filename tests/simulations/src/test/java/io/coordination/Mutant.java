@@ -27,8 +27,9 @@ import javax.tools.ToolProvider;
 import net.bytebuddy.agent.ByteBuddyAgent;
 
 /**
- * A version of the core with a fault injected into its source. While it runs, it replaces the original classes for all
- * threads of this JVM. An edit may change method bodies, but must not add or remove a field, a method or a lambda.
+ * A mutant, as in mutation testing: a version of the core module with a fault injected into its source. While it runs,
+ * it replaces the original classes for all threads of this JVM. An edit may change method bodies, but must not add or
+ * remove a field, a method or a lambda.
  */
 public record Mutant(List<Edit> edits) {
 

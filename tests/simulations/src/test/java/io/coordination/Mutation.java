@@ -9,7 +9,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
 /**
- * A deliberately weakened rule.
+ * A deliberately weakened protocol rule, which a walk (a seeded random simulation) must detect.
  *
  * @param rule a description of the weakened behavior
  * @param expected a regular expression for the violation that the walks must find

@@ -67,16 +67,16 @@ class CoroutineJobTests {
     private val ConfigurableApplicationContext.coordinator
         get() = getBean<InstanceCoordinator>()
 
-    private suspend fun leaderFirst(): List<ConfigurableApplicationContext> {
-        eventually { both.any { it.coordinator.isLeader("expiry") } }
-        return both.sortedByDescending { it.coordinator.isLeader("expiry") }
+    private suspend fun awaitLeaderAndFollower(): List<ConfigurableApplicationContext> {
+        eventually { contexts.any { it.coordinator.isLeader("expiry") } }
+        return contexts.sortedByDescending { it.coordinator.isLeader("expiry") }
     }
 
     private suspend fun ConfigurableApplicationContext.expire(form: String, body: suspend () -> Any): Any? =
         if (form == "suspend") getBean<Office>().expire(body)
         else getBean<Office>().expireEach(body).toList().singleOrNull()
 
-    private fun outcomes(job: String) = both[0].getBean<ScheduledJobs>().histories()[job].orEmpty().map { it.outcome() }
+    private fun outcomes(job: String) = contexts[0].getBean<ScheduledJobs>().histories()[job].orEmpty().map { it.outcome() }
 
     @ParameterizedTest
     @ValueSource(strings = ["suspending", "flowing", "leading"])
@@ -98,27 +98,27 @@ class CoroutineJobTests {
     @ParameterizedTest
     @ValueSource(strings = ["suspend", "flow"])
     fun onlyLeaderRunsAndSeesItsTermOnEveryThread(form: String) = test {
-        val (leader, follower) = leaderFirst()
+        val (leader, follower) = awaitLeaderAndFollower()
 
         assertThat(leader.expire(form) { withContext(Dispatchers.IO) { leader.locks.current().orElseThrow().token() } })
             .isEqualTo(leader.coordinator.leadership("expiry").orElseThrow().term())
         assertThat(follower.expire(form) { error("ran") }).isNull()
-        assertThat(failureOf { follower.getBean<Office>().expireOrFail() }).isInstanceOf(NotLeaderException::class.java)
+        assertThat(catchFailure { follower.getBean<Office>().expireOrFail() }).isInstanceOf(NotLeaderException::class.java)
     }
 
     @ParameterizedTest
     @ValueSource(strings = ["suspend", "flow"])
     fun stepDownCancelsWorkAndWaitsForIt(form: String) = test {
-        val (leader, follower) = leaderFirst()
+        val (leader, follower) = awaitLeaderAndFollower()
         val lease = leader.coordinator.leadership("expiry").orElseThrow().lease()
         val work = SlowCleanUp()
-        val caller = async { failureOf { leader.expire(form) { work.work() } } }
-        work.begun.await()
+        val caller = async { catchFailure { leader.expire(form) { work.run() } } }
+        work.started.await()
 
         val steppedDown = leader.coordinator.stepDown("expiry")
-        work.cleaning.await()
+        work.cleanupStarted.await()
         lease.ensureHeld()
-        work.mayEnd.complete(Unit)
+        work.finishCleanup.complete(Unit)
         steppedDown.await()
 
         assertThat(caller.await()).isInstanceOf(NotLeaderException::class.java)
@@ -137,7 +137,7 @@ class CoroutineJobTests {
                         "spring.task.scheduling.pool.size=4",
                     ),
             )
-        private val both = listOf(instances.start(), instances.start())
+        private val contexts = listOf(instances.start(), instances.start())
 
         @JvmStatic @AfterAll fun stop() = instances.close()
     }

@@ -44,7 +44,7 @@ class CoroutineListenerTests {
         @CausalListener("slow", timeout = "2s", attempts = 1)
         suspend fun slow(sold: Sold) {
             try {
-                if (sold.number == 1) work.work()
+                if (sold.number == 1) work.run()
             } finally {
                 received += sold
             }
@@ -79,10 +79,10 @@ class CoroutineListenerTests {
         publish("slow", Sold(1))
         publish("slow", Sold(2))
 
-        work.cleaning.await()
+        work.cleanupStarted.await()
         publish("suspending", Sold(0))
         eventually { Sold(0) in received }
-        work.mayEnd.complete(Unit)
+        work.finishCleanup.complete(Unit)
 
         eventually { received.size == 3 }
         assertThat(received).containsExactly(Sold(0), Sold(1), Sold(2))

@@ -124,7 +124,7 @@ class CoroutineLockTests {
 
     private fun isFree() = b.locks.isFree(resource)
 
-    private fun waiting() = a.locks.status(resource).map { it.waiting() }.orElse(0)
+    private fun waiterCount() = a.locks.status(resource).map { it.waiting() }.orElse(0)
 
     @ParameterizedTest
     @EnumSource
@@ -153,21 +153,21 @@ class CoroutineLockTests {
     @ParameterizedTest
     @EnumSource
     fun waitersSuspendAndResumeInTheirOwnContext(form: Form) = test {
-        Executors.newSingleThreadExecutor().asCoroutineDispatcher().use { single ->
-            val thread = withContext(single) { Thread.currentThread() }
+        Executors.newSingleThreadExecutor().asCoroutineDispatcher().use { singleThread ->
+            val thread = withContext(singleThread) { Thread.currentThread() }
             val held = b.locks.acquire(resource)
             val waiters =
                 List(50) {
-                    async(single + CoroutineName("buyer")) {
+                    async(singleThread + CoroutineName("buyer")) {
                         form.locked { Thread.currentThread() to currentCoroutineContext()[CoroutineName] }
                     }
                 }
-            eventually { waiting() == 50 }
+            eventually { waiterCount() == 50 }
 
-            withContext(single) { held.close() }
+            withContext(singleThread) { held.close() }
 
             assertThat(waiters.map { it.await() }).containsOnly(thread to CoroutineName("buyer"))
-            assertThat(withContext(single) { a.locks.current() }).isEmpty
+            assertThat(withContext(singleThread) { a.locks.current() }).isEmpty
         }
     }
 
@@ -194,15 +194,15 @@ class CoroutineLockTests {
     @ParameterizedTest
     @EnumSource
     fun anotherCoroutineOnTheSameThreadHasNoLease(form: Form) = test {
-        Executors.newSingleThreadExecutor().asCoroutineDispatcher().use { single ->
-            val work = SlowCleanUp().apply { mayEnd.complete(Unit) }
-            val holder = launch(single) { form.locked { work.work() } }
-            work.begun.await()
+        Executors.newSingleThreadExecutor().asCoroutineDispatcher().use { singleThread ->
+            val work = SlowCleanUp().apply { finishCleanup.complete(Unit) }
+            val holder = launch(singleThread) { form.locked { work.run() } }
+            work.started.await()
 
-            withContext(single) {
+            withContext(singleThread) {
                 assertThat(a.locks.current()).isEmpty
-                assertThat(failureOf { shop.sellById(SeatId(seat)) }).isInstanceOf(LockNotAcquiredException::class.java)
-                assertThat(failureOf { shop.sellBlocking(seat) {} }).isInstanceOf(LockNotAcquiredException::class.java)
+                assertThat(catchFailure { shop.sellById(SeatId(seat)) }).isInstanceOf(LockNotAcquiredException::class.java)
+                assertThat(catchFailure { shop.sellBlocking(seat) {} }).isInstanceOf(LockNotAcquiredException::class.java)
             }
             holder.cancelAndJoin()
         }
@@ -219,7 +219,7 @@ class CoroutineLockTests {
                 }
             }
 
-        val failure = failureOf {
+        val failure = catchFailure {
             form.locked {
                 insert(1)
                 a.locks.revoke(resource)
@@ -236,10 +236,10 @@ class CoroutineLockTests {
     fun lostLeaseIsVisibleOnOtherThreadsAndReported(form: Form) = test {
         var onThread: Throwable? = null
 
-        val failure = failureOf {
+        val failure = catchFailure {
             form.locked {
                 a.locks.revoke(resource)
-                onThread = withContext(Dispatchers.IO) { failureOf { a.locks.ensureHeld() } }
+                onThread = withContext(Dispatchers.IO) { catchFailure { a.locks.ensureHeld() } }
             }
         }
 
@@ -254,7 +254,7 @@ class CoroutineLockTests {
             awaitCancellation()
         }
 
-        val failure = failureOf {
+        val failure = catchFailure {
             when (form) {
                 Form.SUSPEND -> shop.sellUntilLost(seat, body)
                 Form.FLOW -> shop.streamUntilLost(seat, body).toList()
@@ -270,15 +270,15 @@ class CoroutineLockTests {
     @EnumSource
     fun cancellationReleasesLockAfterCleanup(form: Form) = test {
         val work = SlowCleanUp()
-        val holder = launch { form.locked { shop.throughProxy { work.work() } } }
-        work.begun.await()
+        val holder = launch { form.locked { shop.throughProxy { work.run() } } }
+        work.started.await()
 
         holder.cancel()
-        work.cleaning.await()
+        work.cleanupStarted.await()
         assertThat(isFree()).isFalse
         assertThat(holder.isCompleted).isFalse
 
-        work.mayEnd.complete(Unit)
+        work.finishCleanup.complete(Unit)
         holder.join()
         assertThat(isFree()).isTrue
     }
@@ -289,9 +289,9 @@ class CoroutineLockTests {
         val ran = CompletableDeferred<Unit>()
         b.locks.acquire(resource).use {
             val waiter = launch { form.locked { ran.complete(Unit) } }
-            eventually { waiting() == 1 }
+            eventually { waiterCount() == 1 }
             waiter.cancelAndJoin()
-            eventually { waiting() == 0 }
+            eventually { waiterCount() == 0 }
         }
 
         assertThat(form.locked { ran.isCompleted }).isEqualTo(false)
@@ -307,13 +307,13 @@ class CoroutineLockTests {
             caller.cancelAndJoin()
         }
 
-        eventually { !a.locks.holds(resource) && waiting() == 0 }
+        eventually { !a.locks.holds(resource) && waiterCount() == 0 }
     }
 
     @ParameterizedTest
     @EnumSource
     fun checkedExceptionReachesCallerAfterRelease(form: Form) = test {
-        assertThat(failureOf { form.locked { throw IOException("no paper") } })
+        assertThat(catchFailure { form.locked { throw IOException("no paper") } })
             .isInstanceOf(IOException::class.java)
             .hasMessage("no paper")
         assertThat(isFree()).isTrue
@@ -334,7 +334,7 @@ class CoroutineLockTests {
     fun flowKeepsLeaseAfterCollectorSuspends(dispatcher: CoroutineDispatcher) = test {
         val seen =
             withContext(dispatcher) {
-                shop.streamThrice(seat) { a.locks.current().isPresent }.onEach { hop() }.toList()
+                shop.streamThrice(seat) { a.locks.current().isPresent }.onEach { switchThread() }.toList()
             }
 
         assertThat(seen).containsExactly(true, true, true)
@@ -349,7 +349,7 @@ class CoroutineLockTests {
                 form.locked {
                     val outer = a.locks.current().orElseThrow()
                     Form.entries.forEach { inner ->
-                        inner.locked { hop() }
+                        inner.locked { switchThread() }
                         assertThat(a.locks.current()).containsSame(outer)
                     }
                 }
@@ -359,7 +359,7 @@ class CoroutineLockTests {
     }
 
     /** Always suspends, and resumes on another thread unless the dispatcher chooses the thread. */
-    private suspend fun hop() = Mono.just(Unit).delayElement(Duration.ofMillis(1)).awaitSingle()
+    private suspend fun switchThread() = Mono.just(Unit).delayElement(Duration.ofMillis(1)).awaitSingle()
 
     @Test
     fun skippedCallReturnsNothing() = test {
@@ -376,14 +376,14 @@ class CoroutineLockTests {
 
     @Test
     fun oneLeaseCoversSeveralLocks() = test {
-        val both = listOf(resource, Resource.of("row", seat))
+        val resources = listOf(resource, Resource.of("row", seat))
 
-        a.locks.withLock(LockSet.of(both, a.locks::optionsFor)) { lease: Lease ->
+        a.locks.withLock(LockSet.of(resources, a.locks::optionsFor)) { lease: Lease ->
             assertThat(withContext(Dispatchers.IO) { a.locks.current() }).containsSame(lease)
             assertThat(shop.sellBlocking(seat) { token() }).isEqualTo(lease.byResource().getValue(resource).token())
         }
 
-        assertThat(both.filter(a.locks::holds)).isEmpty()
+        assertThat(resources.filter(a.locks::holds)).isEmpty()
     }
 
     companion object {

@@ -114,7 +114,7 @@ class CoroutineOperationTests {
     @ParameterizedTest
     @EnumSource
     fun failureRollsBackNestedOperationsBeforeResuming(form: Form) = test {
-        val failure = failureOf {
+        val failure = catchFailure {
             form.buy {
                 shop.reserve(SeatId("A"))
                 withContext(Dispatchers.IO) { shop.print("A") }
@@ -133,18 +133,18 @@ class CoroutineOperationTests {
         val caller = launch {
             form.buy {
                 try {
-                    work.work()
+                    work.run()
                 } finally {
                     events += "ended"
                 }
             }
         }
-        work.begun.await()
+        work.started.await()
 
         caller.cancel()
-        work.cleaning.await()
+        work.cleanupStarted.await()
         assertThat(b.locks.isFree(Resource.of("seat", "A"))).isFalse
-        work.mayEnd.complete(Unit)
+        work.finishCleanup.complete(Unit)
         caller.join()
 
         assertThat(events).containsExactly("ended", Reason.CANCELLED)
@@ -153,13 +153,13 @@ class CoroutineOperationTests {
     @ParameterizedTest
     @EnumSource
     fun queuedCallsSuspendAndCanBeCancelled(form: Form) = test {
-        Executors.newSingleThreadExecutor().asCoroutineDispatcher().use { single ->
-            val work = SlowCleanUp().apply { mayEnd.complete(Unit) }
-            val first = launch(single) { form.buy { work.work() } }
-            work.begun.await()
-            val queued = List(20) { number -> async(single) { form.buy { number } } }
+        Executors.newSingleThreadExecutor().asCoroutineDispatcher().use { singleThread ->
+            val work = SlowCleanUp().apply { finishCleanup.complete(Unit) }
+            val first = launch(singleThread) { form.buy { work.run() } }
+            work.started.await()
+            val queued = List(20) { number -> async(singleThread) { form.buy { number } } }
 
-            withContext(single) {
+            withContext(singleThread) {
                 queued.first().cancelAndJoin()
                 first.cancel()
             }
@@ -173,18 +173,18 @@ class CoroutineOperationTests {
     fun timeoutCancelsCoroutineAndWaitsForCleanup() = test {
         val work = SlowCleanUp()
         val caller = async {
-            failureOf {
+            catchFailure {
                 shop.withShortTimeout {
                     try {
-                        work.work()
+                        work.run()
                     } finally {
                         events += "ended"
                     }
                 }
             }
         }
-        work.cleaning.await()
-        work.mayEnd.complete(Unit)
+        work.cleanupStarted.await()
+        work.finishCleanup.complete(Unit)
 
         assertThat(caller.await()).isInstanceOf(OperationTimeoutException::class.java)
         assertThat(events).containsExactly("ended", Reason.TIMED_OUT)
@@ -201,7 +201,7 @@ class CoroutineOperationTests {
     fun timeoutInsideFunctionCountsAsFailure() = test {
         var attempts = 0
 
-        val failure = failureOf {
+        val failure = catchFailure {
             shop.retry {
                 attempts++
                 withTimeout(1) { awaitCancellation() }
@@ -223,7 +223,7 @@ class CoroutineOperationTests {
     fun durableOperationStoresArgumentsAndResult() = test {
         assertThat(listOf(a, b).map { it.getBean<Shop>().charge(Order("paid")) })
             .containsExactly(Order("paid", 0), Order("paid", 0))
-        assertThat(failureOf { shop.charge(Order("free", 0)) }).isInstanceOf(IllegalStateException::class.java)
+        assertThat(catchFailure { shop.charge(Order("free", 0)) }).isInstanceOf(IllegalStateException::class.java)
 
         assertThat(events).containsExactly("charge", "charge", Order("free", 0))
     }

@@ -53,7 +53,7 @@ class CoroutineTransactionTests {
         @Transactional suspend fun inTransaction(body: suspend () -> Unit) = body()
     }
 
-    enum class Order {
+    enum class Nesting {
         ONE_FUNCTION,
         ONE_FLOW,
         LOCK_OUTSIDE,
@@ -64,16 +64,16 @@ class CoroutineTransactionTests {
     private val resource = Resource.of("seat", seat)
     private val shop = instance.getBean<Shop>()
 
-    private suspend fun Order.sell(afterInsert: suspend () -> Unit) {
+    private suspend fun Nesting.sell(afterInsert: suspend () -> Unit) {
         val body = suspend {
             instance.getBean<DatabaseClient>().sql("insert into sales values (:seat)").bind("seat", seat).await()
             afterInsert()
         }
         when (this) {
-            Order.ONE_FUNCTION -> shop.sell(seat, body)
-            Order.ONE_FLOW -> shop.stream(seat, body).toList()
-            Order.LOCK_OUTSIDE -> instance.locks.withLock(resource) { shop.inTransaction(body) }
-            Order.LOCK_INSIDE -> shop.inTransaction { instance.locks.withLock(resource) { body() } }
+            Nesting.ONE_FUNCTION -> shop.sell(seat, body)
+            Nesting.ONE_FLOW -> shop.stream(seat, body).toList()
+            Nesting.LOCK_OUTSIDE -> instance.locks.withLock(resource) { shop.inTransaction(body) }
+            Nesting.LOCK_INSIDE -> shop.inTransaction { instance.locks.withLock(resource) { body() } }
         }
     }
 
@@ -81,11 +81,11 @@ class CoroutineTransactionTests {
 
     @ParameterizedTest
     @EnumSource
-    fun transactionCommitsOnlyUnderItsLease(order: Order) = test {
-        order.sell {}
+    fun transactionCommitsOnlyUnderItsLease(nesting: Nesting) = test {
+        nesting.sell {}
         assertThat(sales()).hasSize(1)
 
-        assertThat(failureOf { order.sell { instance.locks.revoke(resource) } })
+        assertThat(catchFailure { nesting.sell { instance.locks.revoke(resource) } })
             .isInstanceOf(LeaseLostException::class.java)
         assertThat(sales()).hasSize(1)
     }
@@ -105,13 +105,13 @@ class CoroutineTransactionTests {
     @Test
     fun cancelledFunctionRollsBackBeforeReleasingLock() = test {
         val work = SlowCleanUp()
-        val caller = launch { Order.ONE_FUNCTION.sell { work.work() } }
-        work.begun.await()
+        val caller = launch { Nesting.ONE_FUNCTION.sell { work.run() } }
+        work.started.await()
 
         caller.cancel()
-        work.cleaning.await()
+        work.cleanupStarted.await()
         assertThat(instance.locks.isFree(resource)).isFalse
-        work.mayEnd.complete(Unit)
+        work.finishCleanup.complete(Unit)
         caller.join()
 
         assertThat(sales()).isEmpty()

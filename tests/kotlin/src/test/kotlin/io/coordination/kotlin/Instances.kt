@@ -71,21 +71,21 @@ suspend fun eventually(condition: () -> Boolean) =
         await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(10)).until(condition)
     }
 
-suspend fun failureOf(call: suspend () -> Any?): Throwable? = runCatching { call() }.exceptionOrNull()
+suspend fun catchFailure(call: suspend () -> Any?): Throwable? = runCatching { call() }.exceptionOrNull()
 
 /** Work that runs until it is cancelled, and then keeps cleaning up until the test lets it finish. */
 class SlowCleanUp {
-    val begun = CompletableDeferred<Unit>()
-    val cleaning = CompletableDeferred<Unit>()
-    val mayEnd = CompletableDeferred<Unit>()
+    val started = CompletableDeferred<Unit>()
+    val cleanupStarted = CompletableDeferred<Unit>()
+    val finishCleanup = CompletableDeferred<Unit>()
 
-    suspend fun work(): Nothing {
+    suspend fun run(): Nothing {
         try {
-            begun.complete(Unit)
+            started.complete(Unit)
             awaitCancellation()
         } finally {
-            cleaning.complete(Unit)
-            withContext(NonCancellable) { mayEnd.await() }
+            cleanupStarted.complete(Unit)
+            withContext(NonCancellable) { finishCleanup.await() }
         }
     }
 }

@@ -6,8 +6,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Verifies that the walks detect each weakened rule. {@code scripts/simulate --messages --mutations} reports how many
- * walks that takes.
+ * Verifies that the random simulations ({@link CausalWalk}) detect each weakened rule. {@code scripts/simulate
+ * --messages --mutations} reports how many runs that takes.
  */
 class CausalMutationTests {
 

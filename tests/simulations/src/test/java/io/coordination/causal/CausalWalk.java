@@ -17,8 +17,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * A random walk with complete synchronizers over links that drop, duplicate and reorder messages. Processes publish,
- * freeze, crash, leave and restart; handlers are slow, fail and publish. A single seed determines the whole run.
+ * A random walk (a seeded simulation of random steps) with real synchronizers over links that drop, duplicate and
+ * reorder messages. Processes publish, freeze, crash, leave and restart; handlers are slow, fail and publish. A single
+ * seed determines the whole run.
  */
 final class CausalWalk {
 

@@ -93,7 +93,10 @@ final class Endpoints {
         }
     }
 
-    /** Error responses also have a body, but it lacks the expected fields. */
+    /**
+     * Sends the request and parses the response body, regardless of the status. An error response also has a body, but
+     * it lacks the expected fields.
+     */
     private static JsonNode responseOf(RestClient.RequestHeadersSpec<?> request) {
         return request.exchange((sent, response) -> JsonMapper.shared().readTree(response.getBody()));
     }

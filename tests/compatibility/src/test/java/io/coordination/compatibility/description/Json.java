@@ -36,7 +36,7 @@ final class Json {
                 Stream.of(new Fact(subject, "field " + path, path.endsWith(".thread") ? "text" : kind(value))), inner);
     }
 
-    /** Process ids are also used as keys, and differ on every run. */
+    /** Replaces a key that is a process id with a wildcard, because process ids differ on every run. */
     private static String stableKey(String key) {
         return key.contains("/") ? "*" : key;
     }
