@@ -3,25 +3,28 @@ package io.coordination.job;
 import io.coordination.job.JobRun.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** A claim that the store has written, and what actually happened to it. */
+/**
+ * One attempt to run a tick (a scheduled execution) of a job: the claim that the store has written, and what actually
+ * happened to the run.
+ */
 final class Attempt {
 
     final String job;
     final Machine machine;
     final Claim claim;
 
-    /** Whether its instance has learned that the claim is written. */
+    /** Whether the claiming instance has received confirmation that the claim was written. */
     boolean isConfirmed;
 
     boolean hasStarted;
     boolean wasConsideredCrashed;
     long endedAt = Long.MAX_VALUE;
 
-    /** Null until the attempt ends, and if the lock was unavailable. */
+    /** The actual outcome. Null until the attempt ends, and if the lock was unavailable. */
     @Nullable
     Outcome outcome;
 
-    /** The outcome in its latest history line. */
+    /** The outcome in the latest history entry for this attempt. */
     @Nullable
     Outcome recorded;
 

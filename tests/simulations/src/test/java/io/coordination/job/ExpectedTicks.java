@@ -6,7 +6,9 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 
-/** The ticks of a job as the manual specifies them, computed without any production code. */
+/**
+ * The ticks (scheduled execution times) of a job as the manual specifies them, computed without any production code.
+ */
 sealed interface ExpectedTicks {
 
     /** Returns the first tick that can follow a run for {@code tick} that ended at {@code end}. */
@@ -15,7 +17,7 @@ sealed interface ExpectedTicks {
     /** The ticks after {@code tick}, up to and including {@code until}. */
     List<Long> between(long tick, long until);
 
-    /** The times of cron expressions. */
+    /** Ticks at fixed times, as defined by cron expressions. */
     record Listed(NavigableSet<Long> times) implements ExpectedTicks {
 
         static Listed of(LongStream times) {
@@ -33,7 +35,7 @@ sealed interface ExpectedTicks {
         }
     }
 
-    /** Ticks without fixed times. */
+    /** Ticks that are defined by an interval rather than by fixed times. */
     sealed interface Spaced extends ExpectedTicks {
 
         long interval();

@@ -34,7 +34,7 @@ final class HistoryInvariants {
         return earliestTick;
     }
 
-    /** Called when the owner has written the end of its run. */
+    /** Called when the instance that ran the job has recorded the end of its run. */
     void reported(Attempt attempt, JobRun run) {
         world.require(
                 attempt.recorded == null || (attempt.recorded == Outcome.CRASHED && attempt.wasConsideredCrashed),
@@ -52,7 +52,7 @@ final class HistoryInvariants {
         add(attempt, run);
     }
 
-    /** Called when another instance has written the end of this run. */
+    /** Called when another instance has recorded this run as crashed. */
     void onCrashSuspected(Attempt attempt, JobRun run) {
         world.require(run.outcome() == Outcome.CRASHED, "the history has a wrong outcome", List.of(attempt, run));
         add(attempt, run);

@@ -16,8 +16,8 @@ final class JobMutations {
     private static final String MISSED = "a tick is missed although an instance and the store are available";
 
     /**
-     * The JVM cannot redefine the record {@link JobState}, because its components have annotations. Its callers are
-     * mutated instead.
+     * The code that records the end of a run. The JVM cannot redefine the record {@link JobState}, because its
+     * components have annotations, so this call to it is mutated instead.
      */
     private static final String END = "state.after(claim, result, settings)";
 
@@ -28,7 +28,10 @@ final class JobMutations {
                 .flatMap(mutations -> mutations);
     }
 
-    /** Kept separate, because no job in a dense walk is idle for a minute. */
+    /**
+     * Mutations of the overdue check. They are kept separate, because no job in the dense scenario is idle for a
+     * minute.
+     */
     static Stream<Mutation> overdueMutations() {
         return Stream.of(
                 new Mutation(

@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the production {@code job} package on several simulated instances with random faults, on one thread. Once the
- * faults end, no tick may remain unprocessed.
+ * A walk (a seeded random simulation) of scheduled jobs. It runs the production {@code job} package on several
+ * simulated instances with random faults, on one thread. Once the faults end, no tick may remain unprocessed.
  */
 final class JobWalk {
 
@@ -133,7 +133,7 @@ final class JobWalk {
     private void expectNextTick(TickInvariants job) {
         ExpectedTicks expected = job.job.expected();
         long due = expected.nextTick(world.now(), world.now());
-        // Without fixed times, each interval must have a claim
+        // For a schedule without fixed times, each interval must contain a claim
         long since = expected instanceof ExpectedTicks.Spaced ? world.now() : due;
         world.at(due + MAX_CLAIM_DELAY + drift(due - world.now()), () -> {
             healthySince(since - job.job.initialDelay())
@@ -226,7 +226,10 @@ final class JobWalk {
         }
     }
 
-    /** The checks distinguish manual runs by their request times. */
+    /**
+     * Requests a manual run, unless the previous request was too recent. The checks distinguish manual runs by their
+     * request times.
+     */
     private void runNow(SimulatedInstance instance) {
         if (world.now() > requestedAt + 2 * TickInvariants.TOLERANCE) {
             requestedAt = world.now();
@@ -235,8 +238,8 @@ final class JobWalk {
     }
 
     /**
-     * Keeps outages and global pauses apart. In quick succession, they could hit only the calls of one instance, which
-     * would then be the only one cut off.
+     * Injects an outage or a pause of all instances, unless the previous one ended recently. In quick succession, they
+     * could hit only the calls of one instance, which would then be the only one disconnected from the store.
      */
     private void halt(long until, Runnable fault) {
         if (world.now() > haltedUntil + lease) {

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * {@code -Dwalk.seeds=N} runs more dense walks than the default, and {@code -Dwalk.years=N} more years. {@code -Dwalk.seed=N} runs one walk and prints
- * its trace.
+ * Runs {@link JobWalk} simulations. {@code -Dwalk.seeds=N} sets the number of walks with the dense scenario, and
+ * {@code -Dwalk.years=N} the number of simulated years. {@code -Dwalk.seed=N} runs one walk and prints its trace.
  */
 class JobWalkTests {
 

@@ -19,7 +19,7 @@ final class LingeringLock {
         this.lease = lease;
     }
 
-    /** Returns null if the attempt acquired the lock. */
+    /** Tries to acquire the lock. Returns null on success, or otherwise the reason why the job cannot run. */
     @Nullable
     NotRun acquire(Attempt attempt) {
         if (!store.isReachable(attempt.machine)) {

@@ -13,10 +13,10 @@ final class Machine implements TimeSource, Scheduler {
     final String name;
     final long startedAt;
 
-    /** The end of its last fault of any kind. */
+    /** The time at which the last fault of any kind ends. */
     long faultyUntil;
 
-    /** The end of the last fault that cut off this process, but not all other processes, from the store. */
+    /** The end of the last fault that disconnected this process, but not all other processes, from the store. */
     long isolatedUntil;
 
     long pausedUntil;
@@ -85,8 +85,8 @@ final class Machine implements TimeSource, Scheduler {
         lastReading = nanos;
         if (readings > MAX_READINGS_PER_INSTANT) {
             // Only an exception can end a loop in which no time passes
-            world.require(false, "an instance spins", name);
-            throw new IllegalStateException(name + " spins.");
+            world.require(false, "an instance is in a busy loop", name);
+            throw new IllegalStateException(name + " is in a busy loop.");
         }
         return origin + drifted(nanos);
     }

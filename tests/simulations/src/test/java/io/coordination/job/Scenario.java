@@ -43,7 +43,9 @@ record Scenario(
         return berlinScenario(10 * DAY, HOUR);
     }
 
-    /** Jobs of the year 2026, with the default lease. */
+    /**
+     * Creates a scenario with jobs in the Berlin time zone that starts on January 1, 2026 and uses the default lease.
+     */
     private static Scenario berlinScenario(long length, long faultGap) {
         WalkJob daily = WalkJob.cron("daily", eachDayAt(2 * HOUR + 30 * MINUTE), "0 30 2 * * *");
         WalkJob hourly = WalkJob.cron("hourly", every(HOUR, 370 * DAY), "0 0 * * * *");
@@ -89,8 +91,8 @@ record Scenario(
     }
 
     /**
-     * A time skipped in spring maps to the moment of the change. A time repeated in autumn maps to its daylight saving
-     * time occurrence.
+     * Returns the given Berlin times of day for each day. A time that is skipped when daylight saving time starts maps
+     * to the moment of the change. A time that is repeated when it ends maps to its first occurrence.
      */
     private static LongStream eachDayAt(long... timesOfDay) {
         return every(DAY, 370 * DAY)

@@ -175,7 +175,10 @@ final class SimulatedInstance implements JobStore {
         return !requested.isEmpty();
     }
 
-    /** The process exits after the grace period, as soon as the outcomes of its runs are stored. */
+    /**
+     * Stops the instance gracefully. The process exits after the grace period, as soon as the outcomes of its runs are
+     * stored.
+     */
     void stop(long grace) {
         isStopping = true;
         machine.markFaultyUntil(Long.MAX_VALUE);

@@ -27,7 +27,7 @@ final class SimulatedStore {
     private final long lease;
     private final BiConsumer<Machine, Change> onWrite;
 
-    /** The callers, in stack order. */
+    /** The machines with a call in flight, outermost call first. */
     private final List<Machine> callers = new ArrayList<>();
 
     SimulatedStore(World world, long lease, BiConsumer<Machine, Change> onWrite) {
@@ -45,7 +45,7 @@ final class SimulatedStore {
         return call(caller, () -> rows.read(jobs), () -> {});
     }
 
-    /** {@code afterWrite} receives each written change before the response is sent. */
+    /** Writes the changes. {@code afterWrite} receives each written change before the response is sent. */
     Set<String> replace(Machine caller, List<Change> changes, Consumer<Change> afterWrite) {
         return call(
                 caller,
@@ -102,13 +102,16 @@ final class SimulatedStore {
         }
     }
 
-    /** Returns whether the message arrives. */
+    /** Simulates the transmission of one message, and returns whether it arrives. */
     private boolean transmit(Machine caller) {
         block(caller, Duration.ofNanos(world.between(100_000, world.oneIn(10) ? 8_000_000 : 1_500_000)));
         return isReachable(caller) && !(world.now() < caller.flakyUntil && world.oneIn(3));
     }
 
-    /** Only the bottom call on the stack hangs, because it delays no other call. */
+    /**
+     * Simulates a call without a response. Only the outermost call on the stack may hang, because it delays no other
+     * call.
+     */
     private NoResponseException timeOut(Machine caller) {
         if (callers.size() == 1 && world.oneIn(3)) {
             long timeout = world.between(0, lease / 4);
@@ -121,7 +124,7 @@ final class SimulatedStore {
     private void block(Machine caller, Duration duration) {
         world.advance(duration);
         while (world.now() < caller.pausedUntil) {
-            // The calls below this one cannot return either
+            // The outer calls on the stack cannot return either
             for (Machine below : callers) {
                 if (below.pausedUntil < caller.pausedUntil) {
                     below.pauseUntil(caller.pausedUntil);

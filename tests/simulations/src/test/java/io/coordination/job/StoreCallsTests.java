@@ -64,7 +64,7 @@ class StoreCallsTests {
         assertThat(store.calls).isEqualTo(INSTANCES);
     }
 
-    /** Returns the names of the jobs. Calls made during startup are not counted. */
+    /** Starts the instances and returns the names of their jobs. Calls made during startup are not counted. */
     private List<String> start(int count, Schedule schedule, int threads) {
         List<String> jobs =
                 IntStream.range(0, count).mapToObj(number -> "job-" + number).toList();
@@ -85,14 +85,14 @@ class StoreCallsTests {
         }
     }
 
-    /** All instances are equally fast: each takes one step in turn. */
+    /** Runs the instances round-robin, one step at a time, until none has work left. */
     private void settle() {
         while (instances.stream().anyMatch(Instance::hasWork)) {
             instances.forEach(Instance::step);
         }
     }
 
-    /** A registry with its worker, and the threads of its scheduler. */
+    /** A simulated instance: a job registry with its worker, and the threads of its scheduler. */
     private final class Instance {
 
         private final Queue<Runnable> rounds = new ArrayDeque<>();

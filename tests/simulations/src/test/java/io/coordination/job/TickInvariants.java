@@ -30,7 +30,7 @@ final class TickInvariants {
     private final Map<Machine, Attempt> lastClaims = new HashMap<>();
     private final List<Attempt> active = new ArrayList<>();
 
-    /** The claim in the row. */
+    /** The attempt whose claim is currently stored in the job's row. */
     private @Nullable Attempt stored;
 
     private @Nullable Attempt lastRecorded;
@@ -198,7 +198,7 @@ final class TickInvariants {
                 job.name() + " on " + healthy.name);
     }
 
-    /** Called long after the faults ended at {@code time}. */
+    /** Requires that no tick up to {@code time} was lost. Called long after the faults ended at that time. */
     void requireAllTicksUntil(long time) {
         world.require(stored == null || stored.claimedAt() > time, "a claim stays in the store", job.name());
         if (!job.hasRetriesAndCatchUp()) {

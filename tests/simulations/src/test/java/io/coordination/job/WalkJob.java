@@ -26,8 +26,8 @@ record WalkJob(
     }
 
     /**
-     * Caching saves a third of the run time of a simulated year. A result is valid for all arguments between the
-     * queried time and the result itself.
+     * Caches the results of a cron schedule, which saves a third of the run time of a simulated year. A result is valid
+     * for all arguments between the queried time and the result itself.
      */
     private static Schedule.Cron cached(Schedule.Cron cron) {
         NavigableMap<Instant, Instant> earliestArguments = new TreeMap<>();

@@ -9,7 +9,10 @@ import java.util.Random;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The clock, random numbers and findings of one walk. Times are epoch milliseconds on the store's clock. */
+/**
+ * The virtual clock, random numbers, event counts and first violation of one simulation run. Times are epoch
+ * milliseconds on the store's clock.
+ */
 final class World {
 
     final Random random;
@@ -19,7 +22,10 @@ final class World {
     private final Map<String, Integer> counts;
     private final @Nullable StringBuilder trace;
 
-    /** Stored instead of thrown, because the production code catches any exception from a store call. */
+    /**
+     * The first violation. It is stored instead of thrown, because the production code catches any exception from a
+     * store call.
+     */
     private @Nullable AssertionError violation;
 
     World(long seed, long origin, Map<String, Integer> counts, @Nullable StringBuilder trace) {

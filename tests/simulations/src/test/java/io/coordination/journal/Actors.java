@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs blocking code in virtual time. Each task has its own thread, but only one thread runs at a time, until its task
- * ends or sleeps. Every run therefore has the same order.
+ * ends or sleeps. The execution order is therefore deterministic.
  */
 final class Actors {
 

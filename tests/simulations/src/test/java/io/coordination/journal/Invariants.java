@@ -21,7 +21,7 @@ final class Invariants {
     private final JournalWalk walk;
     private final Map<String, WalkStep> steps = new LinkedHashMap<>();
 
-    /** The verdicts by attempt, retained even after the journal has deleted them. */
+    /** The verdicts (success or abort records) by attempt id, retained even after the journal has deleted them. */
     private final Map<String, End> verdicts = new HashMap<>();
 
     /** The attempts whose steps were written again, so that two recoveries may undo them. */
@@ -195,8 +195,8 @@ final class Invariants {
     }
 
     /**
-     * Returns a step that is neither kept, undone nor stuck, or null if there is none. The effect of an owner that has
-     * died may occur after the rollback.
+     * Returns a step that is neither kept, undone nor stuck, or null if there is none. A step whose instance has died
+     * may still take effect after its rollback.
      *
      * @param stuck the attempt ids of the steps that are reported as stuck
      */

@@ -57,7 +57,7 @@ final class JournalMutations {
                                         "verdict != null && owner.isLeaseHeldSince(leaseMark)",
                                         "verdict != null")),
                 new Mutation(
-                        "a lease never breaks",
+                        "a lease is never considered lost",
                         LATE_COMMIT + "|" + FALSE_RESULT + "|" + LOST,
                         Mutant.of(OwnerLease.class, "period == since && isHeld(now)", "true")),
                 new Mutation(

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One random history of durable operations on three instances that are killed, paused and disconnected. When the faults
- * stop, each step must be kept, undone or stuck. An operator then retries the stuck steps, after which no row may
- * remain. The history is fully determined by its seed.
+ * A walk (a seeded random simulation) of durable operations on three instances that are killed, paused and
+ * disconnected. When the faults stop, each step must be kept, undone or stuck. An operator then retries the stuck
+ * steps, after which no row may remain. The history is fully determined by its seed.
  */
 final class JournalWalk {
 
@@ -70,7 +70,11 @@ final class JournalWalk {
         this.trace = trace;
     }
 
-    /** @throws IllegalStateException if a rule is violated; the first line of the message names the rule */
+    /**
+     * Runs the simulation.
+     *
+     * @throws IllegalStateException if a rule is violated; the first line of the message names the rule
+     */
     void run() {
         actors.start(actors.global, 0, () -> {
             try {
@@ -127,9 +131,9 @@ final class JournalWalk {
                 },
                 "an attempt stays open");
         awaitSettled();
-        await(() -> !tables.hasSteps(), "steps remain after the retention");
+        await(() -> !tables.hasSteps(), "steps remain after the retention period");
         // An end row that is written after its step was deleted is never removed
-        invariants.require(!hasOnlyKillsAndOutages || !tables.hasEnds(), "ends remain after the retention", "the end");
+        invariants.require(!hasOnlyKillsAndOutages || !tables.hasEnds(), "end records remain after the retention period", "the end of the simulation");
     }
 
     private boolean isHealthy(SimulatedInstance instance) {
