@@ -21,7 +21,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests the manager in virtual time: its status reporting, limits, frames and futures. */
+/**
+ * Tests the lock manager in virtual time: its status reporting, limits, {@link LeaseFrame lease frames} and futures.
+ */
 @Timeout(60)
 class StripedLockManagerTests {
 
@@ -136,8 +138,8 @@ class StripedLockManagerTests {
         AtomicReference<CompletableFuture<Lease>> attempt = new AtomicReference<>();
         Thread lateThread = new Thread(() -> attempt.set(manager.acquireAsync(SEAT, OPTIONS)));
         onNextClockRead.set(() -> {
-            // This thread holds the stripe's lock, so the other thread is admitted and then blocks until the shutdown
-            // has processed the stripe.
+            // This thread holds the lock of the stripe (the manager's partition for this resource), so the other thread
+            // is admitted and then blocks until the shutdown has processed the stripe.
             lateThread.start();
             while (lateThread.isAlive() && lateThread.getState() != Thread.State.WAITING) {
                 Thread.onSpinWait();

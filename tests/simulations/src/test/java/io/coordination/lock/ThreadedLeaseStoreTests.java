@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Uses a store that responds to each call only when the test completes it. */
+/**
+ * Tests {@link ThreadedLeaseStore} with a delegate that responds to each call only when the test completes the call.
+ */
 @Timeout(60)
 class ThreadedLeaseStoreTests {
 

@@ -2,7 +2,7 @@ package io.coordination.lock;
 
 import org.jspecify.annotations.Nullable;
 
-/** The sequential specification, which tracks the holder of each resource. */
+/** The sequential Lincheck specification for {@link TryAcquireSubject}. It tracks the holder of each resource. */
 public class TryAcquireSpecification {
 
     private final @Nullable Integer[] holders = new Integer[2];

@@ -10,17 +10,17 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.jetbrains.lincheck.datastructures.ThreadIdGen;
 
 /**
- * One manager, two resources, and attempts that do not wait. An attempt is refused as soon as another attempt on this
- * manager has begun, and that other attempt is then certain to succeed, so the order of the attempts explains all
- * results. Tokens are issued later by the store and cannot be compared with those of a sequential run; that they
- * increase is checked while the lease is held.
+ * A Lincheck test subject with one lock manager, two resources, and attempts that do not wait. An attempt fails as soon
+ * as another attempt on this manager has begun, and that other attempt is then certain to succeed, so the order of the
+ * attempts explains all results. Tokens are issued later by the store and cannot be compared with those of a sequential
+ * run. Instead, each holder checks that its token is higher than the previous one.
  */
 @Param(name = "resource", gen = IntGen.class, conf = "0:1")
 public class TryAcquireSubject {
 
     private static final List<Resource> RESOURCES = List.of(Resource.of("seat", "A-1"), Resource.of("seat", "A-2"));
 
-    /** Three threads, plus one id each for the initial and the final phase of a scenario. */
+    /** The number of thread ids: three threads, plus one id each for the initial and the final phase of a scenario. */
     private static final int THREADS = 5;
 
     private final ManualWorld world = new ManualWorld();
@@ -45,7 +45,7 @@ public class TryAcquireSubject {
         return lease.isPresent();
     }
 
-    /** Returns whether this thread held the resource. */
+    /** Releases the resource. Returns whether this thread held it. */
     @Operation
     public boolean release(@Param(name = "resource") int resource, @Param(gen = ThreadIdGen.class) int thread) {
         Lease lease = held.get(RESOURCES.size() * thread + resource).poll();
@@ -56,7 +56,10 @@ public class TryAcquireSubject {
         return true;
     }
 
-    /** A resource is in use if it is held or being requested, because an attempt in progress also causes a refusal. */
+    /**
+     * Returns whether a resource is held or being requested. An attempt in progress counts as use, because it also
+     * makes other attempts fail.
+     */
     @Operation
     public boolean isInUse(@Param(name = "resource") int resource) {
         return locks.locks().stream().anyMatch(status -> status.resource().equals(RESOURCES.get(resource)));

@@ -4,7 +4,10 @@ import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 
-/** Uses the specification itself as the store. It is correct for one thread by definition, but is not thread-safe. */
+/**
+ * A Lincheck test subject that uses the sequential specification itself as the store. It is correct for one thread by
+ * definition, but is not thread-safe.
+ */
 @Param(name = "ticket", gen = IntGen.class, conf = "0:2")
 @Param(name = "resource", gen = IntGen.class, conf = "0:1")
 public class UnguardedStoreSubject {

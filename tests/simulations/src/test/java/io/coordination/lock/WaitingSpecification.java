@@ -1,6 +1,6 @@
 package io.coordination.lock;
 
-/** The sequential specification, which is a simple counter. */
+/** The sequential Lincheck specification for {@link WaitingSubject}: a simple counter. */
 public class WaitingSpecification {
 
     private int count;

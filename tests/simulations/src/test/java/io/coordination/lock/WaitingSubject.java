@@ -9,10 +9,10 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.jetbrains.lincheck.datastructures.Validate;
 
 /**
- * Two managers on one store, with threads that wait for handovers from their own manager and for wake-ups from the
- * other manager. Every operation releases its lock before it returns, so each must terminate in every interleaving; an
- * operation that waits forever is reported as a deadlock. The work under the lease is not atomic, so a lost increment
- * or a duplicate number proves that there were two holders.
+ * A Lincheck test subject with two lock managers on one store, with threads that wait for handovers from their own
+ * manager and for wake-ups from the other manager. Every operation releases its lock before it returns, so each must
+ * terminate in every interleaving; an operation that waits forever is reported as a deadlock. The work under the lease
+ * is not atomic, so a lost increment or a duplicate number proves that there were two holders.
  *
  * <p>Operations return nothing if more than one outcome is correct: an attempt that does not wait may race with another
  * attempt that is about to release, and a cancellation may come before or after the grant.

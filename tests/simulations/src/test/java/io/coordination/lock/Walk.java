@@ -16,10 +16,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A random interleaving of everything that can happen to one resource. Several processes request, hold, abandon and
- * release the lock, and crash. The store's messages are reordered, duplicated or lost. Time advances in jumps, and
- * processes may sleep through them. The walk is deterministic for a given seed. Invariants are checked after every
- * event; at the end, the faults stop and every waiter must be served. A tick is 25 milliseconds.
+ * A random walk: a simulation that interleaves, in random order, all events that can happen to one resource. Several
+ * processes request, hold, abandon and release the lock, and crash. The store's messages are reordered, duplicated or
+ * lost. Time advances in jumps, and processes may sleep through them. The walk is deterministic for a given seed.
+ * Invariants are checked after every event; at the end, the faults stop and every waiter must be served. A tick is 25
+ * milliseconds.
  */
 final class Walk {
 
@@ -101,7 +102,8 @@ final class Walk {
     }
 
     /**
-     * Delivers every sent message exactly once and makes holders release after a while. Afterward, no state may remain.
+     * Stops injecting faults, delivers every sent message exactly once, and makes holders release after a while. Then
+     * verifies that no state remains.
      */
     private void heal() {
         healed = true;
@@ -121,8 +123,8 @@ final class Walk {
             }
         }
         for (Member process : processes) {
-            require(process.waiting.isEmpty(), "%s has waiters that were never settled", process);
-            require(process.lock.isIdle(), "%s is not idle after healing", process);
+            require(process.waiting.isEmpty(), "%s has waiters that were neither granted nor rejected", process);
+            require(process.lock.isIdle(), "%s is not idle after the faults have stopped", process);
             require(process.lock.due() == Long.MAX_VALUE, "%s still has a pending timer", process);
         }
         advance(200);
@@ -202,7 +204,7 @@ final class Walk {
         return !healed && random.nextInt(12) == 0;
     }
 
-    // ---- one process
+    // ---- a simulated process
 
     private final class Member implements FastPath {
 

@@ -15,13 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests application callbacks on the completion of an operation. They may block on anything without delaying other
- * work.
+ * Tests application callbacks that run when an operation completes. A callback may block without delaying other work.
  */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CallbackTests {
 
-    /** One thread per concurrent operation, which is the documented requirement for workers. */
+    /** A pool with one thread per concurrent operation, which is the documented requirement for workers. */
     private final ExecutorService worker = Executors.newFixedThreadPool(1);
 
     private final OperationsUnderTest ops = new OperationsUnderTest(new OperationExecutorBuilder().workers(worker));

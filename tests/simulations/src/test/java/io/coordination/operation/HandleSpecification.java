@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-/** The sequential specification of the two handles. */
+/** The sequential Lincheck specification for the two operation handles of {@link HandleSubject}. */
 public class HandleSpecification {
 
     private boolean completed;

@@ -7,8 +7,8 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
 
 /**
- * Two handles: one for an operation that runs until its stage completes, and one for an operation that stays queued.
- * They are completed, cancelled and queried from every thread.
+ * A Lincheck test subject with two operation handles: one for an operation that runs until its stage completes, and one
+ * for an operation that stays queued. They are completed, cancelled and queried from every thread.
  */
 public class HandleSubject {
 

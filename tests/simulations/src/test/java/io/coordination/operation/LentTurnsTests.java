@@ -16,7 +16,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A lent turn is still a single turn: the lender continues only once it has been returned. */
+/**
+ * Tests an operation that lends its execution slot to an operation that it waits for. The lender continues only once
+ * the slot has been returned.
+ */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LentTurnsTests {
 
@@ -49,7 +52,8 @@ class LentTurnsTests {
             OperationHandle<Boolean> other = executor.submit(Operation.of("other", innerContext -> log.add("other")));
             executor.submit(
                     Operation.of("last", innerContext -> log.add("last")).withId("last"));
-            // Depends on both, so that the turn is lent to each of them, starting with the asynchronous operation
+            // Depends on "last" and "async", so that the execution slot is lent to each of them, starting with the
+            // asynchronous operation
             OperationHandle<Boolean> both = executor.submit(
                     Operation.of("both", innerContext -> log.add("both")).dependsOn("last", "async"));
             both.await();
@@ -152,7 +156,10 @@ class LentTurnsTests {
         assertThat(outer.await()).isEqualTo("after");
     }
 
-    /** If the turn were free, another operation would have taken it immediately. */
+    /**
+     * Verifies that no other operation starts. If the execution slot were free, another operation would have taken it
+     * immediately.
+     */
     private void assertNothingElseRuns(OperationHandle<?> outer) {
         assertThatThrownBy(() -> outer.settled().get(200, TimeUnit.MILLISECONDS))
                 .isInstanceOf(TimeoutException.class);
