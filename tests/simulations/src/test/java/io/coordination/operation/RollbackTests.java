@@ -34,7 +34,7 @@ class RollbackTests {
                         ops.log.add("undo " + name + " " + rollbackContext.reason() + " " + rollbackContext.body()));
     }
 
-    /** Waits for the result while firing zero-length pauses, without advancing the time. */
+    /** Runs due tasks, such as zero-length backoffs, until the result is available. Does not advance the time. */
     private void runPausesUntilDone(OperationHandle<?> handle) {
         while (!handle.result().isDone()) {
             ops.time.advance(Duration.ZERO);

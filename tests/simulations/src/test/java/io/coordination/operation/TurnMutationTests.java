@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Verifies that the walks detect each weakened rule. */
+/** Verifies that {@link TurnWalk} detects each mutation, that is, each deliberately weakened rule of the executor. */
 class TurnMutationTests {
 
     @ParameterizedTest(name = "{0}")

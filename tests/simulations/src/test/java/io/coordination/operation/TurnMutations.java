@@ -4,7 +4,7 @@ import io.coordination.Mutant;
 import io.coordination.Mutation;
 import java.util.stream.Stream;
 
-/** A mutation for each rule of the operation executor. */
+/** A mutation (a deliberately introduced defect) for each rule of the operation executor. */
 final class TurnMutations {
 
     private TurnMutations() {}
@@ -65,7 +65,7 @@ final class TurnMutations {
                         "two operations hold the key.*",
                         Mutant.of(TurnScheduler.class, "turn.awaitsTransaction = true;", "$0 releaseKeys(turn);")),
                 new Mutation(
-                        "a nested operation takes a key that another turn holds",
+                        "a nested operation takes a key that another operation holds",
                         "two operations hold the key.*",
                         Mutant.of(TurnScheduler.class, "new Wait.OnKey(key)", "null")),
                 new Mutation(
@@ -107,7 +107,7 @@ final class TurnMutations {
                         Mutant.of(
                                 WaitGraph.class, "new WaitResolution.Deadlock(path())", "new WaitResolution.Await()")),
                 new Mutation(
-                        "no turn is lent",
+                        "no execution slot is lent",
                         ".*never finished",
                         Mutant.of(WaitGraph.class, "new WaitResolution.Lend(lendTo)", "new WaitResolution.Await()")),
                 new Mutation(

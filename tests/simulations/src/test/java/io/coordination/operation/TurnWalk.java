@@ -19,9 +19,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A random history of operations in virtual time. The walk simulates callers, bodies, rollbacks, transactions and the
- * timer. The production {@link Lifecycle} makes all other decisions, and the walk executes its effects. A single seed
- * determines the whole run.
+ * A random walk: a seeded, randomized history of operations in virtual time. The walk simulates callers, bodies,
+ * rollbacks, transactions and the timer. The production {@link Lifecycle} makes all other decisions, and the walk
+ * executes its effects. A single seed determines the whole run.
  */
 final class TurnWalk implements Effects {
 
@@ -418,7 +418,7 @@ final class TurnWalk implements Effects {
     @Override
     public void wakeAt(long nanos) {}
 
-    // ---------------------------------------------------------------- turns
+    // ---------------------------------------------------------------- execution
 
     private void begin(WalkOperation operation) {
         boolean runsWithLender = operation.lender != null && !operation.boundToThread;
@@ -480,7 +480,7 @@ final class TurnWalk implements Effects {
         }
     }
 
-    /** Schedules the end of the transaction for some time after the first operation called in it has returned. */
+    /** Schedules the end of the transaction at a random time after its first operation has returned. */
     private boolean scheduleTransactionEnd(WalkOperation operation, Runnable continuation) {
         List<WalkOperation> transaction = operation.transaction;
         if (transaction == null || transaction.isEmpty() || transaction.get(0) != operation) {
@@ -703,7 +703,7 @@ final class TurnWalk implements Effects {
         block(operation, new Wait.OnTurn(target), () -> await(operation, target));
     }
 
-    /** Lends the turn, waits, or fails with a deadlock. */
+    /** Lends the execution slot, waits, or fails with a deadlock. */
     private void block(WalkOperation operation, Wait wait, Runnable retry) {
         operation.waits = List.of();
         WaitResolution unblocking = unblock(operation, wait);
@@ -736,7 +736,7 @@ final class TurnWalk implements Effects {
                 return;
             }
             if (operation.lentTo != null && isStillBorrowing(operation.lentTo)) {
-                // The operation's thread is still busy with the operation that borrowed the turn.
+                // The operation's thread is still busy with the operation that borrowed its execution slot.
                 schedule(MILLISECOND, operation, action);
                 return;
             }
@@ -745,7 +745,7 @@ final class TurnWalk implements Effects {
         }));
     }
 
-    /** Whether the given operation has not yet returned the turn that it borrowed. */
+    /** Whether the given operation has not yet returned the execution slot that it borrowed. */
     private static boolean isStillBorrowing(WalkOperation lent) {
         return lent.settled == 0 && !(lent.awaitsTransactionEnd && !lent.boundToThread);
     }

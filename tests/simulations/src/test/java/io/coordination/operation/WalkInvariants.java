@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The invariants of every walk, checked from outside the state machines. */
+/** The invariants that every {@link TurnWalk} must satisfy, checked from outside the state machines. */
 final class WalkInvariants {
 
     private final TurnWalk walk;
@@ -67,7 +67,7 @@ final class WalkInvariants {
         }
     }
 
-    /** Whether the first operation runs within the other one or in a turn lent by it, at any depth. */
+    /** Whether the first operation runs within the other operation or in an execution slot lent by it, at any depth. */
     private static boolean isWithin(WalkOperation first, WalkOperation other) {
         WalkOperation current = first;
         while (current != null && current != other) {
@@ -96,8 +96,8 @@ final class WalkInvariants {
     }
 
     /**
-     * A successful nested operation counts as finished only when the outermost one does, except for operations that
-     * share its outcome.
+     * A successful nested operation counts as finished only when its outermost operation has finished, except for
+     * operations that share its outcome.
      */
     private static boolean isFinishedFor(WalkOperation operation, WalkOperation other) {
         boolean sharesOutcome = operation.outer != null && other.outermost() == operation.outermost();
@@ -147,7 +147,7 @@ final class WalkInvariants {
                     && (turn.key == null || walk.turns.registry.queue.holder(turn.key) == null)
                     && runningSlots(false) < walk.rules.concurrency()
                     && (turn.priority == Priority.CRITICAL || runningSlots(true) < walk.rules.nonCriticalSlots())) {
-                require(false, "a slot is free and %s is ready, but has no turn", turn);
+                require(false, "a slot is free and %s is ready, but has not started", turn);
             }
         }
     }
@@ -249,7 +249,7 @@ final class WalkInvariants {
         }
     }
 
-    /** An operation may be evicted only for a more urgent one. */
+    /** An operation may be evicted only in favor of an operation with a higher priority. */
     private void checkEvicted(WalkOperation evicted, List<WalkOperation> submitted) {
         require(
                 submitted.stream().anyMatch(operation -> operation.requestedPriority.compareTo(evicted.priority) < 0),
@@ -323,7 +323,7 @@ final class WalkInvariants {
         for (WalkOperation operation : walk.operations) {
             require(operation.notifications == 1 && operation.settled == 1, "%s never finished", operation);
         }
-        require(walk.turns.registry.unstartedCount() == 0, "queued turns are left over");
+        require(walk.turns.registry.unstartedCount() == 0, "queued operations are left over");
         require(walk.turns.slotsTaken() == 0, "a slot was not released");
         for (int i = 0; i < 3; i++) {
             require(
