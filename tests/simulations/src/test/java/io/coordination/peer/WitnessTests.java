@@ -15,9 +15,10 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /**
- * Scripts for situations that random walks reach too rarely. Each violates an invariant if a rule is weakened, and none
- * with the shipped rules. The voters are a to e, and the workers are p and q. Each test is named after the failure that
- * its rule prevents.
+ * Witnesses: scripted scenarios that the randomized simulations (walks) reach too rarely. Each scenario violates an
+ * invariant if one rule of the protocol is weakened, and violates none with the unmodified rules. The voters are a to
+ * e, and the workers are p and q. Each test is named after the failure that its rule prevents. A voter's floor is the
+ * lower bound for the fencing token bases that it grants.
  */
 class WitnessTests {
 
@@ -199,7 +200,7 @@ class WitnessTests {
     void grantsWithDifferentBasesAreCountedTogether() {
         assertTokenDecreasesWithout("R1 bases are mixed", WAITING.withLeaseTicks(30), peers -> {
             peers.recoverAllVoters();
-            // Raise a's floor above the first base that p will use.
+            // Raise the floor of voter a above the first fencing token base that p will use.
             peers.setClockAhead("q", 2);
             peers.acquire("q");
             peers.exchange("q", "a");
@@ -253,7 +254,7 @@ class WitnessTests {
             peers.restart("a");
             peers.loseAll();
             peers.advance(5);
-            // The base is chosen before the voter has recovered, and arrives afterwards.
+            // The fencing token base is chosen before the voter has recovered, and arrives afterwards.
             peers.acquire("q");
             peers.advance(2);
             peers.tick("a");
@@ -462,7 +463,7 @@ class WitnessTests {
         });
     }
 
-    /** p holds the lease with the votes of b and c, while a, d and q have the new list. */
+    /** Lets p acquire the lease with the votes of b and c, while a, d and q have the new list of voters. */
     private static void heldUnderPreviousList(PeerScript peers) {
         peers.recoverAllVoters();
         for (String rolledOut : new String[] {"a", "d", "q"}) {
@@ -556,7 +557,7 @@ class WitnessTests {
         peers.lose("p", "c");
     }
 
-    /** p holds the lease with all votes, while q waits. */
+    /** Lets p acquire the lease with all votes, and then lets q wait for it. */
     private static void heldWhileQWaits(PeerScript peers) {
         peers.recoverAllVoters();
         requestFrom(peers, "p", "a", "b", "c");

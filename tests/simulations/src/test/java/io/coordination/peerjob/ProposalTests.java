@@ -10,14 +10,14 @@ import io.coordination.peerjob.JobMessage.Kind;
 import io.coordination.time.Moment;
 import org.junit.jupiter.api.Test;
 
-/** Tests rules that the walks exercise too rarely. */
+/** Tests rules that the randomized simulation, {@link VoterWalk}, exercises too rarely. */
 class ProposalTests {
 
     private static final StoredJob ABSENT = StoredJob.absent("job");
 
     /**
-     * Voter b has copied the content from a, and the higher promise from c. The writer holding that promise has not
-     * seen the content.
+     * Voter b has copied the job's content from voter a, and a higher Paxos promise from voter c. The writer that holds
+     * that promise has not seen the content.
      */
     @Test
     void copiedContentDoesNotCountAsChosen() {

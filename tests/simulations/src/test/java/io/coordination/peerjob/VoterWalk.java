@@ -24,9 +24,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * A random walk in which voters and two workers read and change one job. Messages are lost, duplicated and delayed, and
- * one voter at a time restarts. Each change appends its number to the history, so the final history shows which changes
- * were written.
+ * A random walk (a seeded, randomized simulation) in which voters and two workers read and change one job. Messages are
+ * lost, duplicated and delayed, and one voter at a time restarts. Each change appends its number to the history, so the
+ * final history shows which changes were written.
  */
 final class VoterWalk {
 

@@ -2,7 +2,9 @@ package io.coordination.state;
 
 import org.jetbrains.lincheck.datastructures.Operation;
 
-/** A machine that cycles through three states and is called from many threads. */
+/**
+ * The class under test for Lincheck: a state machine that cycles through three states and is called from many threads.
+ */
 public class MachineSubject {
 
     static final StateDefinition<Integer, Void> CYCLE = StateDefinition.<Integer, Void>named("round")

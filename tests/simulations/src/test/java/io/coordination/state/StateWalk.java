@@ -12,9 +12,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * A random walk over a random definition with random requests. Actions fail, time out and request further transitions.
- * Their effects are kept on a stack, so that a missing or out-of-order rollback is detected. A single seed determines
- * the whole run.
+ * A random walk (a seeded, randomized simulation) that sends random requests to a state machine with a random
+ * definition. Actions fail, time out and request further transitions. Their effects are kept on a stack, so that a
+ * missing or out-of-order rollback is detected. A single seed determines the whole run.
  */
 final class StateWalk {
 
