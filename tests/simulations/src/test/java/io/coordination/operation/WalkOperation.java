@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An operation in a walk: its turn, its run, and what an outside observer knows about both. */
+/**
+ * An operation in a random walk: its scheduling state, its execution, and what an outside observer knows about both.
+ */
 final class WalkOperation extends Turn {
 
     /** One of the actions that a body performs in sequence. */
@@ -21,12 +23,12 @@ final class WalkOperation extends Turn {
 
         record Await(WalkOperation operation) implements Action {}
 
-        /** Writes the success to a journal, which takes some time. */
+        /** Writes the operation's success record to a journal, which takes some time. */
         record Commit(long nanos) implements Action {}
 
         record End(boolean succeeds) implements Action {}
 
-        /** Blocks until the walk is healed. */
+        /** Blocks until the walk stops injecting faults. */
         record Hang() implements Action {}
     }
 
@@ -47,7 +49,7 @@ final class WalkOperation extends Turn {
     boolean stopped;
     boolean slotReleased;
     boolean keysReleased;
-    /** Whether it runs in a turn that was lent to it. */
+    /** Whether it runs in an execution slot that was lent to it. */
     boolean lent;
 
     /** A step that a mutated state machine has started on its own. */

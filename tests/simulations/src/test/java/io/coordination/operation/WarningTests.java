@@ -153,7 +153,7 @@ class WarningTests {
                 .startsWith("The operation outer#1 (outer) seems to wait for one#2 (one)");
         assertThat(stackContains(onlyWarning(), "get")).isTrue();
         assertThat(outer.result()).isNotDone();
-        // The timeout frees the turn, and both operations run
+        // The timeout frees the execution slot, and both operations run
         ops.time.advance(SECOND.multipliedBy(5));
         assertThat(ops.executor.execute(ops.logging("last"))).isTrue();
         assertThat(ops.log).containsExactly("one", "other", "last");

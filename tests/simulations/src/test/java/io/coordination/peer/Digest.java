@@ -24,10 +24,11 @@ final class Digest {
     private static final Map<Class<?>, List<Part>> PARTS = new ConcurrentHashMap<>();
 
     /**
-     * Fields that are omitted. Some affect only the response to the caller, so no message or grant depends on them.
-     * Others depend on whether all voters have responded: the time of the next request, which is after a third of a
-     * lease anyway if that is less than {@code retry}, and its recipients, which are all voters anyway as long as none
-     * has granted. The last clock reading is omitted because the clocks never jump.
+     * Fields that are omitted, for three reasons. Some affect only the response to the caller, so no message or grant
+     * depends on them. Others depend on whether all voters have responded, and determine only the time and the
+     * recipients of the next request. In the explored settings both are fixed: the request follows after a third of a
+     * lease if that is less than {@code retry}, and goes to all voters as long as none has granted. The last clock
+     * reading is omitted because the clocks never jump.
      */
     private static final Set<String> IGNORED_FIELDS = Set.of(
             "Vote.holder",

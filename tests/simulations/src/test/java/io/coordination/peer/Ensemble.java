@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of all nodes at one time: the requesters and what is known about the voters. A row of numbers represents
  * many states, namely the states of the requesters combined with any of the states that each voter can be in
- * ({@link VoterSets}). While a restarted voter reads from the others, it depends on them. Its state is then stored as a
- * separate number, and its earlier states remain only as the messages that it may have sent. Once it has rejoined, it
- * is treated like the other voters again.
+ * ({@link VoterSets}). While a restarted voter recovers by reading from the other voters, it depends on them. Its state
+ * is then stored as a separate number, and its earlier states remain only as the messages that it may have sent. Once
+ * it has rejoined, it is treated like the other voters again.
  */
 final class Ensemble {
 
@@ -18,13 +18,13 @@ final class Ensemble {
     /** The state of the first requester, followed by that of the second. */
     static final int REQUESTER = 0;
 
-    /** The state of the voter {@code a} while it reads from the others, or {@link #NONE}. */
+    /** The state of the voter {@code a} while it recovers by reading from the other voters, or {@link #NONE}. */
     static final int RESTARTED = 2;
 
     /** The state set of the first voter, followed by those of the other voters. */
     static final int VOTERS = 3;
 
-    /** The highest token base that has been held. */
+    /** The highest fencing token base that any requester has held. */
     static final int TOKEN = 6;
 
     /** The requester that held the lease last, numbered from 1. Used only for statistics. */
@@ -156,7 +156,7 @@ final class Ensemble {
         return next;
     }
 
-    /** Lets the reading voter vote again. The messages that it may have sent earlier remain sent. */
+    /** Lets the recovering voter vote again. The messages that it may have sent before its restart can still arrive. */
     void rejoin(int[] row) {
         row[VOTERS] = voters[0].replaceWithSuccessor(row[VOTERS], row[RESTARTED]);
         row[RESTARTED] = NONE;
@@ -165,8 +165,8 @@ final class Ensemble {
     // ---- Row comparison
 
     /**
-     * Whether every future of the other row is also possible from this row. The requesters must be in the same states
-     * in both.
+     * Whether every state that is reachable from the other row is also reachable from this row. The requesters must be
+     * in the same states in both.
      */
     boolean covers(int[] row, int[] other) {
         return row[TOKEN] >= other[TOKEN] && coversVoters(row, other);

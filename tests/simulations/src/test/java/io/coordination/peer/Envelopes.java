@@ -38,7 +38,7 @@ final class Envelopes {
     private final List<Integer> recipients = new ArrayList<>();
     private final LongMap renamed = new LongMap();
 
-    /** All nodes are in the same group. */
+    /** Creates a table for nodes that are all in the group with the given fingerprint. */
     Envelopes(long fingerprint) {
         this.fingerprint = fingerprint;
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of an {@link Explorer} run.
  *
- * @param rows the number of rows, including those that were covered later
+ * @param rows the number of rows (sets of cluster states), including those that another row covered later
  * @param pairs the number of pairs of requester states, counted for each tick
  * @param kept the number of retained rows, which cover all others
  * @param states the number of states that the retained rows represent
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param ended the number of rows in which a requester's lease has expired
  * @param rejoined the number of states of a voter that has restarted and votes again
  * @param nodeStates the number of states of both requesters and one voter
- * @param seen for all rows, the tick, the holder with its base, and the highest base
+ * @param seen for all rows, the tick, the holder with its fencing token base, and the highest fencing token base
  * @param complete whether all states were explored
  * @param path the events that led to the violation
  */

@@ -11,7 +11,8 @@ import java.util.List;
  * @param requests how often each requester may request the lease
  * @param sends how often each requester may send messages: to request, retry, renew, yield or release
  * @param ticks the number of times that the clocks advance
- * @param leaseTicks the duration of a lease, which is also how long a waiting voter abstains after a restart
+ * @param leaseTicks the duration of a lease, which is also how long a voter that recovers by waiting does not vote
+ *     after a restart
  * @param crashes how often a voter may lose its memory, 0 or 1. If voters recover by reading, only the first one may
  *     restart; if they wait, any of them may
  * @param recoveryMode how a restarted voter recovers its vote
@@ -63,7 +64,8 @@ record ExploreBounds(int requests, int sends, int ticks, int leaseTicks, int cra
     }
 
     /**
-     * Voters exclude others for the duration of a lease, the margin is just under one tick, and records never expire.
+     * Returns timings in which voters exclude other requesters for the duration of a lease, the safety margin is just
+     * under one tick, and records never expire.
      */
     PeerTimes times() {
         return new PeerTimes(

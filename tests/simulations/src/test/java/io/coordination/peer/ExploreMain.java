@@ -9,12 +9,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-/** Explorations that take too long for a build. {@code scripts/simulate --explore} runs them. */
+/** Runs the state space explorations that take too long for a build. Started by {@code scripts/simulate --explore}. */
 final class ExploreMain {
 
     private ExploreMain() {}
 
-    /** @return whether all explorations of the unmodified code completed without a violation */
+    /**
+     * Runs all explorations.
+     *
+     * @return whether all explorations of the unmodified code completed without a violation
+     */
     static boolean run(ExecutorService threads) throws InterruptedException {
         long startedAt = System.nanoTime();
         List<Future<Boolean>> unmodified = new ArrayList<>();

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * searches for two simultaneous holders and for a token that does not increase. Messages arrive in any order, at any
  * time, any number of times, or never.
  *
- * <p>If two rows have the same requester states, one is omitted if all its futures are also possible from the other;
- * see {@link Ensemble#covers}. Rows that differ only in the names of the voters are merged too.
+ * <p>A row represents a set of cluster states. If two rows have the same requester states, one is omitted if every
+ * state reachable from it is also reachable from the other; see {@link Ensemble#covers}. Rows that differ only in the
+ * names of the voters are merged too.
  */
 final class Explorer {
 
@@ -22,7 +23,7 @@ final class Explorer {
     enum Reduction {
         /** Omits only the rows that other rows cover. */
         NONE,
-        /** Also stores no rows for silent events. */
+        /** Also stores no rows for silent events, which are defined in {@link Moves}. */
         SILENT,
         /** Also treats the voters as interchangeable. */
         ALL

@@ -11,7 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real node together with its environment: the caller that makes requests, and the messages that the node has sent.
+ * A real {@link PeerNode} together with its environment: the caller that makes requests, and the messages that the node
+ * has sent.
  */
 final class LiveNode {
 
@@ -48,7 +49,8 @@ final class LiveNode {
     private PeerNode start(Recovery.Mode recoveryMode, int tick) {
         ProcessId self = process();
         PeerContext membership = PeerContext.of(self, group, times, (to, incarnation, message) -> {
-            // No grant depends on a confirmation. PeerSimulation delivers them under faults.
+            // Drop release confirmations, because no grant depends on them. PeerSimulation tests their delivery under
+            // faults.
             if (!(message instanceof PeerMessage.OfVoter response && response.confirmsFree())) {
                 sent.add(new Envelope(
                         self, to, incarnation, envelopes.fingerprint(), Envelopes.withoutIrrelevantFields(message)));

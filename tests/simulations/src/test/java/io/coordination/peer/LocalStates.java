@@ -127,12 +127,15 @@ final class LocalStates {
         return (known.get(state).heldAt >> tick & 1) != 0;
     }
 
-    /** Returns the token base of the current tenure or of the pending request. */
+    /** Returns the fencing token base of the lease that is currently held, or of the pending request. */
     long base(int state) {
         return known.get(state).base;
     }
 
-    /** Returns a value that distinguishes one tenure from another, or 0 if the lease was never held. */
+    /**
+     * Returns a value that distinguishes one period of holding the lease from another, or 0 if the lease was never
+     * held.
+     */
     long tenure(int state) {
         return known.get(state).tenure;
     }

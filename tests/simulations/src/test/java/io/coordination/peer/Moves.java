@@ -25,9 +25,11 @@ import org.jspecify.annotations.Nullable;
 final class Moves {
 
     /**
+     * One move of a node.
+     *
      * @param row the resulting row
      * @param events the events in order, each given as the messages that have the same effect
-     * @param heldBase the token base if the node acquired the lease with this move, otherwise 0
+     * @param heldBase the fencing token base if the node acquired the lease with this move, otherwise 0
      * @param lost whether the node lost its lease
      */
     @SuppressWarnings("ArrayRecordComponent") // Arrays save memory, because there are many instances
@@ -51,7 +53,11 @@ final class Moves {
     private int nodeIndex;
     private int tick;
 
-    /** @param keepsSilent whether every event is a separate move */
+    /**
+     * Creates a generator.
+     *
+     * @param keepsSilent whether every event, including a silent one, is a separate move
+     */
     Moves(Ensemble ensemble, boolean keepsSilent) {
         this.ensemble = ensemble;
         this.keepsSilent = keepsSilent;

@@ -8,13 +8,16 @@ import io.coordination.Mutant;
  * @param rule the number of the rule and a description of the weakening
  * @param expected a regular expression for the violation that the search finds
  * @param isRare whether detection takes more than a few hundred walks. If so, {@code scripts/simulate --mutations}
- *     searches for it, and a witness demonstrates it in the build
+ *     searches for it, and a witness (a scripted scenario) demonstrates it in the build
  * @param setting the setting in which to search
  * @param mutant the code without the rule
  */
 record Mutation(String rule, String expected, boolean isRare, PeerWalkSetting setting, Mutant mutant) {
 
-    /** Liveness violations show only in a healed phase, whereas safety violations need none. */
+    /**
+     * Returns how often a walk includes a fault-free phase. Liveness violations show only in such a phase, whereas
+     * safety violations need none.
+     */
     int healInterval() {
         return expected.startsWith("an instance was not served") ? 1 : Integer.MAX_VALUE;
     }

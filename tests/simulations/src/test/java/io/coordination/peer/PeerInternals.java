@@ -4,12 +4,12 @@ import io.coordination.lock.Resource;
 import io.coordination.time.Moment;
 import java.lang.reflect.Field;
 
-/** Gives tests access to the internal state of a member, which is not visible to users. */
+/** Gives tests access to the internal state of a {@link PeerLeaseStore}, which is not visible to users. */
 public final class PeerInternals {
 
     private PeerInternals() {}
 
-    /** Returns the number of processes that are waiting for the resource at this member's voter. */
+    /** Returns the number of processes that are waiting for the resource at this store's voter. */
     public static int waiting(PeerLeaseStore member, Resource resource) {
         Voter voter = node(member).voter();
         VoterRecord record = voter == null ? null : voter.record(resource);
