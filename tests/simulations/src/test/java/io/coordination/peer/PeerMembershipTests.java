@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
-/** Tests who belongs to a group, and which responses outsiders receive. */
+/** Tests which processes belong to a group of voters, and which responses other processes receive. */
 class PeerMembershipTests {
 
     private static final Resource SEAT = Resource.named("seat");

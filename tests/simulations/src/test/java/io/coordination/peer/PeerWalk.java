@@ -29,13 +29,13 @@ final class PeerWalk {
 
     private static final long MICROS = 1_000;
 
-    /** More than the number of bases that are issued in one tick. */
+    /** Larger than the number of fencing token bases that are issued in one tick. */
     private static final long LEAD = 200;
 
     private static final Resource SEAT = Resource.named("seat");
     private static final int MAX_MESSAGES = 60;
 
-    /** The limit in the healed phase. Further messages are delivered in the next tick. */
+    /** The limit once the faults have stopped. Further messages are delivered in the next tick. */
     private static final int MAX_MESSAGES_PER_TICK = 200;
 
     private final SplittableRandom random;
@@ -174,8 +174,8 @@ final class PeerWalk {
     }
 
     /**
-     * Restarts an instance that does not have the current list. Once all instances have it and all voters have
-     * recovered, the list changes.
+     * Restarts an instance that does not have the current list of voters. Once all instances have it and all voters
+     * have recovered, the list changes.
      */
     private void rollOut() {
         List<Member> behind =
@@ -274,7 +274,10 @@ final class PeerWalk {
         }
     }
 
-    /** Each voter whose grant is counted must exclude others, unless it has lost its state since. */
+    /**
+     * Checks that each voter whose grant the holder counts excludes other requesters, unless the voter has lost its
+     * state since.
+     */
     private void requireExclusion(Member holder, Claim claim) {
         for (Member member : members) {
             Voter voter = member.node == null ? null : member.node.voter();
@@ -325,7 +328,7 @@ final class PeerWalk {
         private long skewMicros;
         private long startedAt;
 
-        /** The number of ticks by which its monotonic clock has been set back. */
+        /** The number of ticks by which this member's monotonic clock has been set back. */
         private long ticksSetBack;
 
         private int incarnation;
@@ -374,7 +377,7 @@ final class PeerWalk {
         /**
          * Starts a new process.
          *
-         * @param usesCurrentVoters whether it gets the current list of voters
+         * @param usesCurrentVoters whether the process is configured with the current list of voters
          */
         void start(boolean usesCurrentVoters) {
             // Until every voter on the list has recovered, starting voters must wait. That is the purpose of
@@ -453,7 +456,8 @@ final class PeerWalk {
             }
             isMuted = false;
             tick();
-            // The earlier user of the lease may have stopped since, and any current user renews the lease first.
+            // The earlier holder of the lease may have stopped since, and a current holder renews the lease before
+            // using it.
             Claim claim = claim();
             if (claim != null) {
                 step((node, now) -> node.renew(request(claim.ticket, now), answer -> {}, now));
@@ -522,7 +526,10 @@ final class PeerWalk {
             }
         }
 
-        /** In the healed phase, a holder counts as served and releases its lease. */
+        /**
+         * Releases the lease once this member has held it, and otherwise keeps requesting it. Used after the faults
+         * have stopped.
+         */
         @SuppressWarnings("ReferenceEquality") // claims are compared by identity
         void releaseIfServed() {
             Claim claim = claim();

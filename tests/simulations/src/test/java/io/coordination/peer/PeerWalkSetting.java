@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The settings of a walk. Immutable. Its string form is the expression that creates it. */
+/** The settings of a {@link PeerWalk}. Immutable. Its string form is the Java expression that creates it. */
 final class PeerWalkSetting {
 
     private final String expression;
@@ -33,7 +33,7 @@ final class PeerWalkSetting {
         ROLLOUTS,
         /** Two voters are added or removed in one rollout. */
         DOUBLE_VOTER_CHANGES,
-        /** The list changes again before all voters of the previous list have recovered. */
+        /** The list of voters changes again before all voters of the previous list have recovered. */
         OVERLAPPING_ROLLOUTS,
         /** Machines are restored to an earlier state, as from a snapshot. */
         SNAPSHOTS
@@ -88,7 +88,7 @@ final class PeerWalkSetting {
         return derive("withClockTicks(" + ticks + ")", copy -> copy.clockTicks = ticks);
     }
 
-    /** Sets by how much the wall clocks actually exceed that difference. */
+    /** Sets by how much the wall clocks actually exceed the configured maximum difference. */
     PeerWalkSetting withExcessSkewTicks(int ticks) {
         return derive("withExcessSkewTicks(" + ticks + ")", copy -> copy.excessSkewTicks = ticks);
     }
@@ -149,7 +149,10 @@ final class PeerWalkSetting {
                 workers > 0);
     }
 
-    /** The margin is less than one tick, and more than the stamps within one tick can run ahead. */
+    /**
+     * Returns the timing parameters. The safety margin is less than one tick, but more than timestamps can advance
+     * within one tick.
+     */
     PeerTimes times() {
         return new PeerTimes(
                 ticks(leaseTicks),

@@ -21,8 +21,8 @@ final class PlainExplorer {
     /**
      * A global state.
      *
-     * @param nodes the states of p, q, a, b, c
-     * @param token the highest base that has been held
+     * @param nodes the states of the requesters p and q, and of the voters a, b and c
+     * @param token the highest fencing token base that has been held
      */
     private record State(int tick, List<Integer> nodes, BitSet sent, long token) {}
 
