@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Numbered sets of the envelopes that one instance has sent. */
+/** Interns the sets of envelopes that one instance has sent, so that each set is identified by a number. */
 final class SentSets {
 
     static final int EMPTY = 0;

@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** Runs longer searches than a build can. Started by {@code scripts/simulate}. */
+/** Runs longer searches for protocol violations than fit into a regular build. Started by {@code scripts/simulate}. */
 public final class Simulate {
 
     private static final int BATCH = 1_000;

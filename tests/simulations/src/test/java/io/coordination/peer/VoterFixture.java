@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recovered voter in a group of three, and the messages that it sends. Time advances only when the test says so, in
+ * A recovered voter in a group of three, and the messages that it sends. The test advances the time manually, in
  * milliseconds.
  */
 final class VoterFixture {
@@ -87,7 +87,10 @@ final class VoterFixture {
         return List.copyOf(sent);
     }
 
-    /** Bases are relative to this value, which is above the floor of a voter that recovered by waiting. */
+    /**
+     * Returns the offset that is added to all fencing token bases, which is above the minimum that a voter accepts
+     * after recovering by waiting.
+     */
     long baseOffset() {
         return 10_000_000_000L;
     }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests behavior of a single voter that complete processes exercise too rarely. */
+/** Tests behavior of a single voter that simulations of whole processes exercise too rarely. */
 class VoterTests {
 
     private final VoterFixture a = new VoterFixture();
@@ -72,7 +72,7 @@ class VoterTests {
         a.request("behind", SEAT, 2, 4, false);
         a.advance(10);
         assertThat(a.release("owner"))
-                .as("reserved for the waiter whose base is behind")
+                .as("reserved for the waiter whose fencing token base is too low")
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Stale.class, stale -> assertThat(stale.confirmsFree()).isTrue());

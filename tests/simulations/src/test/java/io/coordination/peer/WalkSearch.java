@@ -4,12 +4,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Runs walks until one of them violates an invariant. */
+/** Runs random walks ({@link PeerWalk}) until one of them violates an invariant. */
 final class WalkSearch {
 
     static final int STEPS = 320;
 
-    /** Only some walks have a healed phase, because it takes ten times as long as the walk itself. */
+    /**
+     * Only every nth walk ends with a fault-free phase, because that phase takes ten times as long as the walk itself.
+     */
     static final int HEALS_ONE_IN = 8;
 
     private WalkSearch() {}
