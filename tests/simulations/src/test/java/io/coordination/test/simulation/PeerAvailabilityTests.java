@@ -176,8 +176,8 @@ class PeerAvailabilityTests {
 
     /**
      * Crashed voters must wait until every lease that they may have granted has expired, because no other voter can
-     * report those leases. Their token floor is then their wall clock, so an earlier waiter must choose a new base,
-     * which takes two more delays.
+     * report those leases. Their token floor is then their wall clock, so an earlier waiter must choose a new fencing
+     * token base, which takes two more message delays.
      */
     @Test
     void waitersAreServedAfterAMajorityLeavesQuarantine() {
@@ -198,8 +198,8 @@ class PeerAvailabilityTests {
     }
 
     /**
-     * A restarted voter reads the state of the others, which takes two delays. The others form a majority in the
-     * meantime.
+     * A restarted voter reads the state of the others, which takes two message delays. The others form a majority in
+     * the meantime.
      */
     @ParameterizedTest
     @ValueSource(longs = {0, 10, 500, 60_000})
@@ -241,7 +241,8 @@ class PeerAvailabilityTests {
     }
 
     /**
-     * The voter may have been restored to an earlier state, in which case it would not know what it has granted since.
+     * A suspended voter may have been restored from a snapshot, in which case it would not know what it has granted
+     * since.
      */
     @Test
     void suspendedVoterDoesNotVoteUntilItsQuarantineEnds() {

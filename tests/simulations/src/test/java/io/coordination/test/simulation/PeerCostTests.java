@@ -88,8 +88,8 @@ class PeerCostTests {
     }
 
     /**
-     * If the releaser or the waiter is a voter, one request or response is saved. If both are, one delay is saved as
-     * well.
+     * If the releaser or the waiter is a voter, one request or response is saved. If both are, one message delay is
+     * saved as well.
      */
     @ParameterizedTest
     @CsvSource({
@@ -134,7 +134,8 @@ class PeerCostTests {
     }
 
     /**
-     * Tickets issued in the same microsecond have the same base, so the next waiter is notified and chooses a new one.
+     * Tickets issued in the same microsecond have the same fencing token base, so the next waiter is notified and
+     * chooses a new one.
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 10, 100})

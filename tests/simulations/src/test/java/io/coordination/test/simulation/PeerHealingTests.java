@@ -24,7 +24,8 @@ class PeerHealingTests {
     /**
      * Returns the time bound. Dead waiters can still be granted the lock until they have been unresponsive for one
      * lease duration. The last such grant expires 1.021 lease durations later, by which time every voter has rejoined.
-     * Each live waiter then takes its turn, and a missing response is requested again within four retry intervals.
+     * Each live waiter then gets the lock in turn, and a missing response is requested again within four retry
+     * intervals.
      */
     private static long bound(int processes) {
         return LEASE.toNanos() * 2_021 / 1_000 + 800 * MILLIS + processes * (HOLD + 4 * DELAY);

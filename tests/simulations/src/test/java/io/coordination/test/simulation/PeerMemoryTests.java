@@ -65,7 +65,7 @@ class PeerMemoryTests {
         assertNoStateRemains(cluster);
     }
 
-    /** This includes processes that die while waiting, whose queue entries expire. */
+    /** Also covers processes that crash while waiting, whose queue entries expire. */
     @Test
     void crashedProcessesLeaveNoState() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 10);

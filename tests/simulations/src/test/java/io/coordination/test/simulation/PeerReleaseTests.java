@@ -22,7 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Once the store has responded to a release, a call with zero wait on another instance gets the lock. */
+/**
+ * Verifies that once the store has responded to a release, an acquisition with zero wait on another instance succeeds.
+ */
 class PeerReleaseTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
@@ -153,7 +155,10 @@ class PeerReleaseTests {
         return cluster;
     }
 
-    /** Each direction of each link has its own delay, and one in three is slow. */
+    /**
+     * Acquires and releases the lock on random instances. Each direction of each link has its own delay, and one in
+     * three is slow.
+     */
     private static void callsOverRandomLinks(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         SimulatedCluster cluster = SimulatedCluster.of(3 + random.nextInt(3), 2);

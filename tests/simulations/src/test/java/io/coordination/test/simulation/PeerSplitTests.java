@@ -13,7 +13,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Several processes request a lock at the same time, and the voters receive the requests in different orders. */
+/**
+ * Tests split votes: several processes request a lock at the same time, and the voters receive the requests in
+ * different orders.
+ */
 class PeerSplitTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");

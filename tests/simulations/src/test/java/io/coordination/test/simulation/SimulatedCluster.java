@@ -23,15 +23,15 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Voters and workers on a network where every message takes the same time, and is lost only if the test says so. The
- * outcome is therefore exact, and messages are counted. Messages that an instance sends to itself do not use the
+ * Voters and workers on a network where every message takes the same time, and is lost only if the test cuts its link.
+ * The outcome is therefore exact, and messages are counted. Messages that an instance sends to itself do not use the
  * network.
  */
 final class SimulatedCluster {
 
     static final long MILLIS = 1_000_000;
 
-    /** One message delay. */
+    /** The time that one message takes to arrive. */
     static final long DELAY = 10 * MILLIS;
 
     static final Duration LEASE = Duration.ofSeconds(10);
@@ -94,7 +94,7 @@ final class SimulatedCluster {
     /**
      * Starts a process.
      *
-     * @param aheadMillis how far its wall clock is ahead of the true time
+     * @param aheadMillis how far its wall clock is ahead of the simulation time
      */
     void start(String node, long aheadMillis) {
         long incarnation = incarnations.merge(node, 1L, Long::sum);
@@ -112,7 +112,7 @@ final class SimulatedCluster {
         oldVoters.remove(node);
     }
 
-    /** Until it crashes, this voter confirms no releases, as in releases 0.1 and 0.2. */
+    /** Makes a voter behave like versions 0.1 and 0.2, which do not confirm lock releases, until it crashes. */
     void simulateOldRelease(String voter) {
         oldVoters.add(voter);
     }

@@ -14,7 +14,7 @@ final class TrackedAcquisition {
 
     final SimulatedProcess process;
 
-    /** The time of the request, in true time. */
+    /** The time of the request, in simulation time. */
     final long requestedAt;
 
     private final List<LeaseLoss> losses = new ArrayList<>();
@@ -47,11 +47,11 @@ final class TrackedAcquisition {
     }
 
     Lease lease() {
-        return Objects.requireNonNull(lease, "not served");
+        return Objects.requireNonNull(lease, "the lock has not been granted");
     }
 
     Throwable refused() {
-        return Objects.requireNonNull(refused, "not refused");
+        return Objects.requireNonNull(refused, "the acquisition has not been refused");
     }
 
     List<LeaseLoss> losses() {
