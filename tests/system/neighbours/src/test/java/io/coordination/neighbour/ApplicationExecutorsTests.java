@@ -20,7 +20,10 @@ import org.springframework.messaging.MessageChannel;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** Spring Boot creates executors if the application has none. The starter's executors must not suppress them. */
+/**
+ * Spring Boot auto-configures executors if the application has none. The starter's executors must not disable that
+ * auto-configuration.
+ */
 class ApplicationExecutorsTests {
 
     @Test

@@ -12,7 +12,10 @@ import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Tests applications with Spring Security. The starter opens no paths, and needs none to be opened. */
+/**
+ * Tests applications with Spring Security. The starter neither permits access to any path nor requires the application
+ * to do so.
+ */
 class ApplicationSecurityTests {
 
     @Test

@@ -26,8 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * An application of a specific kind and a plain application, both of which are voters. All tests share the plain
- * application.
+ * A cluster of two voters: the application under test and a plain application. All tests share the plain application.
  */
 final class Cluster implements AutoCloseable {
 
@@ -50,7 +49,7 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Asserts that each of the two instances excludes the other. */
+    /** Asserts that a lock held by either instance blocks the other one. */
     void assertLocksAreExclusive() throws InterruptedException {
         for (ConfigurableApplicationContext holder : List.of(app, PLAIN)) {
             ConfigurableApplicationContext other = holder == app ? PLAIN : app;

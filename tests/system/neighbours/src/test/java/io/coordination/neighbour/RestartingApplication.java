@@ -55,7 +55,7 @@ public class RestartingApplication {
         }
     }
 
-    /** Retries, because an instance that has just started cannot request locks yet. */
+    /** Acquires the lock with retries, because an instance that has just started cannot request locks yet. */
     private static Lease acquire(DistributedLockManager locks, LockOptions options) throws InterruptedException {
         long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (true) {

@@ -19,7 +19,7 @@ import org.awaitility.Awaitility;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Processes of one application that write to PostgreSQL, with methods to pause and kill them. */
+/** The processes of one application that write to PostgreSQL, with methods to pause and kill them. */
 final class Applications implements AutoCloseable {
 
     final JdbcTemplate jdbc;
@@ -106,7 +106,7 @@ final class Applications implements AutoCloseable {
 
     /**
      * Makes a process acquire its lock and report {@code holds}, pauses it until another process has taken over the
-     * lock, and then lets it attempt its transaction. The guard must reject that transaction.
+     * lock, and then lets it attempt its transaction. The fencing guard must reject that transaction.
      *
      * @param laterWritesQuery a query that counts the writes made by later holders
      */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** The parent's handle to an {@link Instance} that runs as a separate process. Not thread-safe. */
+/** The test's handle to an {@link Instance} that runs as a separate process. Not thread-safe. */
 final class Child {
 
     private static final long TIMEOUT_SECONDS = 60;

@@ -136,7 +136,7 @@ final class Cluster implements AutoCloseable {
         children.put(node, new Child(run, release.classPath(), arguments, directory.resolve(node + ".log"), history));
     }
 
-    /** Makes an instance hold one seat, and nothing else, until it receives another command. */
+    /** Makes an instance acquire the lock of one seat and keep it until it receives another command. */
     private Line hold(String node) {
         child(node).send("hold " + SEAT);
         return child(node).awaitResponse(Kind.GRANTED);

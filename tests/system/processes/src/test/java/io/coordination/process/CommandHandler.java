@@ -40,7 +40,7 @@ final class CommandHandler {
         this.reporter = reporter;
     }
 
-    /** Returns when the parent process has closed the input. */
+    /** Handles commands until the parent process closes the input. */
     void readCommands(InputStream in) throws IOException {
         BufferedReader commands = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
         for (String command = commands.readLine(); command != null; command = commands.readLine()) {
@@ -61,7 +61,7 @@ final class CommandHandler {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Not supported by release 0.1. */
+    /** Describes the link types. Not supported by release 0.1. */
     private String linkTypes() {
         return channel.members().stream()
                 .filter(member -> member.linked() != null)

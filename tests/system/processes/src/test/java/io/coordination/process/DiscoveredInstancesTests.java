@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests instances without a member list under load. {@code -Dinstances=10} starts more instances. */
 @EnabledOnOs(OS.LINUX)
 class DiscoveredInstancesTests {
-    /** {@code IdenticalInstancesTests} covers linking instances through each store, without faults. */
+    /** Injects faults. {@code IdenticalInstancesTests} covers linking instances through each store without faults. */
     @ParameterizedTest
     @CsvSource({"POSTGRESQL,true", "REDIS,false"})
     void instancesSurviveAPauseAKillAndARestart(Store store, boolean direct) {

@@ -17,7 +17,10 @@ class DurableSalesTests {
 
     private static final String FAULTS_PROPERTY = "tickets.faults";
 
-    /** The default injects one fault of each kind except the long pause, with which the test begins. */
+    /**
+     * The number of random faults. The default injects one fault of each kind except the long pause, with which the
+     * test begins.
+     */
     private static final int FAULTS = Integer.getInteger(FAULTS_PROPERTY, 5);
 
     private static final long SEED = Long.getLong("tickets.seed", 1);

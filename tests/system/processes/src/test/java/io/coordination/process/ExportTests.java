@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Three processes export under the permits of one lock, while they are paused and killed. */
+/** Tests three processes that run exports, limited by the permits of one lock, while they are paused and killed. */
 @EnabledOnOs(OS.LINUX)
 class ExportTests {
 
     private static final int EXPORTS_PER_PHASE = 30;
 
     /**
-     * Queries the maximum number of transactions that had passed the guard and were still open when a committed
+     * Queries the maximum number of transactions that had passed the fencing guard and were still open when a committed
      * transaction began.
      */
     private static final String OVERLAPS =

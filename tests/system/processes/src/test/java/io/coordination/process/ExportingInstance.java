@@ -22,10 +22,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * An application, run as a separate process, whose threads export under the permits of one lock. It exits when its
- * parent process does.
+ * An application, run as a separate process, whose threads run exports that are limited by the permits of one lock. It
+ * exits when its parent process does.
  *
- * <p>A line on its standard input makes it acquire a permit, and the next line makes it export under that permit.
+ * <p>A line on its standard input makes it acquire a permit, and the next line makes it run an export with that permit.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
@@ -49,7 +49,7 @@ class ExportingInstance {
         Resource lock = Resource.named("exports");
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         while (input.readLine() != null) {
-            // Without a lease frame, only the guard checks the lease before the commit
+            // The lease is not bound to the thread, so only the fencing guard checks it before the commit
             try (Lease permit = locks.acquire(lock, locks.optionsFor(lock).withPermits(PERMITS))) {
                 jdbc.update(
                         "insert into paused values (?, ?)",

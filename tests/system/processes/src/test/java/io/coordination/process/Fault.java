@@ -38,7 +38,7 @@ enum Fault {
             cluster.child(node).resume();
         }
     },
-    /** Leases that the process lost while it was paused are never reported, because it is killed before it resumes. */
+    /** Pauses the process and then kills it. Leases that it lost while it was paused are therefore never reported. */
     STOP_AND_KILL {
         @Override
         void begin(Cluster cluster, String node, Random random) {

@@ -25,9 +25,9 @@ final class HandledMessages {
     }
 
     /**
-     * Checks all instances and adds any violation to the history. A listed instance must also handle the messages from
-     * a time when it was down, if it returned before the others stopped waiting for it. Discovered instances do not
-     * wait for an instance that has left.
+     * Checks all instances and adds any violation to the history. An instance in the member list must also handle the
+     * messages that were published while it was down, if it returned before the others stopped waiting for it.
+     * Discovered instances do not wait for an instance that has left.
      */
     void check() {
         cluster.check();

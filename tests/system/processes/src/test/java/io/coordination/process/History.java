@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events that all instances have reported, and the violations found in them. All events are kept between two
- * checks; after a check, only those that can still matter. Thread-safe.
+ * The events that all instances have reported, and the violations found in them. All events since the last check are
+ * kept; older events are kept only if they can still affect a check. Thread-safe.
  */
 final class History {
 
@@ -94,7 +94,10 @@ final class History {
         }
     }
 
-    /** Checks the events reported since the last check, together with the earlier events that can still matter. */
+    /**
+     * Checks the events reported since the last check, together with the earlier events that can still affect the
+     * result.
+     */
     void check(Journal journal) {
         long now = System.nanoTime();
         journal.check(this, accepted());
