@@ -97,7 +97,9 @@ final class SalesRecords {
         return undoneDuringPause("true");
     }
 
-    /** Counts the charges from {@link #undoneDuringPause()} that were refunded again after their owner resumed. */
+    /**
+     * Counts the charges from {@link #countRefundsDuringPause()} that were refunded again after their owner resumed.
+     */
     long undoneAgainAfterPause() {
         return undoneDuringPause("exists (select from refund where attempt = r.attempt and at > f.ended)");
     }

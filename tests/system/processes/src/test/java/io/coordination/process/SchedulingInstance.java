@@ -99,7 +99,7 @@ class SchedulingInstance {
         jdbc.update("insert into work (attempt) values (?)", attempt);
     }
 
-    /** The store keeps only the last 20 runs, so each run saves the preceding ones. */
+    /** Copies the job's history to a table, because the job store keeps only the last 20 runs. */
     private void copyHistory(String job) {
         outsideTransaction.batchUpdate(
                 "insert into history values (?, ?, ?, ?, ?, ?) on conflict do nothing",

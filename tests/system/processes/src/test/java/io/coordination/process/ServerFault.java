@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Random;
 
-/** A fault of one {@link TicketServer}. Its length is a random multiple of the journal's lease. */
+/**
+ * A fault that is injected into one {@link TicketServer}. Its duration is a random multiple of the journal's lease
+ * duration.
+ */
 enum ServerFault {
     KILL(0, 0.5),
     SHORT_PAUSE(0.1, 0.6),

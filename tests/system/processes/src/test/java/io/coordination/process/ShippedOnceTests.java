@@ -12,7 +12,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Processes publish and ship orders while they are paused, killed, replaced and scaled to zero, and the database restarts. */
+/**
+ * Verifies that each order is shipped exactly once while processes are paused, killed, replaced and scaled to zero, and
+ * the database restarts.
+ */
 @EnabledOnOs(OS.LINUX)
 class ShippedOnceTests {
 
@@ -87,7 +90,10 @@ class ShippedOnceTests {
         shop.awaitRows("shipment", PROGRESS_ROWS, nodes);
     }
 
-    /** Returns when the process has inserted a shipment without committing it. */
+    /**
+     * Makes the process block in its next shipment, and returns once it has inserted that shipment without committing
+     * it.
+     */
     private static void holdShipment(Applications shop, String node) throws IOException {
         shop.jdbc.update("delete from held");
         shop.sendLine(node);

@@ -47,7 +47,7 @@ class ShippingInstance {
         }
     }
 
-    /** Enough attempts to outlast a restart of the database. */
+    /** Audits an order, with enough attempts to outlast a restart of the database. */
     @CausalListener(topic = OrderingInstance.TOPIC, name = "audit", attempts = 20)
     void audit(Order order) {
         jdbc.update("insert into audit (order_id) values (?)", order.id());

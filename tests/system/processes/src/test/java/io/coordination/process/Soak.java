@@ -14,9 +14,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs three processes under random faults for a given time. The seed determines the faults, their order and their
- * length; the interleaving between the processes differs on each run. After each round, all processes must make
- * progress, and their reported events are checked.
+ * A soak test that runs three processes under random faults for a given time. The seed determines the faults, their
+ * order and their duration; the interleaving between the processes differs on each run. After each round, all processes
+ * must make progress, and their reported events are checked.
  *
  * <p>Arguments: the number of minutes; a seed, or "new"; and properties for all instances, such as
  * {@code --coordination.store=local} to confirm that the checks detect violations.

@@ -13,7 +13,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Three ways to sell a ticket, written as an application would. These operations are not durable; the operations of
+ * Three ways to sell a ticket, written as in a real application. These operations are not durable; the operations of
  * {@link Durable} are.
  */
 class TicketSales {
@@ -46,7 +46,10 @@ class TicketSales {
         return payAndInsertTicket(order);
     }
 
-    /** Records any half-done sales that it finds for its seat. The record is committed only if this sale succeeds. */
+    /**
+     * Sells a ticket under the seat's lock, and records any incomplete sales that it finds for that seat. The record is
+     * committed only if this sale succeeds.
+     */
     @AtomicOperation(name = "sell-seat", id = "#order.id", rollback = "refund")
     @WithLock(name = "seat", key = "#order.seat", waitAtMost = "3s")
     @Transactional
@@ -100,7 +103,10 @@ class TicketSales {
         jdbc.update("delete from ticket where attempt = ?", key(context.attemptId()));
     }
 
-    /** The attempt id of an operation that is not durable is unique only within its process. */
+    /**
+     * Prefixes the attempt id with the node id, because the attempt id of a non-durable operation is unique only within
+     * its process.
+     */
     String key(String attemptId) {
         return node + "/" + attemptId;
     }

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The slot of one {@link TicketInstance}: its port, and its proxy to the database. Each process in this slot gets a new
- * node id.
+ * Manages one {@link TicketInstance} process, its port, and its TCP proxy to the database. Each restarted process gets
+ * a new node id.
  */
 final class TicketServer {
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** Three servers that sell tickets, together with their database, payment service and clients. */
 final class TicketShop implements AutoCloseable {
 
-    /** No check depends on a lease surviving, so the lease may be shorter than a pause of the machine. */
+    /** No check requires a lease to stay valid, so the lease may be shorter than a pause of the test machine. */
     static final Duration LEASE = Duration.ofSeconds(2);
 
     private static final int SERVERS = 3;

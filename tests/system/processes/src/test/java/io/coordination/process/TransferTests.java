@@ -8,7 +8,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Three processes make random transfers under the locks of both accounts while they are paused and killed. */
+/**
+ * Verifies that the total balance is preserved when three processes make random transfers, under the locks of both
+ * accounts, while they are paused and killed.
+ */
 @EnabledOnOs(OS.LINUX)
 class TransferTests {
 

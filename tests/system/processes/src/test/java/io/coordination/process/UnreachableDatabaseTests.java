@@ -92,7 +92,7 @@ class UnreachableDatabaseTests {
 
         Awaitility.await().until(() -> lease.state() != LeaseState.HELD);
         Awaitility.await().until(() -> lease.state() == LeaseState.LOST);
-        Awaitility.await("listeners run on other threads").until(() -> !losses.isEmpty());
+        Awaitility.await("the listener is notified on another thread").until(() -> !losses.isEmpty());
         assertThat(losses).extracting(LeaseLoss::reason).containsExactly(LeaseLoss.Reason.EXPIRED);
         assertThatExceptionOfType(LockNotAcquiredException.class)
                 .isThrownBy(() -> locks.acquire(SEAT, OPTIONS))

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the hub with stomp.js, which is unaware of the link protocol. */
+/**
+ * Tests the hub (the server side of a link) with stomp.js, a standard STOMP client that is unaware of the link
+ * protocol.
+ */
 class StompJsTests {
 
     @TempDir

@@ -29,7 +29,7 @@ class Accounts {
         this.database = database;
     }
 
-    /** Loses an update if two calls overlap. */
+    /** Increments the balance without synchronization, so an update is lost if two calls overlap. */
     public Mono<Void> addOne(String id) {
         return repository
                 .findById(id)

@@ -26,7 +26,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Mono;
 
-/** Verifies that the locks find the database of an R2DBC application that has added only the JDBC driver. */
+/**
+ * Verifies that the lock store derives its JDBC URL from the R2DBC settings of an application that has added only the
+ * JDBC driver.
+ */
 @Timeout(120)
 class AddressTests {
 

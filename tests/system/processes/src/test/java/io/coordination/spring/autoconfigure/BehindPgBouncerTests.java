@@ -18,7 +18,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
-/** Tests operation behind PgBouncer in transaction mode, which drops PostgreSQL notifications. */
+/** Tests locks and links behind PgBouncer in transaction mode, which drops PostgreSQL notifications. */
 class BehindPgBouncerTests {
 
     @Test
