@@ -100,7 +100,10 @@ class MigrationToolsTests {
         assertThat(output).doesNotContain("from the jar of the starter");
     }
 
-    /** These beans suppress some failures, so using a table before the migration might go unnoticed. */
+    /**
+     * Returns the beans that use tables. They suppress some failures, so using a table before the migration might go
+     * unnoticed.
+     */
     private static List<String> beansWithTables(ConfigurableListableBeanFactory beans) {
         Pattern types = Pattern.compile(
                 "io\\.coordination\\.(jdbc\\.\\w+|.*\\.(TableInitializerBean|LockConnections|JdbcWakeUps|NodeIdClaim|FallbackJobStore))");

@@ -119,7 +119,10 @@ class MissingTablesTests {
                 .doesNotContain("Create it", "initialize-schema");
     }
 
-    /** The exception of a durable operation reports its outcome, and the cause reports the reason. */
+    /**
+     * Returns the failure of the call. For a durable operation, returns the cause, because the exception itself only
+     * reports the outcome.
+     */
     private static Throwable failureOf(TableUsage usage) {
         Throwable failure = catchThrowable(usage.call());
         return failure instanceof DurableOperationException ? failure.getCause() : failure;

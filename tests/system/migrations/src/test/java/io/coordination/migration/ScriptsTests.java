@@ -48,7 +48,10 @@ class ScriptsTests {
         assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
     }
 
-    /** With this column, ids are computed differently, so existing locks, tokens and states would not be found. */
+    /**
+     * With an application column, ids are computed differently, so existing locks, tokens and states would not be
+     * found.
+     */
     @ParameterizedTest
     @EnumSource
     void tablesOfRelease01GetNoApplicationColumn(Server server) throws IOException {
@@ -99,7 +102,8 @@ class ScriptsTests {
     }
 
     /**
-     * The script for all tables runs when some of them already exist, and the last script runs when all of them exist.
+     * Runs the scripts with a command-line client. The all-tables script runs when some tables already exist, and the
+     * last release script runs when all of them exist.
      */
     private static void runAll(Database database, String... command) throws Exception {
         Server server = database.server();
