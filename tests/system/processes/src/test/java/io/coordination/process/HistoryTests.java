@@ -6,7 +6,7 @@ import io.coordination.process.Line.Kind;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Verifies that the history detects violations. */
+/** Verifies that {@link History} detects violations. */
 class HistoryTests {
 
     private static final String SEAT = "0";

@@ -5,12 +5,13 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lease as reported by its holder. From the grant until {@link #end}, the holder considered the lease held, or would
- * have if it had checked: a paused process does not check, but owns its lease until the last deadline that it knew.
+ * A lease as reported by its holder. From the grant until {@link #ownedUntil}, the holder considered the lease held, or
+ * would have if it had checked: a paused process does not check, but owns its lease until the last deadline that it
+ * knew.
  */
 final class Hold {
 
-    /** The writes of a killed process may still commit shortly after the kill. */
+    /** How long the writes of a killed process may still take to commit after the kill. */
     private static final long SETTLE_TIME = Duration.ofSeconds(2).toNanos();
 
     final Run run;

@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** An application, run as a separate process, that puts load on its locks. It exits when its parent process does. */
+/** An application, run as a separate process, that puts load on its locks. It exits when its parent process exits. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 class Instance {

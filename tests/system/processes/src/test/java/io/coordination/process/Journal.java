@@ -24,7 +24,7 @@ final class Journal implements AutoCloseable {
     /**
      * Creates the tables.
      *
-     * @param server closed to stop the database
+     * @param server a handle that stops the database when it is closed
      */
     Journal(String url, AutoCloseable server) {
         this.url = url;

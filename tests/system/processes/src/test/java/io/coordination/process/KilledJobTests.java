@@ -27,7 +27,10 @@ class KilledJobTests {
 
     private static final long PERIOD_MILLIS = 1_000;
 
-    /** Attempts and work have no unique key, so that a repeated tick is visible. */
+    /**
+     * The test tables. The tables {@code attempt} and {@code work} have no unique key on the tick, so that a repeated
+     * tick is visible.
+     */
     private static final String TABLES = """
             create table hold (job text);
             create table attempt (
@@ -165,7 +168,7 @@ class KilledJobTests {
         assertThat(cluster.jdbc.queryForList(succeeded + " except " + done))
                 .as("successes in the history without a commit")
                 .isEmpty();
-        // The next run copies the history, so the last one is missing
+        // Each run copies the history of the earlier runs into the table, so the last run is missing
         String exceptLastRun = " where id < (select max(id) from attempt where job = done.job)";
         assertThat(cluster.jdbc.queryForList(done + exceptLastRun + " except " + succeeded))
                 .as("committed runs missing from the history")

@@ -15,7 +15,8 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 
 /**
- * The leader's workload. It writes with its term, treating the group like a seat that it holds for as long as it leads.
+ * The leader's workload. It writes with its term as the fencing token, and reports the leadership of the group like a
+ * lease on a seat.
  */
 class LeaderWorkload implements LeadershipListener {
 
@@ -55,7 +56,7 @@ class LeaderWorkload implements LeadershipListener {
         }
     }
 
-    /** Also called after the lease has been released. */
+    /** Reports that the release has completed. This callback is also invoked after the lease has been released. */
     @Override
     public void changed(String group, @Nullable Leader leader) {
         LeaseSession ended = session;

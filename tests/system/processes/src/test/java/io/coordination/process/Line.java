@@ -6,7 +6,7 @@ package io.coordination.process;
  *
  * @param seat the seat concerned, or "-" if there is none
  * @param token the token of the lease, or 0 if there is none
- * @param began the start time of the call whose outcome this is
+ * @param startedAt the start time of the call that produced this event
  * @param at the time of the event
  * @param until the end of the lease as its holder knew it at {@code at}; equal to {@code at} if the lease did not count
  *     as held then
@@ -42,7 +42,7 @@ record Line(Kind kind, String seat, long token, long began, long at, long until,
         LINKS,
         /** The instance is about to publish a message to all instances. */
         SAID,
-        /** That message was refused, and no instance receives it. */
+        /** The message that the instance was about to publish was refused, so no instance receives it. */
         UNSAID,
         /** The instance has received a message. */
         HEARD,

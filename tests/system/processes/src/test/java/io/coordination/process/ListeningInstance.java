@@ -10,7 +10,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * An application in its own process that records each sale that it receives exactly once. It exits when its parent
- * process does.
+ * process exits.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration

@@ -26,7 +26,10 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
     static final String NAME = "seat";
     static final int SEATS = 4;
 
-    /** The first worker locks through the annotation, and the last one holds its leases for longer. */
+    /**
+     * The number of worker threads. The first worker locks through the annotation, and the last one holds its leases
+     * for longer.
+     */
     private static final int WORKERS = 3;
 
     private static final int LONG_HOLD_ONE_IN = 10;
@@ -86,7 +89,7 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
         }
     }
 
-    /** Long enough to overlap with a fault, and sometimes long enough to need renewals. */
+    /** Returns a hold time that is long enough to overlap with a fault, and sometimes long enough to need renewals. */
     private static int slowHold(Random random) {
         return random.nextInt(LONG_HOLD_ONE_IN) == 0 ? 1_000 + random.nextInt(1_000) : 50 + random.nextInt(400);
     }
@@ -126,7 +129,7 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
         session.reportHeld();
     }
 
-    /** Returns true, without waiting for the full time, if the instance stops. */
+    /** Sleeps for the given time. Returns true, without waiting for the full time, if the instance stops. */
     private boolean pause(int millis) {
         try {
             return stopped.await(millis, TimeUnit.MILLISECONDS);

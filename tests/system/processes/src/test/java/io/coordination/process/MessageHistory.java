@@ -41,8 +41,8 @@ final class MessageHistory {
     }
 
     /**
-     * Returns the violations among all events reported so far. A message that was received before its publisher's own
-     * line was read is checked on the next call.
+     * Returns the violations among all events reported so far. If the receipt of a message has been read but its
+     * publish event has not, the message is checked on the next call.
      */
     List<String> violations() {
         replayAll();
@@ -70,7 +70,7 @@ final class MessageHistory {
                 .collect(Collectors.toSet());
     }
 
-    /** The messages that were published between two times of {@link System#nanoTime}. */
+    /** Returns the messages that were published between two {@link System#nanoTime} values. */
     Set<String> published(long from, long until) {
         return published().stream()
                 .filter(message -> publishedAt.getOrDefault(message, Long.MIN_VALUE) > from)

@@ -39,7 +39,10 @@ class MessageLoad {
         this.maxPauseMillis = maxPauseMillis;
     }
 
-    /** Any message that is published afterwards, here or on another instance, is causally after this one. */
+    /**
+     * Reports a received message. Any message that is published afterwards, here or on another instance, is causally
+     * after this one.
+     */
     @CausalListener("talk")
     void onMessage(String text) {
         reporter.report(Kind.HEARD, text);
@@ -51,7 +54,10 @@ class MessageLoad {
         publisher.start();
     }
 
-    /** Waits for the last message, so that each announced one is published or reported as refused. */
+    /**
+     * Stops publishing and waits for the publisher thread, so that each announced message is either published or
+     * reported as refused.
+     */
     @EventListener
     void end(ContextClosedEvent closed) throws InterruptedException {
         stopped.countDown();

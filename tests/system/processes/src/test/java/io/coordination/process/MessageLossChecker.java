@@ -26,7 +26,7 @@ final class MessageLossChecker {
         Child child = cluster.child(node);
         long now = System.nanoTime();
         for (String publisher : cluster.nodes) {
-            // A later line shows that the lines about earlier messages have been read
+            // Output is read in order, so a later event shows that the events of all earlier messages have been read
             cluster.await(
                     publisher + " receives messages from other instances",
                     () -> history.progress().hasReported(publisher, Kind.HEARD, now));
@@ -38,7 +38,10 @@ final class MessageLossChecker {
         }
     }
 
-    /** A process need not receive the messages that are published while it stops, but it must not skip any. */
+    /**
+     * Checks the messages of a stopped process. It need not receive the messages that were published while it was
+     * stopping, but it must not have skipped any.
+     */
     void checkStopped(Child child) {
         report(child, history.missed(child.run(), child.readyAt(), child.readyAt()));
     }

@@ -39,7 +39,10 @@ class OrderingInstance {
     private static final int PAUSE_MILLIS = 25;
     private static final int ROLLBACK_ONE_IN = 10;
 
-    /** The row stays locked until the commit, so the sequence is the commit order. Rows that a paused process has locked are skipped. */
+    /**
+     * Inserts the next order of a random customer. The customer's row stays locked until the commit, so the sequence is
+     * the commit order. Rows that a paused process has locked are skipped.
+     */
     private static final String NEXT_ORDER = """
             with next as (
                 update customer set sequence = sequence + 1

@@ -60,7 +60,9 @@ class ProcessTests {
         cluster.killLeaderAndRestartIt();
     }
 
-    /** The pause lasts until the process's links time out. It must still handle all messages from that period. */
+    /**
+     * Pauses the leader until its links time out. After resuming, it must still handle all messages from that period.
+     */
     @Test
     void lateWriteOfPausedProcessIsFencedOff() {
         cluster.pauseLeaderPastItsLeases(paused -> cluster.await(
@@ -127,8 +129,8 @@ class ProcessTests {
     }
 
     /**
-     * Returns the reason why a request made after the given time was refused. A request that joined an older one may
-     * still receive that request's response.
+     * Returns the reason why a lock request made after the given time failed. It waits for the expected reason, because
+     * a request that joined an older request may still receive that request's response.
      */
     private static String awaitRefusal(String node, long since) {
         AtomicReference<String> refusal = new AtomicReference<>("");

@@ -10,7 +10,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 /**
- * One version of the product that instances can run.
+ * One version of the starter that instances can run.
  *
  * @param classPath the classpath of the instances
  * @param scripts the location of its SQL scripts

@@ -41,7 +41,10 @@ final class RandomFaults {
         this.random = new Random(seed);
     }
 
-    /** Returns when the last fault has ended. A fault that affects all servers counts once for each server. */
+    /**
+     * Injects the given number of faults, and returns when the last fault has ended. A fault that affects all servers
+     * counts once for each server.
+     */
     void inject(int faults) throws InterruptedException, ExecutionException {
         ExecutorService threads = Executors.newCachedThreadPool();
         Map<TicketServer, Future<?>> latest = new HashMap<>();
@@ -65,7 +68,8 @@ final class RandomFaults {
     }
 
     /**
-     * Each kind occurs once before any kind is repeated. The first fault is a kill, because its restart takes longest.
+     * Plans the faults. Each kind of fault occurs once before any kind is repeated. The first fault is a kill, because
+     * its restart takes longest.
      */
     private List<PlannedFault> plan(int faults) {
         List<PlannedFault> plannedFaults = new ArrayList<>();

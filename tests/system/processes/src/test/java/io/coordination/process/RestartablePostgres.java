@@ -7,8 +7,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /**
- * A PostgreSQL server that keeps its port and its data across restarts. As by default, it does not terminate idle
- * transactions.
+ * A PostgreSQL server that keeps its port and its data across restarts. Like a default installation, it does not
+ * terminate idle transactions.
  */
 final class RestartablePostgres {
 

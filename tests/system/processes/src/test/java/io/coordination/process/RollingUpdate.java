@@ -30,7 +30,8 @@ final class RollingUpdate {
     private static final int MAX_PRINTED = 10;
 
     /**
-     * The longest time without success at one instance while an instance was being replaced.
+     * The longest time for which one instance reported no successful work of one kind while an instance was being
+     * replaced.
      *
      * @param restart how long the replaced instance was not ready
      */
@@ -61,7 +62,7 @@ final class RollingUpdate {
     private final Cluster cluster;
     private final History history;
 
-    /** Null for listed instances. */
+    /** How discovered instances are linked, or null if the instances are listed as members. */
     private final @Nullable LinkType linkType;
 
     private final HandledMessages messages;
@@ -147,7 +148,8 @@ final class RollingUpdate {
             return new Cluster(name, 1, store, released, arguments.toArray(String[]::new));
         }
         arguments.add("--coordination.peers.direct=" + (linkType == LinkType.DIRECT));
-        // About 40 messages per second from each instance, so that every start and stop overlaps with some
+        // Publish about 40 messages per second from each instance, so that messages are in flight during every start
+        // and stop
         arguments.add("--process.talk-pause=50");
         return Cluster.ofDiscovered(name, Cluster.NODES.size(), store, released, arguments.toArray(String[]::new));
     }

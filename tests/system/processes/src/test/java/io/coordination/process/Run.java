@@ -2,7 +2,7 @@ package io.coordination.process;
 
 import org.jspecify.annotations.Nullable;
 
-/** One process of an instance. */
+/** One operating-system process of an instance. Each restart of the instance is a new run. */
 final class Run {
 
     final String node;
