@@ -51,7 +51,7 @@ class OrderRepositoryTests {
         assertThat(finalStates).containsOnly(OrderState.PAID, OrderState.EXPIRED);
     }
 
-    /** Completes with whether the transition succeeded. */
+    /** Changes the order's state on the given instance. The future completes with whether the transition succeeded. */
     private CompletableFuture<Boolean> move(String box, Order order, OrderState to, CyclicBarrier barrier) {
         return CompletableFuture.supplyAsync(
                 () -> {

@@ -79,7 +79,7 @@ class PurchaseRushTests {
         assertThat(books.path("refunds").asInt()).isPositive();
     }
 
-    /** Slow payments are rare, because they also delay the next buyers of their seat. */
+    /** Picks a random fault. Slow payments are rare, because they also delay the next buyers of their seat. */
     private static Fault fault(Random random) {
         int roll = random.nextInt(20);
         if (roll == 0) {

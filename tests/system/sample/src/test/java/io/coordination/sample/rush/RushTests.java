@@ -16,7 +16,10 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 @BoxOfficeTest
 class RushTests {
 
-    /** One rush usually sells dozens of seats twice. Further rushes allow for machines with unusual timing. */
+    /**
+     * One rush (load test) usually sells dozens of seats twice. The test repeats it up to this many times, to allow for
+     * machines with unusual timing.
+     */
     private static final int MAX_RUSHES = 10;
 
     @Autowired

@@ -18,7 +18,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/** Runs one application on all supported stacks simultaneously with a shared database, as in a rolling update. */
+/**
+ * Runs one application on all supported stacks (versions of Spring Boot and its libraries) simultaneously, with a
+ * shared database, as in a rolling update.
+ */
 class MixedStacksTests {
 
     private static final List<Instance> SHOPS = new ArrayList<>();

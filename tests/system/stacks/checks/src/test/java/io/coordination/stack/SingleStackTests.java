@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each test starts one process, with H2. */
+/** Tests single stacks (versions of Spring Boot and its libraries). Each test starts one process, with H2. */
 class SingleStackTests {
 
     @ParameterizedTest

@@ -17,7 +17,7 @@ class LockPanelTests {
     @Autowired
     DistributedLockManager locks;
 
-    /** The demo keeps running for a few seconds after this test, so no other test may start it. */
+    /** The lock demo keeps running for a few seconds after this test, so no other test may start it. */
     @Test
     void holdButtonShowsHolderAndWaiters(Page page) {
         page.click("#hold");

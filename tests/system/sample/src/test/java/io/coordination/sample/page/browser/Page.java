@@ -63,7 +63,10 @@ final class Page {
         return driver.findElement(By.cssSelector(css));
     }
 
-    /** Finds and reads an element in one step, because the page may replace it at any time. Empty if it does not exist. */
+    /**
+     * Returns the text of an element, or an empty string if it does not exist. Finds and reads the element in one step,
+     * because the page may replace it at any time.
+     */
     String text(String css) {
         return script("return document.querySelector(arguments[0])?.innerText ?? ''", css);
     }

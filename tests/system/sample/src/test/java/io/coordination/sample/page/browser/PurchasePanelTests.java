@@ -117,7 +117,7 @@ class PurchasePanelTests {
         page.click("#buy");
     }
 
-    /** Each line without its time. */
+    /** Returns the lines of the timeline, without their timestamps. */
     static List<String> timeline(Page page) {
         return page.script("""
                 const lines = [...document.querySelectorAll('#timeline li')];

@@ -85,7 +85,7 @@ class RushPanelTests {
                     .untilAsserted(
                             () -> assertThat(page.text("#with-lock .problem")).isNotEmpty());
         });
-        // Another client's rush makes the page redraw the ticket
+        // A rush started by another client makes the page redraw the result panel
         api.post("/api/rush?locked=true&buyers=2&seats=3");
         page.eventually()
                 .untilAsserted(() -> assertThat(page.facts("#with-lock .facts")).containsEntry("seats sold", "3 of 3"));
@@ -104,7 +104,7 @@ class RushPanelTests {
         page.click(ticket + " .action");
         page.eventually()
                 .untilAsserted(() -> assertThat(page.text("#rush-news"))
-                        .as("rush status; the ticket shows: %s", page.text(ticket))
+                        .as("rush status; the result panel shows: %s", page.text(ticket))
                         .endsWith(" sold."));
         return api.latestRush();
     }

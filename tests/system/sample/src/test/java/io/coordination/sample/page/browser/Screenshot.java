@@ -11,7 +11,7 @@ import org.openqa.selenium.Keys;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-/** Not a test: takes the screenshot for the sample's README, which also has the command. */
+/** Takes the screenshot for the sample's README. This is not a test; the README has the command that runs it. */
 @BrowserTest
 class Screenshot {
 
@@ -56,7 +56,7 @@ class Screenshot {
         Files.write(target(), page.screenshot());
     }
 
-    /** The path is relative to the root of the project. */
+    /** Returns the output file. Its configured path is relative to the root of the project. */
     private static Path target() {
         return Path.of("../../..")
                 .resolve(System.getProperty("screenshot", "tests/system/sample/target/box-office.png"));

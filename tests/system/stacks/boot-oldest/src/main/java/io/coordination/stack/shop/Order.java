@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.Month;
 import java.util.Optional;
 
-/** Contains values that Jackson 2 and 3 treat differently by default. */
+/** A test payload with values that Jackson 2 and 3 treat differently by default. */
 public record Order(
         String id,
         int totalCents,

@@ -11,7 +11,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Records the events on this instance. Each instance has its own jobs, so that every stack runs some. */
+/**
+ * A service that uses each annotation and records what has happened on this instance. Each instance has its own jobs,
+ * so that jobs run on every Spring Boot version under test.
+ */
 @Service
 public class Shop {
 

@@ -41,7 +41,7 @@ public class ShopApplication implements WebSocketMessageBrokerConfigurer {
         return new CoordinationLockProvider(locks);
     }
 
-    /** The registry class depends on the version of Spring Integration. */
+    /** Creates the lock registry by name, because its class depends on the version of Spring Integration. */
     @Bean
     LockRegistry lockRegistry(DistributedLockManager locks, @Value("${shop.registry:LeaseLockRegistry}") String type)
             throws ReflectiveOperationException {

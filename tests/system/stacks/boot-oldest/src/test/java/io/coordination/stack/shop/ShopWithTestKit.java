@@ -16,7 +16,10 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 
-/** Tests like those that a user would write. They run in a separate process, with the JUnit version of its stack. */
+/**
+ * Tests of the kind that a user would write with the test kit. They run in a separate process, with the JUnit version
+ * of the Spring Boot release under test.
+ */
 @SpringBootTest
 @WithOtherInstance
 @WithOperationCrashes
