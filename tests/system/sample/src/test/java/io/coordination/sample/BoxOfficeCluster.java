@@ -106,7 +106,7 @@ public final class BoxOfficeCluster implements ApplicationContextInitializer<Con
         for (String box : BOXES.subList(1, BOXES.size())) {
             instances.put(box, start(box, List.of(environment.getActiveProfiles()), arguments));
         }
-        instances.forEach((box, instance) -> Awaitility.await(box + " votes")
+        instances.forEach((box, instance) -> Awaitility.await(box + " is ready to vote")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> instance.getBeanProvider(PeerLeaseStore.class).stream()
                         .allMatch(store -> store.state() == PeerState.READY)));

@@ -2,7 +2,10 @@ package io.coordination.sample;
 
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-/** A rush of 64 buyers for 30 seats with the lock, for the tests of each store. */
+/**
+ * Shared by the tests of each store: runs a rush (a burst of concurrent purchases) of 64 buyers for 30 seats, with the
+ * lock enabled.
+ */
 final class LockedRush {
 
     private LockedRush() {}

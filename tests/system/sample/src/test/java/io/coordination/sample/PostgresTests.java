@@ -28,7 +28,7 @@ class PostgresTests {
 
     @DynamicPropertySource
     static void database(DynamicPropertyRegistry properties) throws IOException {
-        // Its shutdown hook stops it when the JVM exits
+        // The embedded server's shutdown hook stops it when the JVM exits
         EmbeddedPostgres postgres = EmbeddedPostgres.start();
         properties.add("spring.datasource.url", () -> postgres.getJdbcUrl("postgres", "postgres"));
         properties.add("spring.datasource.username", () -> "postgres");

@@ -27,7 +27,7 @@ public record Program(String name, List<String> executableNames) {
                 .orElseGet(() -> fail(missingMessage()));
     }
 
-    /** An explicitly configured path has no fallback, so that a typo is noticed. */
+    /** Returns the paths to try. An explicitly configured path has no fallback, so that a typo is noticed. */
     private Stream<Path> candidates() {
         return configuredPath().map(name -> Stream.of(Path.of(name))).orElseGet(() -> onPath());
     }

@@ -37,7 +37,11 @@ final class Buyers implements AutoCloseable {
     private final AtomicInteger sold = new AtomicInteger();
     private final AtomicInteger unanswered = new AtomicInteger();
 
-    /** @param seats supplies the seat of the next purchase */
+    /**
+     * Creates the buyers.
+     *
+     * @param seats supplies the seat of the next purchase
+     */
     Buyers(BoxOfficeProcesses boxes, Supplier<Long> seats) {
         this.boxes = boxes;
         this.seats = seats;

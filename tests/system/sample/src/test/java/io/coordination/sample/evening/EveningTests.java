@@ -27,8 +27,9 @@ import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs the box office as three processes on PostgreSQL, and kills, pauses and disconnects them during sales. Afterwards
- * the tickets, payments, responses and news must be consistent.
+ * Simulates an evening of sales: runs the box office as three processes on PostgreSQL, and kills, pauses and
+ * disconnects them during the sales. Afterwards the tickets, payments, responses and news (the seat updates sent to all
+ * instances) must be consistent.
  */
 @EnabledOnOs(OS.LINUX)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -123,7 +124,10 @@ class EveningTests {
         }
     }
 
-    /** The buyer retries immediately, so the next holder of the seat's lock must undo the first attempt. */
+    /**
+     * Crashes an instance during a purchase. The buyer retries immediately on another instance, so the next holder of
+     * the seat's lock must undo the first attempt.
+     */
     private void crashAndRetryOnAnotherInstance(long seat) {
         // On a busy machine, a purchase may time out before it reaches the crash
         Awaitility.await("box-b crashes")

@@ -30,13 +30,13 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
-/** Tests the news that each instance receives while all instances sell the same seats concurrently. */
+/** Tests the news (seat updates) that each instance receives while all instances sell the same seats concurrently. */
 @BoxOfficeTest
 class SeatNewsTests {
 
     private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
 
-    /** Few enough seats that all their news items fit on a board. */
+    /** Small enough that an instance's news board retains all updates of these seats. */
     private static final int SEATS = 6;
 
     private static final int BUYERS_PER_SEAT = 6;
@@ -130,7 +130,10 @@ class SeatNewsTests {
                 : Optional.empty();
     }
 
-    /** Publishes a marker and waits until all instances have handled it, and so all earlier messages of this instance. */
+    /**
+     * Publishes a marker message and waits until all instances have handled it, which implies that they have handled
+     * all earlier messages of this instance.
+     */
     private void awaitNews(String box) {
         var instance = cluster.instance(box);
         var operations = instance.getBean(AtomicOperationExecutor.class);

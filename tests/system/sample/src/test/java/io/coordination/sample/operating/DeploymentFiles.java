@@ -11,7 +11,7 @@ import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads the files in the folder deployment, and the operating guide. */
+/** Reads the files in the {@code deployment} directory, and the operating guide. */
 final class DeploymentFiles {
 
     static final Path FOLDER = Path.of("../../..", "deployment");

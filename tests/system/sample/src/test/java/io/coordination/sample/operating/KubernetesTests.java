@@ -83,7 +83,7 @@ class KubernetesTests {
                 .orElseThrow();
     }
 
-    /** Binds and validates the configuration as the start of an instance would. */
+    /** Binds and validates the configuration as an instance does at startup. */
     private static CoordinationProperties properties(String configuration, String node) {
         var yaml = new YamlPropertiesFactoryBean();
         yaml.setResources(new ByteArrayResource(configuration.getBytes(StandardCharsets.UTF_8)));

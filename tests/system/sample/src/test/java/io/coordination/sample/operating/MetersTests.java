@@ -68,7 +68,10 @@ class MetersTests {
         }
     }
 
-    /** Adds the meters that the box office lacks: those of durable topics, discovery and the JDBC store. */
+    /**
+     * Starts another application for the meters that the box office lacks: those of durable topics, discovery and the
+     * JDBC store.
+     */
     private static ConfigurableApplicationContext startShop() {
         return new SpringApplicationBuilder(Shop.class, Tickets.class)
                 .web(WebApplicationType.NONE)

@@ -17,7 +17,11 @@ record Query(String text, List<Selector> selectors, Set<String> labels) {
     private static final Pattern GROUPS = Pattern.compile("\\bby \\(([^)]*)\\)");
     private static final Pattern TEMPLATE_LABEL = Pattern.compile("\\{\\{ *(?:\\$labels\\.)?(\\w+) *}}");
 
-    /** @param texts the legends or annotations of the query, which refer to labels in double braces */
+    /**
+     * Parses a query.
+     *
+     * @param texts the legends or annotations of the query, which refer to labels in double braces
+     */
     static Query of(String text, List<String> texts) {
         List<Selector> selectors = SELECTOR.matcher(text)
                 .results()

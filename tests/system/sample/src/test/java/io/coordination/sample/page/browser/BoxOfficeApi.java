@@ -17,12 +17,12 @@ record BoxOfficeApi(RestTestClient http) {
                 .getResponseBody();
     }
 
-    /** Ignores the status, because it depends on earlier tests. */
+    /** Sends a POST request. Ignores the response status, because it depends on earlier tests. */
     void post(String path) {
         http.post().uri(path).exchange().expectStatus().value(status -> {});
     }
 
-    /** The result of the latest rush. */
+    /** The result of the latest rush, which is a burst of concurrent purchases. */
     JsonNode latestRush() {
         return get("/api/rushes").path("results").path(0);
     }

@@ -36,7 +36,10 @@ record BrowserLog(ChromeDriver driver) {
         return driver.manage().logs().get(type).getAll().stream();
     }
 
-    /** A request that is cancelled by leaving the page does not count as failed. */
+    /**
+     * Converts a performance log message to a request, if it describes one. A request that is cancelled by leaving the
+     * page does not count as failed.
+     */
     private static Stream<Request> request(JsonNode message) {
         JsonNode params = message.path("params");
         return switch (message.path("method").asString()) {

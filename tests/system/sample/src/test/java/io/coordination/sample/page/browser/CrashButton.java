@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.util.List;
 
-/** The crash button, for a test that runs each instance as a process. */
+/** Operates the page's crash button, for a test that runs each instance as a separate process. */
 public final class CrashButton implements AutoCloseable {
 
     private final Page page;
