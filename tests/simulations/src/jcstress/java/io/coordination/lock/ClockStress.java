@@ -14,9 +14,9 @@ import org.openjdk.jcstress.infra.results.JJ_Result;
 public class ClockStress {
 
     @JCStressTest
-    @WaitOutcome(id = "1, 2, 3", expect = Expect.ACCEPTABLE, desc = "first actor ran first")
-    @WaitOutcome(id = "2, 1, 3", expect = Expect.ACCEPTABLE, desc = "second actor ran first")
-    @WaitOutcome(expect = Expect.FORBIDDEN, desc = "a duplicate value, or a later value that is lower")
+    @Outcome(id = "1, 2, 3", expect = Expect.ACCEPTABLE, desc = "first actor ran first")
+    @Outcome(id = "2, 1, 3", expect = Expect.ACCEPTABLE, desc = "second actor ran first")
+    @Outcome(expect = Expect.FORBIDDEN, desc = "a duplicate value, or a later value that is lower")
     @State
     public static class TwoThreadsNeverGetTheSameValue {
 
@@ -39,9 +39,9 @@ public class ClockStress {
     }
 
     @JCStressTest
-    @WaitOutcome(id = "5, 11", expect = Expect.ACCEPTABLE, desc = "read before the observation")
-    @WaitOutcome(id = "11, 12", expect = Expect.ACCEPTABLE, desc = "read after the observation")
-    @WaitOutcome(expect = Expect.FORBIDDEN, desc = "an observation was lost, or the clock went backwards")
+    @Outcome(id = "5, 11", expect = Expect.ACCEPTABLE, desc = "read before the observation")
+    @Outcome(id = "11, 12", expect = Expect.ACCEPTABLE, desc = "read after the observation")
+    @Outcome(expect = Expect.FORBIDDEN, desc = "an observation was lost, or the clock went backwards")
     @State
     public static class NextValueExceedsObservedValue {
 

@@ -25,12 +25,12 @@ public class GrantStress {
     }
 
     @JCStressTest
-    @WaitOutcome(
+    @Outcome(
             id = "true, false, true",
             expect = Expect.ACCEPTABLE,
             desc = "re-entered first: the new handle is the last")
-    @WaitOutcome(id = "false, true, false", expect = Expect.ACCEPTABLE, desc = "closed first: re-entry is refused")
-    @WaitOutcome(expect = Expect.FORBIDDEN, desc = "the grant was revived, ended twice, or never ended")
+    @Outcome(id = "false, true, false", expect = Expect.ACCEPTABLE, desc = "closed first: re-entry is refused")
+    @Outcome(expect = Expect.FORBIDDEN, desc = "the grant was revived, ended twice, or never ended")
     @State
     public static class GrantIsNeverRevived {
 
@@ -53,10 +53,10 @@ public class GrantStress {
     }
 
     @JCStressTest
-    @WaitOutcome(id = "false, false", expect = Expect.ACCEPTABLE, desc = "before")
-    @WaitOutcome(id = "false, true", expect = Expect.ACCEPTABLE, desc = "in between")
-    @WaitOutcome(id = "true, true", expect = Expect.ACCEPTABLE, desc = "after")
-    @WaitOutcome(id = "true, false", expect = Expect.FORBIDDEN, desc = "the state is lost, but the loss is not visible")
+    @Outcome(id = "false, false", expect = Expect.ACCEPTABLE, desc = "before")
+    @Outcome(id = "false, true", expect = Expect.ACCEPTABLE, desc = "in between")
+    @Outcome(id = "true, true", expect = Expect.ACCEPTABLE, desc = "after")
+    @Outcome(id = "true, false", expect = Expect.FORBIDDEN, desc = "the state is lost, but the loss is not visible")
     @State
     public static class LostStateImpliesVisibleLoss {
 

@@ -10,8 +10,8 @@ import org.openjdk.jcstress.infra.results.ZZ_Result;
 
 /** Stress test verifying that closing a lock-free handle counts only once, however many threads close it. */
 @JCStressTest
-@WaitOutcome(id = "true, true", expect = Expect.ACCEPTABLE, desc = "the other handle kept the lease until it was closed")
-@WaitOutcome(expect = Expect.FORBIDDEN, desc = "closing one handle twice also closed the other one")
+@Outcome(id = "true, true", expect = Expect.ACCEPTABLE, desc = "the other handle kept the lease until it was closed")
+@Outcome(expect = Expect.FORBIDDEN, desc = "closing one handle twice also closed the other one")
 @State
 public class HandleStress {
 

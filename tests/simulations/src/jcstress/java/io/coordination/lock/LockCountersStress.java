@@ -14,9 +14,9 @@ import org.openjdk.jcstress.infra.results.Z_Result;
 public class LockCountersStress {
 
     @JCStressTest
-    @WaitOutcome(id = "true, false, true", expect = Expect.ACCEPTABLE, desc = "the first was admitted")
-    @WaitOutcome(id = "false, true, true", expect = Expect.ACCEPTABLE, desc = "the second was admitted")
-    @WaitOutcome(expect = Expect.FORBIDDEN, desc = "more or fewer than the limit were admitted, or capacity was leaked")
+    @Outcome(id = "true, false, true", expect = Expect.ACCEPTABLE, desc = "the first was admitted")
+    @Outcome(id = "false, true, true", expect = Expect.ACCEPTABLE, desc = "the second was admitted")
+    @Outcome(expect = Expect.FORBIDDEN, desc = "more or fewer than the limit were admitted, or capacity was leaked")
     @State
     public static class AdmissionRespectsTheLimit {
 
@@ -40,8 +40,8 @@ public class LockCountersStress {
     }
 
     @JCStressTest
-    @WaitOutcome(id = "true", expect = Expect.ACCEPTABLE, desc = "one of the two threads saw that no entries remain")
-    @WaitOutcome(id = "false", expect = Expect.FORBIDDEN, desc = "the shutdown never completes")
+    @Outcome(id = "true", expect = Expect.ACCEPTABLE, desc = "one of the two threads saw that no entries remain")
+    @Outcome(id = "false", expect = Expect.FORBIDDEN, desc = "the shutdown never completes")
     @State
     public static class ShutdownCompletesWithTheLastEntry {
 
