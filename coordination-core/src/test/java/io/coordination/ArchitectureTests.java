@@ -86,7 +86,7 @@ class ArchitectureTests {
             io.coordination.channel.Destination
             io.coordination.channel.Encryption
             io.coordination.channel.Frame
-            io.coordination.channel.FrameBytes
+            io.coordination.channel.FrameCodec
             io.coordination.channel.Greeting
             io.coordination.channel.Lane
             io.coordination.channel.LinkException
@@ -143,9 +143,9 @@ class ArchitectureTests {
             io.coordination.election.LeadershipListener
             io.coordination.election.NotLeaderException
             io.coordination.election.Phase
-            io.coordination.job.Ending
+            io.coordination.job.JobCallResult
             io.coordination.job.Firing
-            io.coordination.job.Hold
+            io.coordination.job.HoldLimits
             io.coordination.job.JobNotStartedException
             io.coordination.job.JobRegistry
             io.coordination.job.JobRun
@@ -370,27 +370,27 @@ class ArchitectureTests {
 
     @ArchTest
     static void everyPackageIsNullMarked(JavaClasses classes) {
-        SortedSet<String> unmarked = new TreeSet<>();
+        SortedSet<String> unmarkedPackages = new TreeSet<>();
         for (JavaClass type : classes) {
             if (!isNullMarked(type.getPackageName())) {
-                unmarked.add(type.getPackageName());
+                unmarkedPackages.add(type.getPackageName());
             }
         }
-        assertThat(unmarked).as("packages without a @NullMarked package-info").isEmpty();
+        assertThat(unmarkedPackages).as("packages without a @NullMarked package-info").isEmpty();
     }
 
     @Test
     void noSourceFileIsTooLong() throws IOException {
-        SortedMap<Path, Long> tooLong = new TreeMap<>();
+        SortedMap<Path, Long> oversizedFiles = new TreeMap<>();
         try (Stream<Path> files = Files.walk(Path.of(System.getProperty("basedir", "."), "src/main/java"))) {
             files.filter(file -> file.toString().endsWith(".java")).forEach(file -> {
                 long lines = lines(file);
                 if (lines > MAX_LINES) {
-                    tooLong.put(file, lines);
+                    oversizedFiles.put(file, lines);
                 }
             });
         }
-        assertThat(tooLong).as("source files of more than %d lines", MAX_LINES).isEmpty();
+        assertThat(oversizedFiles).as("source files of more than %d lines", MAX_LINES).isEmpty();
     }
 
     private static boolean readsClock(JavaAccess<?> access) {
@@ -446,7 +446,7 @@ class ArchitectureTests {
     private static boolean isNullMarked(String packageName) {
         try {
             return Class.forName(packageName + ".package-info").isAnnotationPresent(NullMarked.class);
-        } catch (ClassNotFoundException absent) {
+        } catch (ClassNotFoundException missingPackageInfo) {
             return false;
         }
     }

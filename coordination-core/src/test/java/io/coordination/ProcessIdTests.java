@@ -19,9 +19,9 @@ class ProcessIdTests {
 
     @Test
     void invalidNodeIdsAreRejectedWithAHint() {
-        for (String bad : List.of("", "  ", "x".repeat(129), "line\nbreak", "half \uD83D")) {
+        for (String invalidNodeId : List.of("", "  ", "x".repeat(129), "line\nbreak", "half \uD83D")) {
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> new ProcessId(bad, 0))
+                    .isThrownBy(() -> new ProcessId(invalidNodeId, 0))
                     .withMessageContaining("coordination.node-id");
         }
         assertThat(new ProcessId("x".repeat(128), 0).nodeId()).hasSize(128);

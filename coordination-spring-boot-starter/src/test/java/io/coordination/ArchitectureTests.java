@@ -215,7 +215,7 @@ class ArchitectureTests {
             io.coordination.spring.websocket.LocalBrowsers
             io.coordination.spring.websocket.SpanningBroker
             io.coordination.spring.websocket.SpanningUserRegistry
-            io.coordination.stomp.BundleEngines
+            io.coordination.stomp.SslBundleEngineFactory
             io.coordination.stomp.DirectLinks
             io.coordination.stomp.StompTransport
             """;
@@ -275,7 +275,7 @@ class ArchitectureTests {
 
     /** A voter uses its own sockets and must not require a web server. */
     @ArchTest
-    static final ArchRule linksNeedNoServer = noClasses()
+    static final ArchRule linksDoNotDependOnWebServer = noClasses()
             .that()
             .resideInAPackage("io.coordination.stomp")
             .should()
@@ -292,16 +292,16 @@ class ArchitectureTests {
 
     @ArchTest
     static void onlyListedTypesArePublic(JavaClasses classes) {
-        TreeSet<String> found = new TreeSet<>();
+        TreeSet<String> publicTypes = new TreeSet<>();
         for (JavaClass type : classes) {
             // Kotlin compiles internal classes to public ones
             boolean isInternal = type.isAnnotatedWith("kotlin.Metadata")
                     && !type.getPackageName().equals("io.coordination.kotlin");
             if (type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC) && !isInternal) {
-                found.add(type.getName());
+                publicTypes.add(type.getName());
             }
         }
-        assertThat(found)
+        assertThat(publicTypes)
                 .containsExactlyElementsOf(new TreeSet<>(PUBLIC_TYPES.lines().toList()));
     }
 

@@ -46,15 +46,15 @@ class FileCyclesTests {
         for (JavaClass type : ProductClasses.ALL) {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 dependencies
-                        .computeIfAbsent(file(type), key -> new HashSet<>())
-                        .add(file(dependency.getTargetClass().getBaseComponentType()));
+                        .computeIfAbsent(topLevelClass(type), key -> new HashSet<>())
+                        .add(topLevelClass(dependency.getTargetClass().getBaseComponentType()));
             }
         }
         Map<JavaClass, Set<JavaClass>> reachable = new HashMap<>();
-        dependencies.keySet().forEach(file -> reachable.put(file, collectReachable(file, new HashSet<>())));
+        dependencies.keySet().forEach(topLevelClass -> reachable.put(topLevelClass, collectReachable(topLevelClass, new HashSet<>())));
         Set<String> cycles = new TreeSet<>();
-        reachable.forEach((file, others) -> cycles.add(others.stream()
-                .filter(other -> reachable.getOrDefault(other, Set.of()).contains(file))
+        reachable.forEach((topLevelClass, reachableFiles) -> cycles.add(reachableFiles.stream()
+                .filter(other -> reachable.getOrDefault(other, Set.of()).contains(topLevelClass))
                 .map(JavaClass::getSimpleName)
                 .sorted()
                 .collect(Collectors.joining(" "))));
@@ -62,14 +62,14 @@ class FileCyclesTests {
         assertThat(cycles).filteredOn(files -> files.contains(" ")).containsExactlyInAnyOrderElementsOf(ALLOWED_CYCLES);
     }
 
-    private Set<JavaClass> collectReachable(JavaClass from, Set<JavaClass> seen) {
-        if (seen.add(from)) {
-            dependencies.getOrDefault(from, Set.of()).forEach(next -> collectReachable(next, seen));
+    private Set<JavaClass> collectReachable(JavaClass from, Set<JavaClass> visited) {
+        if (visited.add(from)) {
+            dependencies.getOrDefault(from, Set.of()).forEach(next -> collectReachable(next, visited));
         }
-        return seen;
+        return visited;
     }
 
-    private static JavaClass file(JavaClass type) {
-        return type.getEnclosingClass().map(FileCyclesTests::file).orElse(type);
+    private static JavaClass topLevelClass(JavaClass type) {
+        return type.getEnclosingClass().map(FileCyclesTests::topLevelClass).orElse(type);
     }
 }

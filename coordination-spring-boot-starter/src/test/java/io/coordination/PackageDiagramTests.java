@@ -27,27 +27,27 @@ class PackageDiagramTests {
 
     @Test
     void diagramMatchesPackageDependencies() throws IOException {
-        SortedMap<String, SortedSet<String>> drawn = new TreeMap<>();
+        SortedMap<String, SortedSet<String>> documentedDependencies = new TreeMap<>();
         for (MatchResult arrow : ARROW.matcher(Files.readString(Path.of("..", "CONTRIBUTING.md")))
                 .results()
                 .toList()) {
-            drawn.put(arrow.group(1), new TreeSet<>(Set.of(arrow.group(2).split(" & "))));
+            documentedDependencies.put(arrow.group(1), new TreeSet<>(Set.of(arrow.group(2).split(" & "))));
         }
 
-        assertThat(drawn).isEqualTo(actualDependencies());
+        assertThat(documentedDependencies).isEqualTo(actualDependencies());
     }
 
     private static SortedMap<String, SortedSet<String>> actualDependencies() {
         SortedMap<String, SortedSet<String>> actualDependencies = new TreeMap<>();
         for (JavaClass from : ProductClasses.ALL) {
             for (Dependency dependency : from.getDirectDependenciesFromSelf()) {
-                String source = topLevelPackage(from);
-                String target = topLevelPackage(dependency.getTargetClass());
-                boolean isDrawn = !source.isEmpty()
+                String source = topLevelPackageOf(from);
+                String target = topLevelPackageOf(dependency.getTargetClass());
+                boolean belongsInDiagram = !source.isEmpty()
                         && !target.isEmpty()
                         && !source.equals(target)
                         && !SHARED_PACKAGES.contains(target);
-                if (isDrawn) {
+                if (belongsInDiagram) {
                     actualDependencies
                             .computeIfAbsent(source, key -> new TreeSet<>())
                             .add(target);
@@ -58,7 +58,7 @@ class PackageDiagramTests {
     }
 
     /** Returns the first package name below the root, or an empty string for the root package and external types. */
-    private static String topLevelPackage(JavaClass type) {
+    private static String topLevelPackageOf(JavaClass type) {
         String name = type.getPackageName() + ".";
         return name.startsWith(ROOT) && name.length() > ROOT.length()
                 ? name.substring(ROOT.length(), name.indexOf('.', ROOT.length()))

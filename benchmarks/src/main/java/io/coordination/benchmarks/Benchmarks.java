@@ -14,7 +14,7 @@ import io.coordination.benchmarks.peers.FailoverSuite;
 import io.coordination.benchmarks.peers.PeersSuite;
 import io.coordination.benchmarks.recovery.RecoverySuite;
 import io.coordination.benchmarks.report.Comparison;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Suite;
 import io.coordination.benchmarks.startup.StartupSuite;
 import io.coordination.benchmarks.state.StateSuite;
@@ -37,7 +37,7 @@ import java.util.Objects;
 public final class Benchmarks {
 
     private interface Benchmark {
-        Page run() throws Exception;
+        ResultPage run() throws Exception;
     }
 
     private Benchmarks() {}

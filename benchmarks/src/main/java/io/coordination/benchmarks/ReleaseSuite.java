@@ -7,7 +7,7 @@ import io.coordination.benchmarks.operation.ExecuteBenchmark;
 import io.coordination.benchmarks.operation.SubmitBenchmark;
 import io.coordination.benchmarks.report.Comparison;
 import io.coordination.benchmarks.report.Goals;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Setting;
 import io.coordination.benchmarks.report.Subject;
 import io.coordination.benchmarks.state.StateBenchmark;
@@ -20,7 +20,7 @@ import org.openjdk.jmh.runner.RunnerException;
 /** Runs the same benchmarks alternately on the current code and on the released jars. */
 final class ReleaseSuite {
 
-    private static final Path RELEASE = Path.of("tests/compatibility/released/0.1");
+    private static final Path RELEASED_JARS_DIRECTORY = Path.of("tests/compatibility/released/0.1");
 
     private final Comparison comparison;
     private final Goals goals = new Goals();
@@ -29,7 +29,7 @@ final class ReleaseSuite {
         this.comparison = comparison;
     }
 
-    Page run() throws IOException, RunnerException {
+    ResultPage run() throws IOException, RunnerException {
         measure("an uncontended lock", LockBenchmark.class, "lease", 1);
         measure("a lock contended by 8 threads", LockBenchmark.class, "lease", 8);
         measure("`@WithLock` with a key", AnnotationBenchmark.class, "withLockAndKey", 1);
@@ -37,8 +37,8 @@ final class ReleaseSuite {
         measure("a submitted operation", SubmitBenchmark.class, "operations", 1);
         measure("a state transition", StateBenchmark.class, "stateManager", 1);
         measure("a vector clock merge", ClockBenchmark.class, "merge", 1);
-        Page page = new Page("Time compared with release " + RELEASE.getFileName());
-        page.paragraph("Each figure is the time of the current code divided by the time of the released jars in the"
+        ResultPage page = new ResultPage("Time compared with release " + RELEASED_JARS_DIRECTORY.getFileName());
+        page.addParagraph("Each figure is the time of the current code divided by the time of the released jars in the"
                 + " next fork.");
         goals.addTo(page);
         return page;
@@ -47,10 +47,10 @@ final class ReleaseSuite {
     private void measure(String label, Class<?> benchmark, String method, int threads)
             throws IOException, RunnerException {
         // Fail if a jar is missing, because the fork would silently use the current classes instead
-        String jars = RELEASE.resolve("coordination-core.jar").toRealPath()
+        String jars = RELEASED_JARS_DIRECTORY.resolve("coordination-core.jar").toRealPath()
                 + File.pathSeparator
-                + RELEASE.resolve("coordination-spring-boot-starter.jar").toRealPath();
+                + RELEASED_JARS_DIRECTORY.resolve("coordination-spring-boot-starter.jar").toRealPath();
         Subject subject = new Subject(benchmark, method, label, method);
-        goals.atMost(label, 1.03, comparison.timeRatioTo(jars, subject, new Setting(label, threads, Map.of())));
+        goals.addUpperBound(label, 1.03, comparison.measureTimeRatio(jars, subject, new Setting(label, threads, Map.of())));
     }
 }

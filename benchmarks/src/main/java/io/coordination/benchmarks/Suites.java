@@ -12,10 +12,10 @@ import java.util.Map;
 final class Suites {
 
     private static final List<Subject> LOCKS = List.of(
-            lock("reentrantLockFair", "`ReentrantLock`, fair, striped (reference)"),
-            lock("reentrantLockUnfair", "`ReentrantLock`, unfair, striped"),
-            lock("defaultLockRegistry", "`DefaultLockRegistry`"),
-            lock("lease", "**lease**"));
+            lockSubject("reentrantLockFair", "`ReentrantLock`, fair, striped (reference)"),
+            lockSubject("reentrantLockUnfair", "`ReentrantLock`, unfair, striped"),
+            lockSubject("defaultLockRegistry", "`DefaultLockRegistry`"),
+            lockSubject("lease", "**lease**"));
 
     private static final String REENTRANT_LOCK_NOTE =
             "A `ReentrantLock` has no lease, token, holder, wait limit or observer."
@@ -29,19 +29,19 @@ final class Suites {
                         "uncontended",
                         "Acquiring and releasing an uncontended lock",
                         LOCKS,
-                        List.of(named("One thread, one name", 1, 1), named("One thread, 1,024 names", 1, 1024)),
+                        List.of(setting("One thread, one name", 1, 1), setting("One thread, 1,024 names", 1, 1024)),
                         List.of(REENTRANT_LOCK_NOTE)),
                 new Suite(
                         "contended",
                         "Acquiring and releasing a contended lock",
                         LOCKS,
                         List.of(
-                                named("2 threads, one name", 2, 1),
-                                named("8 threads, one name", 8, 1),
-                                named("32 threads, one name", 32, 1),
-                                named("2 threads, 1,024 names", 2, 1024),
-                                named("8 threads, 1,024 names", 8, 1024),
-                                named("32 threads, 1,024 names", 32, 1024)),
+                                setting("2 threads, one name", 2, 1),
+                                setting("8 threads, one name", 8, 1),
+                                setting("32 threads, one name", 32, 1),
+                                setting("2 threads, 1,024 names", 2, 1024),
+                                setting("8 threads, 1,024 names", 8, 1024),
+                                setting("32 threads, 1,024 names", 32, 1024)),
                         List.of(
                                 REENTRANT_LOCK_NOTE,
                                 "Times cover all threads together: the duration of the run divided by"
@@ -76,12 +76,12 @@ final class Suites {
                                         + " Their times therefore measure the annotation alone.")));
     }
 
-    private static Subject lock(String method, String label) {
+    private static Subject lockSubject(String method, String label) {
         return new Subject(LockBenchmark.class, method, label, "reentrantLockFair");
     }
 
-    private static Setting named(String label, int threads, int names) {
-        return new Setting(label, threads, Map.of("names", Integer.toString(names)));
+    private static Setting setting(String label, int threads, int lockNames) {
+        return new Setting(label, threads, Map.of("names", Integer.toString(lockNames)));
     }
 
     private static Subject annotation(String method, String label, String reference) {

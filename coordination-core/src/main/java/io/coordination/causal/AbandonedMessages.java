@@ -60,7 +60,7 @@ final class AbandonedMessages {
     }
 
     /** Registers an inbox for cleanup. A sender is removed from the inbox once no more of its messages can arrive. */
-    void watch(Inbox inbox) {
+    void registerInbox(Inbox inbox) {
         inboxes.add(inbox);
     }
 
@@ -71,10 +71,10 @@ final class AbandonedMessages {
     /** Releases the lock, after which other processes may send this process's messages. */
     void close() {
         isClosed = true;
-        release();
+        releaseOwnLease();
     }
 
-    private void release() {
+    private void releaseOwnLease() {
         Lease lease = ownLease;
         if (lease != null) {
             lease.close();
@@ -108,7 +108,7 @@ final class AbandonedMessages {
                     .log("Could not scan the outbox for messages of terminated instances: {}", failure.toString());
         }
         if (isClosed) {
-            release();
+            releaseOwnLease();
         } else {
             messages.runAfter(ownLease == null ? SCAN_INTERVAL / 10 : SCAN_INTERVAL, this::scan);
         }

@@ -17,7 +17,7 @@ final class AwaitedNodes {
     private static final String ANY_WORKER = "";
 
     /** Twice the maximum interval between the connection attempts of a worker without links. */
-    private static final long WORKER_DIAL_TIMEOUT = 1_000_000_000;
+    private static final long WORKER_CONNECT_TIMEOUT = 1_000_000_000;
 
     private final KnownProcesses processes;
     private final long timeout;
@@ -33,7 +33,7 @@ final class AwaitedNodes {
      * The instances that were reachable only through a process that has left, with the deadline of each wait. Any new
      * route to them ends the wait.
      */
-    private final Map<String, Long> unreached = new HashMap<>();
+    private final Map<String, Long> unreachable = new HashMap<>();
 
     AwaitedNodes(KnownProcesses processes, MessageSettings settings, BroadcastEffects effects) {
         this.processes = processes;
@@ -42,7 +42,7 @@ final class AwaitedNodes {
     }
 
     boolean isEmpty() {
-        return starting.isEmpty() && unreached.isEmpty();
+        return starting.isEmpty() && unreachable.isEmpty();
     }
 
     void add(String node, long now) {
@@ -54,9 +54,9 @@ final class AwaitedNodes {
      * Called when this process has joined a cluster with a member list. Workers are not listed, and may be about to
      * connect.
      */
-    void addWorkers(long now) {
-        starting.put(ANY_WORKER, now + WORKER_DIAL_TIMEOUT);
-        effects.scheduleTick(now + WORKER_DIAL_TIMEOUT);
+    void awaitWorkers(long now) {
+        starting.put(ANY_WORKER, now + WORKER_CONNECT_TIMEOUT);
+        effects.scheduleTick(now + WORKER_CONNECT_TIMEOUT);
     }
 
     /**
@@ -69,16 +69,16 @@ final class AwaitedNodes {
             log.hasSentGoodbye = true;
         }
         starting.remove(process.nodeId());
-        unreached.remove(process.nodeId());
+        unreachable.remove(process.nodeId());
         for (Progress progress : lastDigest.progress()) {
-            if (progress.isLinked() && isUnreached(progress.process())) {
-                unreached.putIfAbsent(progress.process().nodeId(), now + timeout);
+            if (progress.isLinked() && isUnreachable(progress.process())) {
+                unreachable.putIfAbsent(progress.process().nodeId(), now + timeout);
                 effects.scheduleTick(now + timeout);
             }
         }
     }
 
-    private boolean isUnreached(ProcessId process) {
+    private boolean isUnreachable(ProcessId process) {
         SenderLog log = processes.log(process);
         boolean hasLeft = log == null ? processes.lastMessageOfDeparted(process) != null : log.hasSentGoodbye;
         return !hasLeft
@@ -92,18 +92,18 @@ final class AwaitedNodes {
     /** Called when a joined process has sent a digest. */
     void onDigest(ProcessId process, Digest digest) {
         starting.remove(process.nodeId());
-        if (!unreached.isEmpty()) {
-            unreached.remove(process.nodeId());
+        if (!unreachable.isEmpty()) {
+            unreachable.remove(process.nodeId());
             digest.progress().stream()
                     .filter(Progress::isLinked)
-                    .forEach(linked -> unreached.remove(linked.process().nodeId()));
+                    .forEach(linked -> unreachable.remove(linked.process().nodeId()));
         }
     }
 
     /** Removes the expired waits, and returns whether there were any. */
     boolean tick(long now) {
         boolean hasExpired = expire(starting, now);
-        return expire(unreached, now) || hasExpired;
+        return expire(unreachable, now) || hasExpired;
     }
 
     private boolean expire(Map<String, Long> nodes, long now) {
@@ -114,6 +114,6 @@ final class AwaitedNodes {
 
     void clear() {
         starting.clear();
-        unreached.clear();
+        unreachable.clear();
     }
 }

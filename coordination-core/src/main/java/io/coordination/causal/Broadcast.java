@@ -30,12 +30,12 @@ final class Broadcast {
 
     final KnownProcesses processes;
     final DeliveryTracker deliveries;
-    final MessageTransmitter transmissions;
+    final MessageTransmitter transmitter;
     final CutRequestHandler cutRequests;
     private final BroadcastEffects effects;
-    private final GapRepair repair;
+    private final GapRepair gapRepair;
     private final DigestSender digests;
-    private final AwaitedNodes awaited;
+    private final AwaitedNodes awaitedNodes;
     private final StabilityTracker stability;
     private final IncomingMessageHandler incomingMessages;
     private final PublishWindow window;
@@ -45,14 +45,14 @@ final class Broadcast {
     Broadcast(ProcessId self, MessageSettings settings, BroadcastEffects effects) {
         this.effects = effects;
         processes = new KnownProcesses(self);
-        transmissions = new MessageTransmitter(processes, effects);
-        repair = new GapRepair(processes, settings, effects);
+        transmitter = new MessageTransmitter(processes, effects);
+        gapRepair = new GapRepair(processes, settings, effects);
         digests = new DigestSender(processes, settings, effects);
-        awaited = new AwaitedNodes(processes, settings, effects);
-        stability = new StabilityTracker(processes, awaited, effects);
-        deliveries = new DeliveryTracker(processes, effects, repair, digests, stability);
+        awaitedNodes = new AwaitedNodes(processes, settings, effects);
+        stability = new StabilityTracker(processes, awaitedNodes, effects);
+        deliveries = new DeliveryTracker(processes, effects, gapRepair, digests, stability);
         incomingMessages =
-                new IncomingMessageHandler(processes, settings, effects, transmissions, repair, digests, deliveries);
+                new IncomingMessageHandler(processes, settings, effects, transmitter, gapRepair, digests, deliveries);
         window = new PublishWindow(processes, settings);
         membership = new MembershipTracker(processes, settings, effects);
         joinProtocol = new JoinProtocol(processes, effects, deliveries);
@@ -70,7 +70,7 @@ final class Broadcast {
      * @param nodes the node ids of the other listed or registered instances
      */
     void start(boolean areRunning, Collection<String> nodes, long now) {
-        nodes.forEach(node -> awaited.add(node, now));
+        nodes.forEach(node -> awaitedNodes.add(node, now));
         joinProtocol.start(areRunning ? Set.copyOf(nodes) : null, now);
     }
 
@@ -98,14 +98,14 @@ final class Broadcast {
      * Returns whether this process may publish. It may not while its restored state includes messages that it has not
      * received: other processes may lack those messages too, and would receive its later messages without them.
      */
-    boolean mayPublish() {
-        return joinProtocol.isJoined() && processes.ahead().isEmpty();
+    boolean isReadyToPublish() {
+        return joinProtocol.isJoined() && processes.restoredAhead().isEmpty();
     }
 
     boolean canPublish(int bytes, long now) {
         boolean hasCapacity = window.hasCapacity(bytes, now);
-        if (!hasCapacity && !awaited.isEmpty()) {
-            awaited.clear();
+        if (!hasCapacity && !awaitedNodes.isEmpty()) {
+            awaitedNodes.clear();
             stability.updateAll();
             hasCapacity = window.hasCapacity(bytes, now);
         }
@@ -115,7 +115,7 @@ final class Broadcast {
         if (!hasCapacity) {
             membership.scheduleCapacityCheck(now);
         }
-        return hasCapacity && mayPublish();
+        return hasCapacity && isReadyToPublish();
     }
 
     /**
@@ -124,70 +124,70 @@ final class Broadcast {
     private boolean reclaimCapacity(long now) {
         boolean isNeeded = processes.isRetainingForStoppedProcess() && window.isRetainingTooMuch();
         if (isNeeded) {
-            membership.dropStopped();
+            membership.evictStopped();
             onAwaitedProcessRemoved(now);
         }
         return isNeeded;
     }
 
     boolean canPublishInHandler(int bytes) {
-        return mayPublish() && window.hasCapacityForHandler(bytes);
+        return isReadyToPublish() && window.hasCapacityForHandler(bytes);
     }
 
     MessageId publish(String topic, Body payload, Guarantee guarantee, long now) {
         MessageId id = new MessageId(processes.self, processes.ownLog.known() + 1);
-        Published message = new Published(id, deliveries.dependencies(), topic, payload, guarantee);
+        Published message = new Published(id, deliveries.nextDependencies(), topic, payload, guarantee);
         processes.ownLog.add(message);
         deliveries.advance(processes.self, now);
         processes.onNewMessage(now);
-        transmissions.publish(message, now);
+        transmitter.publish(message, now);
         return id;
     }
 
     // ---- links
 
     void onLinked(ProcessId process, long now) {
-        RemoteProcess remote = remote(process, now);
-        if (remote == null || remote.isStopped) {
+        RemoteProcess remoteProcess = remoteProcess(process, now);
+        if (remoteProcess == null || remoteProcess.isStopped) {
             return;
         }
-        remote.linked = true;
-        if (!remote.isJoined()) {
+        remoteProcess.linked = true;
+        if (!remoteProcess.isJoined()) {
             // The remote process may have joined since the last link, so it is treated as a participant until its next
             // digest arrives
-            remote.phase = null;
+            remoteProcess.phase = null;
         }
         processes.onLinksChanged();
-        remote.waitedFor = true;
-        remote.lastProgressAt = now;
-        remote.lastReceivedAt = now;
-        remote.isPushing = false;
-        remote.nextPushAt = now;
+        remoteProcess.waitedFor = true;
+        remoteProcess.lastProgressAt = now;
+        remoteProcess.lastReceivedAt = now;
+        remoteProcess.isPushing = false;
+        remoteProcess.nextPushAt = now;
         // Messages in flight are lost when a link breaks
-        remote.pushed = remote.progress(processes.self).delivered();
+        remoteProcess.lastPushed = remoteProcess.progress(processes.self).delivered();
         // The remote process may not know all senders yet
         stability.updateAll();
-        digests.sendBy(remote, now);
+        digests.scheduleDigest(remoteProcess, now);
     }
 
     void onUnlinked(ProcessId process, long now) {
-        RemoteProcess remote = processes.remotes.get(process);
-        if (remote != null && remote.linked) {
-            remote.linked = false;
-            remote.unlinkedAt = now;
+        RemoteProcess remoteProcess = processes.remotes.get(process);
+        if (remoteProcess != null && remoteProcess.linked) {
+            remoteProcess.linked = false;
+            remoteProcess.unlinkedAt = now;
             membership.scheduleCheck(now);
             SenderLog log = processes.log(process);
             if (log != null) {
-                repair.checkForGaps(log, false, now);
+                gapRepair.checkForGaps(log, false, now);
             }
         }
     }
 
     /** Called when a process has stopped normally. Has no effect if it has announced that it is leaving. */
     void onStopped(ProcessId process, long now) {
-        RemoteProcess remote = processes.remotes.get(process);
-        if (remote != null && !remote.isStopped) {
-            remote.isStopped = true;
+        RemoteProcess remoteProcess = processes.remotes.get(process);
+        if (remoteProcess != null && !remoteProcess.isStopped) {
+            remoteProcess.isStopped = true;
             onUnlinked(process, now);
             onAwaitedProcessRemoved(now);
         }
@@ -200,26 +200,26 @@ final class Broadcast {
         digests.sendSoon(now);
     }
 
-    private @Nullable RemoteProcess remote(ProcessId process, long now) {
+    private @Nullable RemoteProcess remoteProcess(ProcessId process, long now) {
         processes.onRemoteChanged();
-        RemoteProcess remote = processes.remotes.get(process);
-        if (remote == null) {
+        RemoteProcess remoteProcess = processes.remotes.get(process);
+        if (remoteProcess == null) {
             if (processes.getOrCreateLog(process) == null) {
-                effects.drop(DropReason.TOO_MANY_PROCESSES);
+                effects.reportDropped(DropReason.TOO_MANY_PROCESSES);
                 return null;
             }
-            remote = new RemoteProcess(process, now);
-            processes.remotes.put(process, remote);
+            remoteProcess = new RemoteProcess(process, now);
+            processes.remotes.put(process, remoteProcess);
         }
-        return remote;
+        return remoteProcess;
     }
 
     // ---- messages from other processes
 
     void onReceived(ProcessId from, List<SyncMessage> messages, long now) {
-        RemoteProcess remote = processes.remotes.get(from);
-        if (remote != null) {
-            remote.lastReceivedAt = now;
+        RemoteProcess remoteProcess = processes.remotes.get(from);
+        if (remoteProcess != null) {
+            remoteProcess.lastReceivedAt = now;
         }
         for (SyncMessage message : messages) {
             onReceived(from, message, now);
@@ -227,14 +227,14 @@ final class Broadcast {
     }
 
     void onReceived(ProcessId from, StopNotice notice, long now) {
-        RemoteProcess remote = processes.remotes.get(from);
+        RemoteProcess remoteProcess = processes.remotes.get(from);
         if (!(notice instanceof StopNotice.HandledByRunning handled)) {
             onStopped(from, now);
-        } else if (remote != null && handled.to() == processes.self.incarnation()) {
+        } else if (remoteProcess != null && handled.to() == processes.self.incarnation()) {
             if (handled.number() > processes.ownLog.known()) {
-                effects.drop(DropReason.IMPOSSIBLE);
+                effects.reportDropped(DropReason.IMPOSSIBLE);
             } else {
-                remote.handledByRunning = Math.max(remote.handledByRunning, handled.number());
+                remoteProcess.handledByRunning = Math.max(remoteProcess.handledByRunning, handled.number());
                 stability.update(processes.ownLog);
             }
         }
@@ -246,10 +246,10 @@ final class Broadcast {
         } else if (message instanceof Digest digest) {
             onDigest(from, digest, now);
         } else if (message instanceof ResendRequest request) {
-            repair.respond(from, request);
+            gapRepair.respond(from, request);
         } else if (message instanceof Forgotten forgotten) {
             onForgotten(from, forgotten, now);
-        } else if (message instanceof CutRequest request && remote(from, now) != null) {
+        } else if (message instanceof CutRequest request && remoteProcess(from, now) != null) {
             cutRequests.onRequest(from, request, phase(), now);
         } else if (message instanceof CutPart part && joinProtocol.receivePart(from, part, now)) {
             onJoined(now);
@@ -257,48 +257,48 @@ final class Broadcast {
     }
 
     private void onDigest(ProcessId from, Digest digest, long now) {
-        RemoteProcess remote = remote(from, now);
-        if (remote == null || digest.to() != processes.self.incarnation() || remote.isOutdated(digest)) {
+        RemoteProcess remoteProcess = remoteProcess(from, now);
+        if (remoteProcess == null || digest.to() != processes.self.incarnation() || remoteProcess.isOutdated(digest)) {
             return;
         }
         if (digest.phase() == Phase.LEAVING) {
-            membership.leave(remote, Reason.GOODBYE);
-            awaited.onLeave(from, digest, now);
+            membership.evict(remoteProcess, Reason.GOODBYE);
+            awaitedNodes.onLeave(from, digest, now);
             onAwaitedProcessRemoved(now);
             return;
         }
         if (digest.progress().stream()
                 .anyMatch(reported ->
                         reported.process().equals(processes.self) && reported.delivered() > processes.ownLog.known())) {
-            effects.drop(DropReason.IMPOSSIBLE);
+            effects.reportDropped(DropReason.IMPOSSIBLE);
             return;
         }
-        boolean wasJoined = remote.isJoined();
-        List<Progress> advanced = remote.applyDigest(digest, processes.self, now);
-        if (!wasJoined || remote.hasLostLink) {
+        boolean wasJoined = remoteProcess.isJoined();
+        List<Progress> advanced = remoteProcess.applyDigest(digest, processes.self, now);
+        if (!wasJoined || remoteProcess.hasLostLink) {
             processes.onLinksChanged();
         }
-        if (remote.isJoined() && !wasJoined) {
+        if (remoteProcess.isJoined() && !wasJoined) {
             cutRequests.onJoined(from);
             membership.onReplaced(from);
-            remote.pushed = remote.progress(processes.self).delivered();
+            remoteProcess.lastPushed = remoteProcess.progress(processes.self).delivered();
         }
-        if (remote.isJoined()) {
-            awaited.onDigest(from, digest);
-        } else if (remote.phase == Phase.RESYNCING) {
+        if (remoteProcess.isJoined()) {
+            awaitedNodes.onDigest(from, digest);
+        } else if (remoteProcess.phase == Phase.RESYNCING) {
             // The process that supplies the remote process with a cut may have no link to this process. Without this
             // wait, the remote process could lack messages again after each cut
-            awaited.add(from.nodeId(), now);
+            awaitedNodes.add(from.nodeId(), now);
         }
-        remote.departed.removeIf(process -> !remote.waitsFor(process));
-        digest.progress().forEach(progress -> applyProgress(remote, progress, now));
-        digests.forward(remote, advanced, now);
-        transmissions.pushTo(remote, now);
+        remoteProcess.departed.removeIf(process -> !remoteProcess.isWaitingFor(process));
+        digest.progress().forEach(progress -> applyProgress(remoteProcess, progress, now));
+        digests.forward(remoteProcess, advanced, now);
+        transmitter.pushTo(remoteProcess, now);
         if (processes.logs.values().stream()
-                .allMatch(log -> remote.progress(log.sender).handled() >= log.known())) {
-            remote.behindSince = Alarm.NEVER;
+                .allMatch(log -> remoteProcess.progress(log.sender).handled() >= log.known())) {
+            remoteProcess.behindSince = Alarm.NEVER;
         }
-        stability.updateBy(remote);
+        stability.onRemoteProgress(remoteProcess);
         if (!reclaimCapacity(now) && window.isCongested()) {
             membership.scheduleCapacityCheck(now);
         }
@@ -319,13 +319,13 @@ final class Broadcast {
         }
         SenderLog log = processes.getOrCreateLog(sender);
         if (log == null) {
-            effects.drop(DropReason.TOO_MANY_PROCESSES);
+            effects.reportDropped(DropReason.TOO_MANY_PROCESSES);
             return;
         }
         if (sender.equals(from.process)) {
             log.advanceKnown(progress.known());
         }
-        repair.checkForGaps(log, false, now);
+        gapRepair.checkForGaps(log, false, now);
         if (!processes.remotes.containsKey(sender)) {
             membership.scheduleCheck(now);
         }
@@ -333,21 +333,21 @@ final class Broadcast {
 
     /** Called when another process no longer retains messages that this process has requested. */
     private void onForgotten(ProcessId from, Forgotten forgotten, long now) {
-        RemoteProcess remote = processes.remotes.get(from);
+        RemoteProcess remoteProcess = processes.remotes.get(from);
         SenderLog log = processes.log(forgotten.sender());
-        if (log == null || log == processes.ownLog || remote == null || !joinProtocol.isJoined()) {
+        if (log == null || log == processes.ownLog || remoteProcess == null || !joinProtocol.isJoined()) {
             return;
         }
         boolean isMissing = log.delivered() < forgotten.last() && log.next() == null;
-        if (isMissing && repair.isLost(log, remote, forgotten.last(), now)) {
-            if (processes.ahead().getOrDefault(log.sender, 0L) >= forgotten.last()) {
+        if (isMissing && gapRepair.isLost(log, remoteProcess, forgotten.last(), now)) {
+            if (processes.restoredAhead().getOrDefault(log.sender, 0L) >= forgotten.last()) {
                 membership.skipRestoredMessages();
                 deliveries.advanceAll(now);
                 stability.updateAll();
             } else {
                 joinProtocol.resync(from, now);
             }
-            digests.sendBy(now);
+            digests.scheduleDigest(now);
         }
     }
 
@@ -359,7 +359,7 @@ final class Broadcast {
      * @param isAlone whether the channel has searched for other processes and found none
      */
     void tick(boolean isAlone, long now) {
-        if (awaited.tick(now)) {
+        if (awaitedNodes.tick(now)) {
             stability.updateAll();
         }
         if (joinProtocol.tick(isAlone, now)) {
@@ -373,20 +373,20 @@ final class Broadcast {
         }
         cutRequests.tick(phase(), now);
         if (joinProtocol.isJoined()) {
-            repair.tick(now);
+            gapRepair.tick(now);
         }
         digests.tick(phase(), now);
-        transmissions.pushToAll(now);
+        transmitter.pushToAll(now);
     }
 
     private void onJoined(long now) {
         effects.notifyObservers(MessageObserver::joined);
-        if (joinProtocol.isAmongListedNodes()) {
-            awaited.addWorkers(now);
+        if (joinProtocol.usesMemberList()) {
+            awaitedNodes.awaitWorkers(now);
         }
         deliveries.advanceAll(now);
-        processes.logs.values().forEach(log -> repair.checkForGaps(log, true, now));
-        digests.sendBy(now);
+        processes.logs.values().forEach(log -> gapRepair.checkForGaps(log, true, now));
+        digests.scheduleDigest(now);
         membership.scheduleCheck(now);
         stability.updateAll();
     }

@@ -52,14 +52,14 @@ interface BroadcastEffects {
     void addBarrier();
 
     /** Reports that the guarantee is satisfied for this process's messages up to the given number. */
-    void confirmed(Guarantee guarantee, long number);
+    void onConfirmed(Guarantee guarantee, long number);
 
     /** Reports that a process has left permanently and that all processes have handled its messages. */
-    void departed(ProcessId process);
+    void onDeparted(ProcessId process);
 
     void notifyObservers(Consumer<MessageObserver> event);
 
-    default void drop(DropReason reason) {
+    default void reportDropped(DropReason reason) {
         notifyObservers(observer -> observer.dropped(reason));
     }
 }

@@ -17,22 +17,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class CausalOrder<K> {
 
-    private final Map<K, Set<K>> waiting = new HashMap<>();
+    private final Map<K, Set<K>> blockedSenders = new HashMap<>();
 
     /** Delivers all messages that have become deliverable now that a sender has a new message. */
     void advance(K sender, Senders<K> senders) {
-        Queue<K> due = new ArrayDeque<>(0);
-        for (K next = sender; next != null; next = due.poll()) {
+        Queue<K> pendingSenders = new ArrayDeque<>(0);
+        for (K next = sender; next != null; next = pendingSenders.poll()) {
             while (senders.hasNext(next)) {
-                K awaitedSender = senders.waitsFor(next);
+                K awaitedSender = senders.findBlockingSender(next);
                 if (awaitedSender != null) {
-                    waiting.computeIfAbsent(awaitedSender, key -> new LinkedHashSet<>())
+                    blockedSenders.computeIfAbsent(awaitedSender, key -> new LinkedHashSet<>())
                             .add(next);
                     break;
                 }
                 senders.deliver(next);
-                if (!waiting.isEmpty()) {
-                    due.addAll(removeWaitingFor(next));
+                if (!blockedSenders.isEmpty()) {
+                    pendingSenders.addAll(removeWaitingFor(next));
                 }
             }
         }
@@ -40,7 +40,7 @@ final class CausalOrder<K> {
 
     /** Removes and returns the senders whose next messages were waiting for the given sender. */
     Set<K> removeWaitingFor(K sender) {
-        Set<K> unblocked = waiting.remove(sender);
+        Set<K> unblocked = blockedSenders.remove(sender);
         return unblocked == null ? Set.of() : unblocked;
     }
 
@@ -54,7 +54,7 @@ final class CausalOrder<K> {
          * none.
          */
         @Nullable
-        K waitsFor(K sender);
+        K findBlockingSender(K sender);
 
         void deliver(K sender);
     }

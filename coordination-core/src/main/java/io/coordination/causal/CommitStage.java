@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class CommitStage<T> extends CompletableFuture<T> {
 
     /** Identifies the calling thread. */
-    private static final ThreadLocal<Object> CALLER = ThreadLocal.withInitial(Object::new);
+    private static final ThreadLocal<Object> THREAD_TOKEN = ThreadLocal.withInitial(Object::new);
 
     /** Identifies the committing thread; holds null once the transaction has ended. */
     private final AtomicReference<@Nullable Object> committer;
@@ -29,10 +29,10 @@ final class CommitStage<T> extends CompletableFuture<T> {
 
     /** Records that the calling thread's transaction must end before this stage can complete. */
     void bindToCurrentTransaction() {
-        committer.set(CALLER.get());
+        committer.set(THREAD_TOKEN.get());
     }
 
-    void transactionEnded() {
+    void onTransactionEnded() {
         committer.set(null);
     }
 
@@ -61,7 +61,7 @@ final class CommitStage<T> extends CompletableFuture<T> {
     }
 
     private void ensureCanComplete() {
-        if (!isDone() && committer.get() == CALLER.get()) {
+        if (!isDone() && committer.get() == THREAD_TOKEN.get()) {
             throw new IllegalStateException(
                     "The message is sent after the commit, but this thread waits for it within the"
                             + " transaction. Wait after the commit.");

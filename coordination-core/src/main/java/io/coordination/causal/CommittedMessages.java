@@ -33,7 +33,7 @@ class CommittedMessages {
     private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(5);
 
     final CrossInstanceSynchronizer target;
-    private final RefusalFactory refusals;
+    private final RefusalFactory refusalFactory;
     private final Executor workers = Workers.onDemand("coordination-commits");
     private final int maxBytes;
     private final Semaphore capacity;
@@ -47,15 +47,15 @@ class CommittedMessages {
      *
      * @param maxBytes the maximum total size of the messages that are uncommitted or waiting here
      */
-    CommittedMessages(CrossInstanceSynchronizer target, RefusalFactory refusals, long maxBytes) {
+    CommittedMessages(CrossInstanceSynchronizer target, RefusalFactory refusalFactory, long maxBytes) {
         this.target = target;
-        this.refusals = refusals;
+        this.refusalFactory = refusalFactory;
         this.maxBytes = (int) Math.min(maxBytes, Integer.MAX_VALUE);
         this.capacity = new Semaphore(this.maxBytes);
     }
 
     /**
-     * Reserves capacity for a message. The caller must then call {@link #add}, {@link #onTransactionEnded} or {@link #free}.
+     * Reserves capacity for a message. The caller must then call {@link #add}, {@link #onTransactionEnded} or {@link #releaseCapacity}.
      * Handlers never wait, because other instances may be waiting for them.
      */
     final void reserve(PendingMessage message) {
@@ -63,14 +63,14 @@ class CommittedMessages {
                 HandlerCall.isHandling() ? Duration.ZERO : message.options().waitAtMost();
         InterruptedException interrupt = null;
         try {
-            if (capacity.tryAcquire(size(message), wait.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (capacity.tryAcquire(reservedBytes(message), wait.toNanos(), TimeUnit.NANOSECONDS)) {
                 return;
             }
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
             interrupt = interrupted;
         }
-        throw refusals.create(
+        throw refusalFactory.create(
                 message.topic(),
                 Reason.NO_ROOM,
                 "Messages of open transactions, and committed messages waiting for other instances,"
@@ -80,23 +80,23 @@ class CommittedMessages {
                 interrupt);
     }
 
-    final void free(PendingMessage message) {
-        capacity.release(size(message));
+    final void releaseCapacity(PendingMessage message) {
+        capacity.release(reservedBytes(message));
     }
 
-    private int size(PendingMessage message) {
+    private int reservedBytes(PendingMessage message) {
         return Math.min(maxBytes, message.payload().length() + OVERHEAD_BYTES);
     }
 
     /** Called when the message's transaction has ended. */
     final void onTransactionEnded(PendingMessage message, boolean isCommitted) {
-        message.stage().transactionEnded();
+        message.stage().onTransactionEnded();
         if (isCommitted) {
             add(message);
         } else {
-            free(message);
+            releaseCapacity(message);
             String reason = "Its transaction was not committed.";
-            end(message, null, refusals.create(message.topic(), Reason.ROLLED_BACK, reason, null));
+            finish(message, null, refusalFactory.create(message.topic(), Reason.ROLLED_BACK, reason, null));
         }
     }
 
@@ -119,7 +119,7 @@ class CommittedMessages {
     }
 
     /** Waits until all messages have been sent, or the timeout expires. */
-    void settle(Duration timeout) {
+    void flush(Duration timeout) {
         if (!awaitAllSent(timeout)) {
             log.warn("Committed messages are still waiting to be sent while this instance shuts down.");
         }
@@ -127,12 +127,12 @@ class CommittedMessages {
 
     /** Returns false if messages are still waiting when the timeout expires. */
     final boolean awaitAllSent(Duration timeout) {
-        CompletableFuture<@Nullable Void> end;
+        CompletableFuture<@Nullable Void> finish;
         synchronized (waiting) {
-            end = allSent;
+            finish = allSent;
         }
         try {
-            Object unused = end.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            Object unused = finish.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException timedOut) {
             return false;
         } catch (InterruptedException interrupted) {
@@ -145,7 +145,7 @@ class CommittedMessages {
         List<PendingMessage> batch = nextBatch(0);
         while (!batch.isEmpty()) {
             prepare(batch).forEach(this::publish);
-            batch.forEach(this::free);
+            batch.forEach(this::releaseCapacity);
             // Remove the batch only now, so that messages published in the meantime queue behind it
             batch = nextBatch(batch.size());
         }
@@ -182,7 +182,7 @@ class CommittedMessages {
                                             + " cannot publish it: {}",
                                     message.topic(),
                                     failure.getMessage());
-                    end(message, null, message.notPublished(failure));
+                    finish(message, null, message.toPublishFailure(failure));
                     return;
                 }
             }
@@ -205,9 +205,9 @@ class CommittedMessages {
         MessageId published = failure instanceof NotConfirmedException timedOut ? timedOut.message() : id;
         if (published != null) {
             onSent(message, published);
-            end(message, id, failure);
+            finish(message, id, failure);
         } else if (failure != null) {
-            end(message, null, message.notPublished(failure));
+            finish(message, null, message.toPublishFailure(failure));
         }
     }
 
@@ -215,7 +215,7 @@ class CommittedMessages {
     void onSent(PendingMessage message, MessageId id) {}
 
     /** Completes the stage of a message, on another thread if user code depends on it. */
-    private void end(PendingMessage message, @Nullable MessageId id, @Nullable Throwable failure) {
+    private void finish(PendingMessage message, @Nullable MessageId id, @Nullable Throwable failure) {
         CommitStage<MessageId> stage = message.stage();
         Runnable completion = failure == null ? () -> stage.complete(id) : () -> stage.completeExceptionally(failure);
         if (stage.getNumberOfDependents() == 0) {

@@ -19,7 +19,7 @@ record Cut(
         Map<ProcessId, Long> delivered,
         Map<String, byte[]> snapshots) {
 
-    Cut with(Map<String, byte[]> newSnapshots) {
+    Cut withSnapshots(Map<String, byte[]> newSnapshots) {
         return new Cut(begin, terminated, delivered, newSnapshots);
     }
 }

@@ -54,13 +54,13 @@ final class CutRequestHandler {
         if (request.cut != null) {
             send(requester, cutRequest.attempt(), cutRequest.part(), request.cut);
         } else {
-            proceed(requester, request, phase, now);
+            takeCutIfCaughtUp(requester, request, phase, now);
         }
     }
 
     void tick(Phase phase, long now) {
         requests.values().removeIf(request -> now - request.lastRequestedAt >= REQUEST_TIMEOUT);
-        requests.forEach((requester, request) -> proceed(requester, request, phase, now));
+        requests.forEach((requester, request) -> takeCutIfCaughtUp(requester, request, phase, now));
     }
 
     /** Called when the state of the subscribers has been added to the cut. */
@@ -77,7 +77,7 @@ final class CutRequestHandler {
     }
 
     /** Takes the cut as soon as this process has all messages that the requester has. */
-    private void proceed(ProcessId requester, Request request, Phase phase, long now) {
+    private void takeCutIfCaughtUp(ProcessId requester, Request request, Phase phase, long now) {
         RemoteProcess remote = processes.remotes.get(requester);
         if (request.isTaken || remote == null || phase == Phase.JOINING) {
             return;

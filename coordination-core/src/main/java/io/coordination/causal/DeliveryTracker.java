@@ -43,21 +43,21 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
     }
 
     /** Returns the dependencies of this process's next message, omitting those of its previous message. */
-    List<MessageId> dependencies() {
+    List<MessageId> nextDependencies() {
         if (recentSenders.isEmpty()) {
             return List.of();
         }
-        List<MessageId> dependencies = new ArrayList<>();
+        List<MessageId> nextDependencies = new ArrayList<>();
         for (ProcessId sender : recentSenders) {
             // Include terminated senders, because partitioned processes may not know of their messages
             long last = processes.delivered(sender);
             if (last > 0) {
-                dependencies.add(new MessageId(sender, last));
+                nextDependencies.add(new MessageId(sender, last));
             }
         }
         recentSenders.clear();
         lastRecentLog = null;
-        return dependencies;
+        return nextDependencies;
     }
 
     /** Called when subscribers have restored state that includes messages from these senders. */
@@ -67,13 +67,13 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
     }
 
     /** Delivers all messages that have become deliverable now that a sender has a new message. */
-    void advance(ProcessId sender, long time) {
-        now = time;
+    void advance(ProcessId sender, long nowNanos) {
+        now = nowNanos;
         order.advance(sender, this);
     }
 
-    void advanceAll(long time) {
-        List.copyOf(processes.logs.keySet()).forEach(sender -> advance(sender, time));
+    void advanceAll(long nowNanos) {
+        List.copyOf(processes.logs.keySet()).forEach(sender -> advance(sender, nowNanos));
     }
 
     /**
@@ -81,7 +81,7 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
      * none.
      */
     @Nullable
-    MessageId missing(SenderLog log) {
+    MessageId missingMessage(SenderLog log) {
         Published next = log.next();
         if (next == null) {
             return new MessageId(log.sender, log.delivered() + 1);
@@ -101,19 +101,19 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
     }
 
     @Override
-    public @Nullable ProcessId waitsFor(ProcessId sender) {
+    public @Nullable ProcessId findBlockingSender(ProcessId sender) {
         SenderLog log = processes.log(sender);
-        MessageId missing = log == null ? null : missing(log);
-        if (missing == null) {
+        MessageId missingMessage = log == null ? null : missingMessage(log);
+        if (missingMessage == null) {
             return null;
         }
         // A linked sender reports its messages in its own digests
-        SenderLog dependencyLog = processes.getOrCreateLog(missing.sender());
-        if (dependencyLog != null && !processes.isLinked(missing.sender())) {
-            dependencyLog.advanceKnown(missing.number());
+        SenderLog dependencyLog = processes.getOrCreateLog(missingMessage.sender());
+        if (dependencyLog != null && !processes.isLinked(missingMessage.sender())) {
+            dependencyLog.advanceKnown(missingMessage.number());
             repair.checkForGaps(dependencyLog, false, now);
         }
-        return missing.sender();
+        return missingMessage.sender();
     }
 
     @Override
@@ -124,7 +124,7 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
             throw new IllegalStateException("There is no next message from " + sender);
         }
         VectorClock clock = clock(log, message);
-        log.deliver(clock);
+        log.markNextDelivered(clock);
         if (log.next() == null) {
             // Another sender's message may have unblocked this sender. Repair its next gap without waiting for a digest
             repair.checkForGaps(log, true, now);
@@ -138,7 +138,7 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
         }
         UnhandledMessage next = new UnhandledMessage(log, message, clock);
         unhandled.add(next);
-        next.subscribers += effects.deliver(next) - 1;
+        next.pendingSubscribers += effects.deliver(next) - 1;
         if (message.guarantee() == Guarantee.DELIVERED) {
             digests.confirm(sender, now);
         }
@@ -159,10 +159,10 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
     }
 
     /** Called when a subscriber has handled these messages. */
-    void onHandled(List<SubscriberQueue.Delivery> done, long time) {
-        now = time;
-        for (SubscriberQueue.Delivery delivery : done) {
-            delivery.message.subscribers--;
+    void onHandled(List<SubscriberQueue.Delivery> deliveries, long nowNanos) {
+        now = nowNanos;
+        for (SubscriberQueue.Delivery delivery : deliveries) {
+            delivery.message.pendingSubscribers--;
         }
         drainHandled();
     }
@@ -172,19 +172,19 @@ final class DeliveryTracker implements CausalOrder.Senders<ProcessId> {
      * before it are handled too.
      */
     private void drainHandled() {
-        for (UnhandledMessage next = unhandled.peek(); next != null && next.subscribers == 0; next = unhandled.peek()) {
+        for (UnhandledMessage next = unhandled.peek(); next != null && next.pendingSubscribers == 0; next = unhandled.peek()) {
             unhandled.remove();
             // This is a different log if the sender was considered terminated but turned out to have more messages
             SenderLog log = processes.log(next.log.sender);
             if (log != null) {
 
-                log.handle(next.number());
+                log.markHandledThrough(next.number());
                 digests.handled(log, now);
                 if (next.published.guarantee() == Guarantee.HANDLED) {
                     digests.confirm(log.sender, now);
                 }
                 UnhandledMessage following = unhandled.peek();
-                if (following == null || following.subscribers > 0 || following.log != next.log) {
+                if (following == null || following.pendingSubscribers > 0 || following.log != next.log) {
                     stability.update(log);
                 }
             }

@@ -28,7 +28,7 @@ final class DigestSender {
      */
     private final int maxUnreported;
 
-    private long number;
+    private long lastDigestNumber;
     private long nextBroadcastAt = Alarm.NEVER;
 
     DigestSender(KnownProcesses processes, MessageSettings settings, BroadcastEffects effects) {
@@ -39,7 +39,7 @@ final class DigestSender {
 
     void sendSoon(long now) {
         if (nextBroadcastAt == Alarm.NEVER) {
-            sendBy(now + changeDelay());
+            scheduleDigest(now + changeDelay());
         }
     }
 
@@ -53,19 +53,19 @@ final class DigestSender {
                 Math.min(RemoteProcess.STALL_TIMEOUT / 2, processes.remotes.size() * MIN_CHANGE_DELAY / 10));
     }
 
-    void sendBy(long nanos) {
+    void scheduleDigest(long nanos) {
         nextBroadcastAt = nanos;
         effects.scheduleTick(nanos);
     }
 
-    void sendBy(RemoteProcess remote, long nanos) {
+    void scheduleDigest(RemoteProcess remote, long nanos) {
         remote.nextDigestAt = Math.min(remote.nextDigestAt, nanos);
         effects.scheduleTick(remote.nextDigestAt);
     }
 
     void handled(SenderLog log, long now) {
         if (++log.unreportedCount >= maxUnreported) {
-            sendBy(now);
+            scheduleDigest(now);
         } else {
             sendSoon(now);
         }
@@ -77,9 +77,9 @@ final class DigestSender {
     void confirm(ProcessId sender, long now) {
         RemoteProcess remote = processes.remotes.get(sender);
         if (remote != null && remote.linked) {
-            sendBy(remote, now);
+            scheduleDigest(remote, now);
         } else if (!sender.equals(processes.self)) {
-            sendBy(now);
+            scheduleDigest(now);
         }
     }
 
@@ -92,7 +92,7 @@ final class DigestSender {
             RemoteProcess sender = processes.remotes.get(progress.process());
             SenderLog log = processes.log(progress.process());
             if (sender != null && log != null && sender != from && sender.linked) {
-                sendBy(
+                scheduleDigest(
                         sender,
                         progress.handled() > 0 && progress.handled() <= log.lastAwaitingConfirmation
                                 ? now
@@ -114,11 +114,11 @@ final class DigestSender {
         if (!due.isEmpty()) {
             boolean isBusy = processes.logs.values().stream().anyMatch(log -> log.handled() < log.delivered());
             for (RemoteProcess remote : due) {
-                long backoff = Math.min(MAX_INTERVAL, Math.max(MIN_INTERVAL, 2 * remote.digestPause));
-                remote.digestPause = isBusy
+                long backoff = Math.min(MAX_INTERVAL, Math.max(MIN_INTERVAL, 2 * remote.digestInterval));
+                remote.digestInterval = isBusy
                         ? Math.max(RemoteProcess.STALL_TIMEOUT / 4, changeDelay())
                         : isBroadcastDue ? MIN_INTERVAL : backoff;
-                remote.nextDigestAt = now + remote.digestPause;
+                remote.nextDigestAt = now + remote.digestInterval;
             }
             send(due, phase);
         }
@@ -129,13 +129,13 @@ final class DigestSender {
     }
 
     void send(Collection<RemoteProcess> recipients, Phase phase) {
-        boolean digestsCoverAllSenders = processes.allDigestsCoverAllSenders();
+        boolean digestsCoverAllSenders = processes.isCoveredByAllDigests();
         boolean retainsForStopped = processes.isRetainingForStoppedProcess();
         for (RemoteProcess remote : recipients) {
             List<Progress> progress = new ArrayList<>();
-            List<RemoteProcess> unreached = processes.notLinkedTo(remote);
+            List<RemoteProcess> unlinkedProcesses = processes.findNotLinkedTo(remote);
             for (SenderLog log : processes.logs.values()) {
-                progress.add(processes.progress(log, remote, unreached, digestsCoverAllSenders));
+                progress.add(processes.progress(log, remote, unlinkedProcesses, digestsCoverAllSenders));
             }
             for (ProcessId process : remote.departed) {
                 Long last = processes.lastMessageOfDeparted(process);
@@ -143,17 +143,17 @@ final class DigestSender {
                     progress.add(Progress.terminated(process, last));
                 }
             }
-            effects.send(remote.process, new Digest(remote.process.incarnation(), ++number, phase, progress));
+            effects.send(remote.process, new Digest(remote.process.incarnation(), ++lastDigestNumber, phase, progress));
             if (retainsForStopped) {
-                confirmForRunning(remote.process, unreached);
+                confirmHandledByRunning(remote.process, unlinkedProcesses);
             }
         }
     }
 
-    private void confirmForRunning(ProcessId sender, List<RemoteProcess> unreached) {
+    private void confirmHandledByRunning(ProcessId sender, List<RemoteProcess> unlinkedProcesses) {
         SenderLog log = processes.log(sender);
         long handled = log == null ? 0 : log.handled();
-        for (RemoteProcess remote : unreached) {
+        for (RemoteProcess remote : unlinkedProcesses) {
             if (!remote.isStopped) {
                 handled = Math.min(handled, remote.progress(sender).handled());
             }

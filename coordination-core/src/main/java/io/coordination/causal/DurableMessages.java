@@ -49,13 +49,13 @@ final class DurableMessages extends CommittedMessages {
      * The keys of the published messages that are still in the outbox, by the number under which this process published
      * them.
      */
-    private final ConcurrentSkipListMap<Long, String> published = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<Long, String> publishedKeys = new ConcurrentSkipListMap<>();
 
     /** The number of messages to which this process has assigned an id and that are still in the outbox. */
     private final AtomicInteger pendingCount = new AtomicInteger();
 
     private final AtomicBoolean isRemoving = new AtomicBoolean();
-    private volatile boolean isSettled;
+    private volatile boolean isFlushed;
     private volatile boolean hasBacklog;
     private volatile boolean isClosed;
 
@@ -65,13 +65,13 @@ final class DurableMessages extends CommittedMessages {
     DurableMessages(
             CrossInstanceSynchronizer target,
             BooleanSupplier isHandledByRunning,
-            RefusalFactory refusals,
-            long bytes,
+            RefusalFactory refusalFactory,
+            long maxBytes,
             ProcessId self,
             Outbox outbox,
             TimeSource time,
             Scheduler scheduler) {
-        super(target, refusals, bytes);
+        super(target, refusalFactory, maxBytes);
         this.isHandledByRunning = isHandledByRunning;
         this.self = self;
         this.outbox = outbox;
@@ -85,7 +85,7 @@ final class DurableMessages extends CommittedMessages {
         try {
             return message.withRow(outbox.add(self, message.topic(), message.payload()));
         } catch (RuntimeException | Error failure) {
-            free(message);
+            releaseCapacity(message);
             throw failure;
         }
     }
@@ -102,13 +102,13 @@ final class DurableMessages extends CommittedMessages {
         Set<String> claimed = claim(rows, ids);
         List<PendingMessage> ready = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
-            PendingMessage message = committed.get(i).claimed(ids.get(i));
+            PendingMessage message = committed.get(i).withId(ids.get(i));
             if (claimed.contains(rows.get(i).key())) {
                 ready.add(message);
             } else {
                 // Another instance considered this instance dead, or this instance is closing
                 workers.execute(() -> message.stage()
-                        .completeExceptionally(message.notPublished(new IllegalStateException("not claimed"))));
+                        .completeExceptionally(message.toPublishFailure(new IllegalStateException("not claimed"))));
             }
         }
         pendingCount.addAndGet(ready.size());
@@ -130,11 +130,11 @@ final class DurableMessages extends CommittedMessages {
 
     @Override
     void onSent(PendingMessage message, MessageId id) {
-        published.put(id.number(), Objects.requireNonNull(message.row()).key());
-        removeSoon();
+        publishedKeys.put(id.number(), Objects.requireNonNull(message.row()).key());
+        scheduleRemoval();
     }
 
-    private void removeSoon() {
+    private void scheduleRemoval() {
         if (isRemoving.compareAndSet(false, true)) {
             runAfter(POLL_INTERVAL, () -> {
                 // The application closes its database after this object is closed
@@ -152,18 +152,18 @@ final class DurableMessages extends CommittedMessages {
     private void removeHandled() {
         MessagesStatus status = target.status();
         long handled = status.clock().get(self.toString()) - status.unhandledMessages();
-        Map<Long, String> done = Map.copyOf(published.headMap(handled, true));
+        Map<Long, String> done = Map.copyOf(publishedKeys.headMap(handled, true));
         try {
             if (!done.isEmpty()) {
                 outbox.remove(done.values());
-                done.forEach((number, key) -> pendingCount.addAndGet(published.remove(number, key) ? -1 : 0));
+                done.forEach((number, key) -> pendingCount.addAndGet(publishedKeys.remove(number, key) ? -1 : 0));
             }
         } catch (RuntimeException failure) {
             log.warn("Handled durable messages could not be removed from the outbox: {}", failure.toString());
         }
         isRemoving.set(false);
-        if (!published.isEmpty() && !isClosed) {
-            removeSoon();
+        if (!publishedKeys.isEmpty() && !isClosed) {
+            scheduleRemoval();
         }
     }
 
@@ -178,19 +178,19 @@ final class DurableMessages extends CommittedMessages {
      * them. Another instance sends any remaining messages from the outbox, so this wait only avoids duplicates.
      */
     @Override
-    void settle(Duration shutdownTimeout) {
+    void flush(Duration shutdownTimeout) {
         if (hasBacklog || isClosed) {
             return;
         }
         Duration timeout = shutdownTimeout.dividedBy(SHUTDOWN_TIMEOUT_DIVISOR);
         long deadline = time.nanos() + timeout.toNanos();
         hasBacklog = !awaitAllSent(timeout);
-        while (pendingCount.get() > 0 && !isSettled && time.nanos() < deadline) {
+        while (pendingCount.get() > 0 && !isFlushed && time.nanos() < deadline) {
             // Rows retained for a stopped instance remain. The other rows are removed during the pause
-            isSettled = isHandledByRunning.getAsBoolean();
+            isFlushed = isHandledByRunning.getAsBoolean();
             pause();
         }
-        isSettled = true;
+        isFlushed = true;
     }
 
     void close() {

@@ -1,7 +1,7 @@
 package io.coordination.causal;
 
 import io.coordination.ProcessId;
-import io.coordination.causal.Publications.Publication;
+import io.coordination.causal.PublicationQueue.Publication;
 import io.coordination.causal.SyncMessage.Published;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 final class EffectRunner implements BroadcastEffects {
 
     final Broadcast broadcast;
-    final Publications publications;
+    final PublicationQueue publications;
     final SubscriberQueues queues;
 
     /** When the next {@link Broadcast#tick} is due. */
-    long wakeAt = Alarm.NEVER;
+    long nextTickAt = Alarm.NEVER;
 
     private final ProcessId self;
     private final @Nullable Channel channel;
@@ -45,14 +45,14 @@ final class EffectRunner implements BroadcastEffects {
         this.channel = channel;
         this.workers = workers;
         broadcast = new Broadcast(self, settings, this);
-        publications = new Publications(broadcast, settings);
+        publications = new PublicationQueue(broadcast, settings);
         queues = new SubscriberQueues(workers, call, stepper, broadcast.deliveries::onHandled);
         transfers = new StateTransfers(self, call.payloads());
     }
 
     @Override
     public void scheduleTick(long nanos) {
-        wakeAt = Math.min(wakeAt, nanos);
+        nextTickAt = Math.min(nextTickAt, nanos);
     }
 
     @Override
@@ -77,7 +77,7 @@ final class EffectRunner implements BroadcastEffects {
             Body body = SyncWriter.write(self, message);
             for (ProcessId process : to) {
                 if (!sendNow(process, body)) {
-                    stepper.act(now -> broadcast.transmissions.onRefused(
+                    stepper.act(now -> broadcast.transmitter.onRefused(
                             process, message.id().number(), now));
                 }
             }
@@ -88,7 +88,7 @@ final class EffectRunner implements BroadcastEffects {
     @Override
     public void push(ProcessId to) {
         stepper.afterwards(() -> {
-            List<Published> batch = stepper.take(now -> broadcast.transmissions.nextBatch(to));
+            List<Published> batch = stepper.take(now -> broadcast.transmitter.nextBatch(to));
             while (!batch.isEmpty()) {
                 int sent = 0;
                 while (sent < batch.size() && sendNow(to, SyncWriter.write(self, batch.get(sent)))) {
@@ -97,15 +97,15 @@ final class EffectRunner implements BroadcastEffects {
                 long last = sent == 0 ? 0 : batch.get(sent - 1).id().number();
                 boolean isFull = sent < batch.size();
                 batch = stepper.take(now -> {
-                    broadcast.transmissions.onAccepted(to, last, isFull, now);
-                    return isFull ? List.of() : broadcast.transmissions.nextBatch(to);
+                    broadcast.transmitter.onAccepted(to, last, isFull, now);
+                    return isFull ? List.of() : broadcast.transmitter.nextBatch(to);
                 });
             }
         });
     }
 
     private boolean sendNow(ProcessId to, Body body) {
-        return channel != null && channel.send(to.nodeId(), Lane.DATA, MessageReceiver.MESSAGES, body);
+        return channel != null && channel.send(to.nodeId(), Lane.DATA, MessageReceiver.DESTINATION, body);
     }
 
     @Override
@@ -117,11 +117,11 @@ final class EffectRunner implements BroadcastEffects {
     public void takeCut(ProcessId requester, long attempt, Cut cut) {
         Consumer<byte[]> onCutTaken =
                 bytes -> stepper.act(now -> broadcast.cutRequests.onCutTaken(requester, attempt, bytes));
-        List<SubscriberQueue> withState = queues.statefulQueues();
-        if (withState.isEmpty()) {
+        List<SubscriberQueue> statefulQueues = queues.statefulQueues();
+        if (statefulQueues.isEmpty()) {
             stepper.afterwards(() -> onCutTaken.accept(transfers.write(cut)));
         } else {
-            transfers.takeSnapshots(withState, cut, onCutTaken);
+            transfers.takeSnapshots(statefulQueues, cut, onCutTaken);
         }
     }
 
@@ -137,14 +137,14 @@ final class EffectRunner implements BroadcastEffects {
     }
 
     @Override
-    public void confirmed(Guarantee guarantee, long number) {
+    public void onConfirmed(Guarantee guarantee, long number) {
         for (Publication publication : publications.confirmed(guarantee, number)) {
             stepper.afterwards(() -> complete(publication));
         }
     }
 
     @Override
-    public void departed(ProcessId process) {
+    public void onDeparted(ProcessId process) {
         queues.inboxes().forEach(inbox -> runOnWorkerAfterStep(() -> inbox.forget(process)));
     }
 

@@ -53,7 +53,7 @@ public record Envelope(MessageId id, Body payload, @Nullable String request) {
     }
 
     static Body durable(MessageId id, Body payload) {
-        WireWriter writer = begin(DURABLE);
+        WireWriter writer = createWriter(DURABLE);
         writer.text(id.sender().nodeId(), ProcessId.LONGEST_NODE_ID);
         writer.number(id.sender().incarnation(), Long.MAX_VALUE);
         writer.number(id.number(), Long.MAX_VALUE);
@@ -62,13 +62,13 @@ public record Envelope(MessageId id, Body payload, @Nullable String request) {
     }
 
     static Body redelivery(String request, Body payload) {
-        WireWriter writer = begin(REDELIVERY);
+        WireWriter writer = createWriter(REDELIVERY);
         writer.text(request, MAX_REQUEST_LENGTH);
         writer.bytes(payload);
         return writer.body();
     }
 
-    private static WireWriter begin(int kind) {
+    private static WireWriter createWriter(int kind) {
         WireWriter writer = new WireWriter();
         writer.fixed(MAGIC);
         writer.octet(kind);
@@ -79,7 +79,7 @@ public record Envelope(MessageId id, Body payload, @Nullable String request) {
      * Opens the envelope for a subscriber of the given type. The library's own messages, which have the type
      * {@link Body}, have no envelope.
      */
-    static Envelope open(Published message, Type type) throws MalformedMessageException {
+    static Envelope unwrap(Published message, Type type) throws MalformedMessageException {
         Body body = message.payload();
         boolean isPlain = type == Body.class
                 || body.length() < Long.BYTES

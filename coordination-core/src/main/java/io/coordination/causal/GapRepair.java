@@ -49,32 +49,32 @@ record GapRepair(KnownProcesses processes, MessageSettings settings, BroadcastEf
 
     private void requestMissing(SenderLog log, long now) {
         long last = Math.min(processes.known(log), log.delivered() + settings.window());
-        List<Range> ranges = log.missing(last, SyncMessage.MAX_RANGES, MAX_MESSAGES);
+        List<Range> ranges = log.findMissingRanges(last, SyncMessage.MAX_RANGES, MAX_MESSAGES);
         if (ranges.isEmpty()) {
             log.nextRequestAt = Alarm.NEVER;
             return;
         }
-        List<ProcessId> sources = sources(log);
-        if (!sources.isEmpty()) {
-            effects.send(sources.get(log.requestAttempts % sources.size()), new ResendRequest(log.sender, ranges));
+        List<ProcessId> sourceProcesses = sourceProcesses(log);
+        if (!sourceProcesses.isEmpty()) {
+            effects.send(sourceProcesses.get(log.requestAttempts % sourceProcesses.size()), new ResendRequest(log.sender, ranges));
         }
         log.nextRequestAt = now + Math.min(MAX_DELAY, INITIAL_DELAY << Math.min(++log.requestAttempts, MAX_DOUBLINGS));
     }
 
-    private List<ProcessId> sources(SenderLog log) {
-        List<ProcessId> sources = new ArrayList<>();
+    private List<ProcessId> sourceProcesses(SenderLog log) {
+        List<ProcessId> sourceProcesses = new ArrayList<>();
         for (RemoteProcess remote : processes.remotes.values()) {
-            if (remote.mayHaveAfter(log.sender, log.delivered())) {
-                sources.add(remote.process.equals(log.sender) ? 0 : sources.size(), remote.process);
+            if (remote.mayHaveMessageAfter(log.sender, log.delivered())) {
+                sourceProcesses.add(remote.process.equals(log.sender) ? 0 : sourceProcesses.size(), remote.process);
             }
         }
-        if (sources.isEmpty()) {
+        if (sourceProcesses.isEmpty()) {
             // Processes that have the message may consider the sender departed and omit it from their digests
             processes.remotes.values().stream()
                     .filter(remote -> remote.linked && remote.isJoined())
-                    .forEach(remote -> sources.add(remote.process));
+                    .forEach(remote -> sourceProcesses.add(remote.process));
         }
-        return sources;
+        return sourceProcesses;
     }
 
     /**
@@ -83,7 +83,7 @@ record GapRepair(KnownProcesses processes, MessageSettings settings, BroadcastEf
      */
     boolean isLost(SenderLog log, RemoteProcess from, long last, long now) {
         from.forgotten.merge(log.sender, last, Math::max);
-        if (processes.remotes.values().stream().noneMatch(remote -> remote.mayHaveAfter(log.sender, log.delivered()))) {
+        if (processes.remotes.values().stream().noneMatch(remote -> remote.mayHaveMessageAfter(log.sender, log.delivered()))) {
             return true;
         }
         log.nextRequestAt = now;

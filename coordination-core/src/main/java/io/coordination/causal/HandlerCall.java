@@ -36,7 +36,7 @@ record HandlerCall(
      */
     <T> boolean call(
             Subscriber<T> subscriber,
-            Predicate<Body> otherKinds,
+            Predicate<Body> isOtherPayloadType,
             UnhandledMessage unhandled,
             int attempt,
             @Nullable ClockOrder orderToPrevious,
@@ -47,15 +47,15 @@ record HandlerCall(
         boolean isForwarded = subscriber.type() == Envelope.class;
         T payload;
         try {
-            envelope = Envelope.open(message, subscriber.type());
-            if (isForAnotherSubscriber(subscriber, envelope.request()) || otherKinds.test(envelope.payload())) {
+            envelope = Envelope.unwrap(message, subscriber.type());
+            if (isForAnotherSubscriber(subscriber, envelope.request()) || isOtherPayloadType.test(envelope.payload())) {
                 return true;
             }
             @SuppressWarnings("unchecked") // The codec returns the type that the subscriber has declared
             T decoded = (T) (isForwarded ? envelope : payloads.read(envelope.payload(), subscriber.type()));
             payload = decoded;
         } catch (Throwable unreadable) {
-            giveUp(subscriber, message, envelope, 0, unreadable, stopwatch);
+            handleAsDeadLetter(subscriber, message, envelope, 0, unreadable, stopwatch);
             return true;
         }
         ReceivedMessage<T> received =
@@ -73,7 +73,7 @@ record HandlerCall(
         if (attempt < subscriber.options().attempts()) {
             return false;
         }
-        giveUp(subscriber, message, envelope, attempt, failure, stopwatch);
+        handleAsDeadLetter(subscriber, message, envelope, attempt, failure, stopwatch);
         return true;
     }
 
@@ -109,7 +109,7 @@ record HandlerCall(
         }
     }
 
-    private void giveUp(
+    private void handleAsDeadLetter(
             Subscriber<?> subscriber,
             Published message,
             Envelope envelope,
@@ -122,7 +122,7 @@ record HandlerCall(
         observers.tell(observer -> observer.deadLetter(letter));
         try {
             if (keptDeadLetters != null) {
-                keptDeadLetters.keep(letter);
+                keptDeadLetters.retain(letter);
             }
             deadLetters.take(letter);
         } catch (Throwable failure) {

@@ -10,8 +10,8 @@ record IncomingMessageHandler(
         KnownProcesses processes,
         MessageSettings settings,
         BroadcastEffects effects,
-        MessageTransmitter transmissions,
-        GapRepair repair,
+        MessageTransmitter transmitter,
+        GapRepair gapRepair,
         DigestSender digests,
         DeliveryTracker deliveries) {
 
@@ -20,17 +20,17 @@ record IncomingMessageHandler(
         long number = message.id().number();
         Long last = processes.lastMessageOfDeparted(sender);
         if (last != null && number <= last) {
-            effects.drop(DropReason.DUPLICATE);
+            effects.reportDropped(DropReason.DUPLICATE);
             return;
         }
         SenderLog log = processes.getOrCreateLog(sender);
         if (log == null) {
-            effects.drop(DropReason.TOO_MANY_PROCESSES);
-        } else if (number <= log.delivered() || log.has(number)) {
-            effects.drop(DropReason.DUPLICATE);
+            effects.reportDropped(DropReason.TOO_MANY_PROCESSES);
+        } else if (number <= log.delivered() || log.contains(number)) {
+            effects.reportDropped(DropReason.DUPLICATE);
             digests.sendSoon(now);
         } else if (!isPlausible(message)) {
-            effects.drop(DropReason.IMPOSSIBLE);
+            effects.reportDropped(DropReason.IMPOSSIBLE);
         } else if (number > log.delivered() + settings.window()) {
             postpone(log, number, DropReason.BEYOND_WINDOW, now);
         } else if (number > log.delivered() + 1 && processes.bufferedBytes() > settings.bufferedBytes()) {
@@ -42,9 +42,9 @@ record IncomingMessageHandler(
 
     /** Drops a message, and requests it again later. */
     private void postpone(SenderLog log, long number, DropReason reason, long now) {
-        effects.drop(reason);
+        effects.reportDropped(reason);
         log.advanceKnown(number);
-        repair.checkForGaps(log, false, now);
+        gapRepair.checkForGaps(log, false, now);
     }
 
     private void add(ProcessId from, SenderLog log, Published message, boolean isJoined, long now) {
@@ -52,7 +52,7 @@ record IncomingMessageHandler(
         log.add(message);
         processes.onNewMessage(now);
         if (from.equals(log.sender) && !processes.isLinkedToAll(log)) {
-            transmissions.relay(message);
+            transmitter.relay(message);
         }
         long deliveredBefore = log.delivered();
         if (isJoined) {
@@ -65,9 +65,9 @@ record IncomingMessageHandler(
             reportHeldBack(log, message, now);
         }
         if (log.delivered() == deliveredBefore || log.next() != null) {
-            repair.checkForGaps(log, false, now);
+            gapRepair.checkForGaps(log, false, now);
         }
-        if (log.bytes() > settings.unhandledBytes() && processes.isLinked(log.sender)) {
+        if (log.retainedBytes() > settings.unhandledBytes() && processes.isLinked(log.sender)) {
             log.trim(settings.unhandledBytes());
         }
     }
@@ -76,7 +76,7 @@ record IncomingMessageHandler(
         if (log.stuckSince == Alarm.NEVER) {
             log.stuckSince = now;
         }
-        MessageId missing = deliveries.missing(log);
+        MessageId missing = deliveries.missingMessage(log);
         if (missing != null) {
             effects.notifyObservers(observer -> observer.heldBack(message.id(), missing));
         }

@@ -48,7 +48,7 @@ final class JoinProtocol {
     private final DeliveryTracker deliveries;
     private Phase phase = Phase.JOINING;
     /** The other instances that were running at startup; null if that is unknown. */
-    private @Nullable Set<String> running;
+    private @Nullable Set<String> runningNodes;
 
     private long startedAt = Alarm.NEVER;
     private long nextRequestAt = Alarm.NEVER;
@@ -79,12 +79,12 @@ final class JoinProtocol {
         return phase == Phase.JOINED;
     }
 
-    boolean isAmongListedNodes() {
-        return running == null;
+    boolean usesMemberList() {
+        return runningNodes == null;
     }
 
     void start(@Nullable Set<String> others, long now) {
-        running = others;
+        runningNodes = others;
         startedAt = now;
         nextRequestAt(now);
     }
@@ -99,10 +99,10 @@ final class JoinProtocol {
     }
 
     void leave() {
-        end(Phase.LEAVING);
+        enterPhase(Phase.LEAVING);
     }
 
-    private void end(Phase next) {
+    private void enterPhase(Phase next) {
         phase = next;
         nextRequestAt = Alarm.NEVER;
         donor = null;
@@ -115,8 +115,8 @@ final class JoinProtocol {
             effects.scheduleTick(nextRequestAt);
             return false;
         }
-        if (phase == Phase.JOINING && donor == null && (Set.of().equals(running) || isFirst(isAlone, now))) {
-            end(Phase.JOINED);
+        if (phase == Phase.JOINING && donor == null && (Set.of().equals(runningNodes) || isFirstToJoin(isAlone, now))) {
+            enterPhase(Phase.JOINED);
             return true;
         }
         if (donor == null || ++requestCount > requestLimit || !processes.isLinked(donor)) {
@@ -155,8 +155,8 @@ final class JoinProtocol {
     }
 
     /** Among processes that start at the same time, the process with the lowest id does not wait for the others. */
-    private boolean isFirst(boolean isAlone, long now) {
-        if (now - startedAt < (isAlone || hasFoundOthers() ? DISCOVERY_WAIT : LINK_WAIT)) {
+    private boolean isFirstToJoin(boolean isAlone, long now) {
+        if (now - startedAt < (isAlone || hasDiscoveredOthers() ? DISCOVERY_WAIT : LINK_WAIT)) {
             return false;
         }
         return processes.remotes.values().stream().noneMatch(remote -> {
@@ -167,15 +167,15 @@ final class JoinProtocol {
     }
 
     /** A running instance that has not sent a digest yet may already have joined. */
-    private boolean hasFoundOthers() {
-        if (running == null) {
+    private boolean hasDiscoveredOthers() {
+        if (runningNodes == null) {
             return processes.remotes.values().stream().anyMatch(remote -> remote.linked);
         }
         return processes.remotes.values().stream()
                 .filter(remote -> remote.linked && remote.phase != null)
                 .map(remote -> remote.process.nodeId())
                 .collect(Collectors.toSet())
-                .containsAll(running);
+                .containsAll(runningNodes);
     }
 
     /** Accepts a part of the cut. Returns whether it was the last part, in which case this process has now joined. */
@@ -194,16 +194,16 @@ final class JoinProtocol {
             return false;
         }
         try {
-            takeOver(SyncReader.readCut(from, parts.toByteArray()));
+            applyCut(SyncReader.readCut(from, parts.toByteArray()));
         } catch (MalformedMessageException e) {
-            effects.drop(DropReason.IMPOSSIBLE);
+            effects.reportDropped(DropReason.IMPOSSIBLE);
             return false;
         }
-        end(Phase.JOINED);
+        enterPhase(Phase.JOINED);
         return true;
     }
 
-    private void takeOver(Cut cut) {
+    private void applyCut(Cut cut) {
         Map<ProcessId, Long> begin = new TreeMap<>(cut.terminated());
         begin.putAll(cut.begin());
         begin.forEach((sender, last) -> {
@@ -227,6 +227,6 @@ final class JoinProtocol {
             deliveries.addDependencies(cut.delivered().keySet());
         }
         effects.addBarrier();
-        effects.restoreState(cut.snapshots(), Map.copyOf(processes.ahead()));
+        effects.restoreState(cut.snapshots(), Map.copyOf(processes.restoredAhead()));
     }
 }

@@ -27,14 +27,14 @@ public final class KeptDeadLetters {
     private final Deque<DeadLetter> letters = new ArrayDeque<>();
 
     /** The subscribers to which a letter is being redelivered, by the request id in the {@link Envelope}. */
-    private final Map<String, String> requests = new ConcurrentHashMap<>();
+    private final Map<String, String> subscribersByRequest = new ConcurrentHashMap<>();
 
-    private final AtomicLong lastRequest = new AtomicLong();
-    private volatile @Nullable CrossInstanceSynchronizer messages;
-    private volatile @Nullable Stored stored;
+    private final AtomicLong lastRequestNumber = new AtomicLong();
+    private volatile @Nullable CrossInstanceSynchronizer attachedSynchronizer;
+    private volatile @Nullable StoredLetters storedLetters;
 
     /** The dead letters stored in a database. */
-    public interface Stored {
+    public interface StoredLetters {
 
         /** {@return the oldest letters of all instances} */
         List<DeadLetter> letters();
@@ -56,13 +56,13 @@ public final class KeptDeadLetters {
     }
 
     /** Includes the given stored letters in {@link #letters}, and makes them available for redelivery. */
-    public void include(Stored source) {
-        stored = source;
+    public void include(StoredLetters source) {
+        storedLetters = source;
     }
 
     /** {@return the stored letters followed by the letters in memory, each group oldest first} */
     public List<DeadLetter> letters() {
-        Stored source = stored;
+        StoredLetters source = storedLetters;
         return source == null
                 ? inMemory()
                 : Stream.concat(source.letters().stream(), inMemory().stream()).toList();
@@ -84,7 +84,7 @@ public final class KeptDeadLetters {
      * @throws IllegalStateException if this process does not have the subscriber
      */
     public CompletionStage<MessageId> redeliver(DeadLetter letter) {
-        Stored source = stored;
+        StoredLetters source = storedLetters;
         CompletionStage<MessageId> redelivered =
                 source == null || inMemory().contains(letter) ? null : source.redeliver(letter);
         return redelivered != null ? redelivered : republish(letter);
@@ -96,7 +96,7 @@ public final class KeptDeadLetters {
     }
 
     private CompletionStage<MessageId> republish(DeadLetter letter) {
-        CrossInstanceSynchronizer target = messages;
+        CrossInstanceSynchronizer target = attachedSynchronizer;
         if (target == null
                 || target.status().subscribers().stream()
                         .noneMatch(candidate -> candidate.name().equals(letter.subscriber())
@@ -105,8 +105,8 @@ public final class KeptDeadLetters {
                     + "\" of the topic \"" + letter.topic() + "\" to which the dead letter could be redelivered.");
         }
         ProcessId self = target.status().process();
-        String request = self + "#" + lastRequest.incrementAndGet();
-        requests.put(request, letter.subscriber());
+        String request = self + "#" + lastRequestNumber.incrementAndGet();
+        subscribersByRequest.put(request, letter.subscriber());
         try {
             CompletionStage<MessageId> handled = target.publish(
                             letter.topic(),
@@ -114,26 +114,26 @@ public final class KeptDeadLetters {
                             PublishOptions.defaults()
                                     .withGuarantee(Guarantee.HANDLED)
                                     .withConfirmWithin(CONFIRM_TIMEOUT))
-                    .whenComplete((id, failure) -> requests.remove(request));
+                    .whenComplete((id, failure) -> subscribersByRequest.remove(request));
             synchronized (letters) {
                 letters.remove(letter);
             }
             return handled;
         } catch (RuntimeException refused) {
-            requests.remove(request);
+            subscribersByRequest.remove(request);
             throw refused;
         }
     }
 
     void attach(CrossInstanceSynchronizer synchronizer) {
-        messages = synchronizer;
+        attachedSynchronizer = synchronizer;
     }
 
     boolean hasRequested(String request, String subscriber) {
-        return subscriber.equals(requests.get(request));
+        return subscriber.equals(subscribersByRequest.get(request));
     }
 
-    void keep(DeadLetter letter) {
+    void retain(DeadLetter letter) {
         synchronized (letters) {
             if (letters.size() == capacity) {
                 letters.remove();

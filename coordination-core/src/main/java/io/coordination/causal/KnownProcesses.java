@@ -43,7 +43,7 @@ final class KnownProcesses {
         }
     };
 
-    private final Map<ProcessId, Long> ahead = new TreeMap<>();
+    private final Map<ProcessId, Long> restoredAhead = new TreeMap<>();
     private final Map<ProcessId, Long> deliveredAtLastSkip = new TreeMap<>();
     private int nameBytes;
 
@@ -57,10 +57,10 @@ final class KnownProcesses {
     KnownProcesses(ProcessId self) {
         this.self = self;
         this.ownLog = new SenderLog(self);
-        put(ownLog);
+        addLog(ownLog);
     }
 
-    private void put(SenderLog log) {
+    private void addLog(SenderLog log) {
         logs.put(log.sender, log);
         logLookup.put(log.sender, log);
         lastSender = null;
@@ -97,7 +97,7 @@ final class KnownProcesses {
         if (last != null) {
             log.skipThrough(last);
         }
-        put(log);
+        addLog(log);
         return log;
     }
 
@@ -193,7 +193,7 @@ final class KnownProcesses {
      */
     Map<ProcessId, Long> startingPoint() {
         boolean isAllRetained = logs.values().stream().allMatch(log -> log.discarded() == log.forgotten());
-        Map<ProcessId, Long> startingPoint = numbers(isAllRetained ? SenderLog::forgotten : SenderLog::handled);
+        Map<ProcessId, Long> startingPoint = collectNumbers(isAllRetained ? SenderLog::forgotten : SenderLog::handled);
         deliveredAtLastSkip.keySet().retainAll(logs.keySet());
         deliveredAtLastSkip.forEach((sender, last) -> startingPoint.merge(sender, last, Math::max));
         return startingPoint;
@@ -204,7 +204,7 @@ final class KnownProcesses {
      * those messages.
      */
     void recordSkip() {
-        deliveredAtLastSkip.putAll(numbers(SenderLog::delivered));
+        deliveredAtLastSkip.putAll(collectNumbers(SenderLog::delivered));
     }
 
     /**
@@ -222,7 +222,7 @@ final class KnownProcesses {
     void recordRestoredState(Map<ProcessId, Long> reached) {
         reached.forEach((sender, last) -> {
             if (getOrCreateLog(sender) != null) {
-                ahead.merge(sender, last, Math::max);
+                restoredAhead.merge(sender, last, Math::max);
             }
         });
     }
@@ -231,14 +231,14 @@ final class KnownProcesses {
      * Returns, for each sender, the last message that is included in restored subscriber state but has not been
      * delivered yet.
      */
-    Map<ProcessId, Long> ahead() {
-        if (!ahead.isEmpty()) {
-            ahead.entrySet().removeIf(entry -> {
+    Map<ProcessId, Long> restoredAhead() {
+        if (!restoredAhead.isEmpty()) {
+            restoredAhead.entrySet().removeIf(entry -> {
                 SenderLog log = log(entry.getKey());
                 return log == null || log.delivered() >= entry.getValue();
             });
         }
-        return ahead;
+        return restoredAhead;
     }
 
     /**
@@ -246,16 +246,16 @@ final class KnownProcesses {
      * state.
      */
     Map<ProcessId, Long> reached() {
-        Map<ProcessId, Long> reached = numbers(SenderLog::delivered);
-        ahead().forEach((sender, last) -> reached.merge(sender, last, Math::max));
+        Map<ProcessId, Long> reached = collectNumbers(SenderLog::delivered);
+        restoredAhead().forEach((sender, last) -> reached.merge(sender, last, Math::max));
         return reached;
     }
 
     long reached(ProcessId sender) {
-        return Math.max(delivered(sender), ahead.getOrDefault(sender, 0L));
+        return Math.max(delivered(sender), restoredAhead.getOrDefault(sender, 0L));
     }
 
-    private Map<ProcessId, Long> numbers(ToLongFunction<SenderLog> number) {
+    private Map<ProcessId, Long> collectNumbers(ToLongFunction<SenderLog> number) {
         Map<ProcessId, Long> numbers = new TreeMap<>();
         logs.forEach((sender, log) -> numbers.put(sender, number.applyAsLong(log)));
         numbers.values().removeIf(entry -> entry == 0);
@@ -301,16 +301,16 @@ final class KnownProcesses {
      * Whether the digest of every tracked process contains all senders. If a process does not know a sender, its later
      * messages would be discarded before that sender's causally earlier messages.
      */
-    boolean allDigestsCoverAllSenders() {
+    boolean isCoveredByAllDigests() {
         for (RemoteProcess remote : remotes.values()) {
-            if (!digestCoversAllSenders(remote)) {
+            if (!isCoveredByDigest(remote)) {
                 return false;
             }
         }
         return true;
     }
 
-    boolean digestCoversAllSenders(RemoteProcess remote) {
+    boolean isCoveredByDigest(RemoteProcess remote) {
         if (!remote.isTracked()) {
             return true;
         }
@@ -323,7 +323,7 @@ final class KnownProcesses {
     }
 
     /** Returns the processes without a link to {@code other}. This process reports their progress to {@code other}. */
-    List<RemoteProcess> notLinkedTo(RemoteProcess other) {
+    List<RemoteProcess> findNotLinkedTo(RemoteProcess other) {
         List<RemoteProcess> unlinked = new ArrayList<>();
         for (RemoteProcess remote : remotes.values()) {
             if (remote != other && remote.isTracked() && !remote.isLinkedTo(other.process)) {
@@ -347,7 +347,7 @@ final class KnownProcesses {
     long deliveredByAll(SenderLog log) {
         long min = log.delivered();
         for (RemoteProcess remote : remotes.values()) {
-            if (remote.mustConfirm()) {
+            if (remote.isConfirmationRequired()) {
                 min = Math.min(min, remote.progress(log.sender).minDelivered());
             }
         }
@@ -382,8 +382,8 @@ final class KnownProcesses {
     long handledByRunning() {
         long min = ownLog.handled();
         for (RemoteProcess remote : remotes.values()) {
-            if (remote.mustConfirm()) {
-                min = Math.min(min, remote.confirmed(self));
+            if (remote.isConfirmationRequired()) {
+                min = Math.min(min, remote.lastConfirmed(self));
             }
         }
         return min;
@@ -412,7 +412,7 @@ final class KnownProcesses {
     /** Returns the processes that have not confirmed handling this process's messages up to the given number. */
     List<ProcessId> unconfirmedProcesses(long number) {
         return remotes.values().stream()
-                .filter(remote -> remote.mustConfirm() && remote.confirmed(self) < number)
+                .filter(remote -> remote.isConfirmationRequired() && remote.lastConfirmed(self) < number)
                 .map(remote -> remote.process)
                 .toList();
     }
@@ -420,26 +420,26 @@ final class KnownProcesses {
     /**
      * Returns the progress for one sender's messages, for the digest sent to a process.
      *
-     * @param unlinked see {@link #notLinkedTo}
-     * @param allDigestsCoverAllSenders if false, the digest confirms only the messages that all processes have handled
+     * @param unlinked see {@link #findNotLinkedTo}
+     * @param isCoveredByAllDigests if false, the digest confirms only the messages that all processes have handled
      */
     Progress progress(
-            SenderLog log, RemoteProcess receiver, List<RemoteProcess> unlinked, boolean allDigestsCoverAllSenders) {
-        long deliveredAround = log.delivered();
-        long handledAround = allDigestsCoverAllSenders ? log.handled() : log.forgotten();
+            SenderLog log, RemoteProcess receiver, List<RemoteProcess> unlinked, boolean isCoveredByAllDigests) {
+        long minDelivered = log.delivered();
+        long minHandled = isCoveredByAllDigests ? log.handled() : log.forgotten();
         for (RemoteProcess remote : unlinked) {
             Progress remoteProgress = remote.progress(log.sender);
-            deliveredAround =
-                    remote.isStopped ? deliveredAround : Math.min(deliveredAround, remoteProgress.delivered());
-            handledAround =
-                    allDigestsCoverAllSenders ? Math.min(handledAround, remoteProgress.handled()) : handledAround;
+            minDelivered =
+                    remote.isStopped ? minDelivered : Math.min(minDelivered, remoteProgress.delivered());
+            minHandled =
+                    isCoveredByAllDigests ? Math.min(minHandled, remoteProgress.handled()) : minHandled;
         }
         // The messages of departed senders count as handled, so causally earlier messages must count as handled too
-        handledAround = Math.max(handledAround, log.forgotten());
+        minHandled = Math.max(minHandled, log.forgotten());
         // Omit local messages that have not been pushed yet, or the receiver would request them
-        long known = log == ownLog ? Math.max(receiver.pushed, ownLog.forgotten()) : log.known();
+        long known = log == ownLog ? Math.max(receiver.lastPushed, ownLog.forgotten()) : log.known();
         Presence presence = isLinked(log) ? Presence.LINKED : Presence.NOT_LINKED;
         return new Progress(
-                log.sender, presence, known, log.delivered(), log.handled(), deliveredAround, handledAround);
+                log.sender, presence, known, log.delivered(), log.handled(), minDelivered, minHandled);
     }
 }

@@ -53,22 +53,22 @@ final class MembershipTracker {
         for (RemoteProcess candidate : List.copyOf(processes.remotes.values())) {
             if (candidate.process.nodeId().equals(successor.nodeId())
                     && candidate.process.incarnation() < successor.incarnation()) {
-                leave(candidate, Reason.REPLACED);
+                evict(candidate, Reason.REPLACED);
             }
         }
     }
 
     /** Stops retaining messages for processes that have stopped. */
-    void dropStopped() {
+    void evictStopped() {
         for (RemoteProcess candidate : List.copyOf(processes.remotes.values())) {
             if (candidate.isStopped) {
-                leave(candidate, Reason.GOODBYE);
+                evict(candidate, Reason.GOODBYE);
             }
         }
     }
 
     /** Stops waiting for the process. */
-    void leave(RemoteProcess remote, Reason reason) {
+    void evict(RemoteProcess remote, Reason reason) {
         if (remote.waitedFor && remote.isTracked()) {
             long first = remote.progress(processes.self).handled() + 1;
             long last = processes.ownLog.known();
@@ -113,7 +113,7 @@ final class MembershipTracker {
         for (RemoteProcess remote : List.copyOf(processes.remotes.values())) {
             Reason reason = evictionReason(remote, isFull, isRetainingTooMuch, now);
             if (reason != null) {
-                leave(remote, reason);
+                evict(remote, reason);
                 hasChanged = true;
             }
         }
@@ -161,11 +161,11 @@ final class MembershipTracker {
         long known = processes.known(log);
         // A process is forgotten only after all processes have handled its messages, however long that takes
         if (log.forgotten() == log.delivered() && known == log.delivered()) {
-            if (processes.ahead().containsKey(log.sender)) {
+            if (processes.restoredAhead().containsKey(log.sender)) {
                 skipRestoredMessages();
             }
             processes.markDeparted(log);
-            effects.departed(log.sender);
+            effects.onDeparted(log.sender);
             return true;
         }
         if (known > log.delivered()
@@ -189,7 +189,7 @@ final class MembershipTracker {
      * rest would be delivered without their causal predecessors.
      */
     void skipRestoredMessages() {
-        Map.copyOf(processes.ahead()).forEach((sender, last) -> {
+        Map.copyOf(processes.restoredAhead()).forEach((sender, last) -> {
             SenderLog log = processes.log(sender);
             if (log != null) {
                 notifySkipped(log, last, true);

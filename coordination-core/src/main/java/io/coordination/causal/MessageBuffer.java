@@ -23,17 +23,17 @@ final class MessageBuffer {
 
     @Nullable
     Published get(long number) {
-        Published message = slots[slotOf(number)];
+        Published message = slots[slotIndex(number)];
         return message != null && message.id().number() == number ? message : null;
     }
 
     /** Adds a message, replacing any message with the same number. */
     void add(Published message) {
         Object unused = remove(message.id().number());
-        while (slots[slotOf(message.id().number())] != null) {
+        while (slots[slotIndex(message.id().number())] != null) {
             grow();
         }
-        slots[slotOf(message.id().number())] = message;
+        slots[slotIndex(message.id().number())] = message;
         size++;
     }
 
@@ -42,7 +42,7 @@ final class MessageBuffer {
     Published remove(long number) {
         Published message = get(number);
         if (message != null) {
-            slots[slotOf(number)] = null;
+            slots[slotIndex(number)] = null;
             size--;
             if (size == 0 && slots.length > MAX_IDLE_CAPACITY) {
                 slots = new Published[INITIAL_CAPACITY];
@@ -63,7 +63,7 @@ final class MessageBuffer {
         return found;
     }
 
-    private int slotOf(long number) {
+    private int slotIndex(long number) {
         return (int) number & slots.length - 1;
     }
 
@@ -73,7 +73,7 @@ final class MessageBuffer {
         for (Published message : oldSlots) {
             if (message != null) {
                 // Doubling the length cannot cause two messages to share a slot
-                slots[slotOf(message.id().number())] = message;
+                slots[slotIndex(message.id().number())] = message;
             }
         }
     }

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /** Reads messages from the channel. Messages that arrive together are passed on as one batch. */
 record MessageReceiver(BiConsumer<ProcessId, List<SyncMessage>> receiver) implements Channel.BulkReceiver {
 
-    static final Destination MESSAGES = new Destination("messages");
+    static final Destination DESTINATION = new Destination("messages");
 
     @Override
     public void received(ProcessId from, Body body) throws MalformedMessageException {
@@ -21,7 +21,7 @@ record MessageReceiver(BiConsumer<ProcessId, List<SyncMessage>> receiver) implem
     }
 
     @Override
-    public void received(ProcessId from, List<Body> bodies, Consumer<? super MalformedMessageException> malformed) {
+    public void received(ProcessId from, List<Body> bodies, Consumer<? super MalformedMessageException> errorHandler) {
         List<SyncMessage> messages = new ArrayList<>(bodies.size());
         int bytes = 0;
         for (Body body : bodies) {
@@ -31,7 +31,7 @@ record MessageReceiver(BiConsumer<ProcessId, List<SyncMessage>> receiver) implem
             try {
                 messages.add(SyncReader.read(from, compactIfNeeded(body, bytes)));
             } catch (MalformedMessageException e) {
-                malformed.accept(e);
+                errorHandler.accept(e);
             }
         }
         receiver.accept(from, messages);

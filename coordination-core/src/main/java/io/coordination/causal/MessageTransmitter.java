@@ -26,9 +26,9 @@ record MessageTransmitter(KnownProcesses processes, BroadcastEffects effects) {
     void publish(Published last, long now) {
         List<ProcessId> upToDate = new ArrayList<>(processes.remotes.size());
         for (RemoteProcess remote : processes.remotes.values()) {
-            boolean isNext = remote.pushed == last.id().number() - 1;
-            if (remote.linked && remote.isJoined() && !remote.isPushing && isNext && remote.nextPushAt <= now) {
-                remote.pushed++;
+            boolean isNextInSequence = remote.lastPushed == last.id().number() - 1;
+            if (remote.linked && remote.isJoined() && !remote.isPushing && isNextInSequence && remote.nextPushAt <= now) {
+                remote.lastPushed++;
                 upToDate.add(remote.process);
             } else {
                 pushTo(remote, now);
@@ -40,7 +40,7 @@ record MessageTransmitter(KnownProcesses processes, BroadcastEffects effects) {
     }
 
     void pushTo(RemoteProcess remote, long now) {
-        if (!remote.linked || !remote.isJoined() || remote.isPushing || remote.pushed >= processes.ownLog.known()) {
+        if (!remote.linked || !remote.isJoined() || remote.isPushing || remote.lastPushed >= processes.ownLog.known()) {
             return;
         }
         if (remote.nextPushAt > now) {
@@ -57,10 +57,10 @@ record MessageTransmitter(KnownProcesses processes, BroadcastEffects effects) {
         if (remote == null) {
             return List.of();
         }
-        remote.pushed = Math.max(remote.pushed, processes.ownLog.forgotten());
+        remote.lastPushed = Math.max(remote.lastPushed, processes.ownLog.forgotten());
         List<Published> batch = new ArrayList<>();
         while (remote.linked && batch.size() < BATCH_SIZE) {
-            Published message = processes.ownLog.get(remote.pushed + batch.size() + 1);
+            Published message = processes.ownLog.get(remote.lastPushed + batch.size() + 1);
             if (message == null) {
                 break;
             }
@@ -74,7 +74,7 @@ record MessageTransmitter(KnownProcesses processes, BroadcastEffects effects) {
     void onAccepted(ProcessId target, long last, boolean isFull, long now) {
         RemoteProcess remote = processes.remotes.get(target);
         if (remote != null) {
-            remote.pushed = Math.max(remote.pushed, last);
+            remote.lastPushed = Math.max(remote.lastPushed, last);
             if (isFull) {
                 remote.isPushing = false;
                 pause(remote, now);
@@ -86,7 +86,7 @@ record MessageTransmitter(KnownProcesses processes, BroadcastEffects effects) {
     void onRefused(ProcessId target, long number, long now) {
         RemoteProcess remote = processes.remotes.get(target);
         if (remote != null) {
-            remote.pushed = Math.min(remote.pushed, number - 1);
+            remote.lastPushed = Math.min(remote.lastPushed, number - 1);
             pause(remote, now);
         }
     }

@@ -52,7 +52,7 @@ public interface PayloadCodec {
      * {@return a predicate that matches payloads that are not of the declared type, but of another type used in the
      * same topic}
      */
-    default Predicate<Body> otherKinds(Type declared, List<Type> topicTypes) {
+    default Predicate<Body> otherTypesFilter(Type declared, List<Type> topicTypes) {
         List<Type> rawTypes = List.of(Body.class, Envelope.class);
         return topicTypes.stream()
                 .filter(other -> !other.equals(declared) && !rawTypes.contains(other) && !rawTypes.contains(declared))

@@ -8,20 +8,20 @@ import java.lang.reflect.Type;
  * Serializes and deserializes payloads. A {@link Body} is sent unchanged, so that this library's own messages do not
  * depend on the application's codec.
  */
-record PayloadSerializer(PayloadCodec codec, RefusalFactory refusals) {
+record PayloadSerializer(PayloadCodec codec, RefusalFactory refusalFactory) {
 
     Body write(String topic, Object payload, int maxBytes) {
         byte[] bytes;
         try {
-            Topics.require(topic);
+            Topics.requireValidName(topic);
             bytes = write(payload);
         } catch (Exception | LinkageError | StackOverflowError failure) {
-            throw refusals.create(topic, Reason.INVALID, "It cannot be serialized: " + failure.getMessage(), failure);
+            throw refusalFactory.create(topic, Reason.INVALID, "It cannot be serialized: " + failure.getMessage(), failure);
         }
         if (bytes.length > maxBytes) {
             String detail = "It has " + bytes.length + " bytes, but the maximum is " + maxBytes
                     + ". Publish a reference to the data instead of the data itself.";
-            throw refusals.create(topic, Reason.TOO_LARGE, detail, null);
+            throw refusalFactory.create(topic, Reason.TOO_LARGE, detail, null);
         }
         return Body.of(bytes);
     }

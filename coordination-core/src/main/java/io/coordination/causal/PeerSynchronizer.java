@@ -2,7 +2,7 @@ package io.coordination.causal;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.MessageRefusedException.Reason;
-import io.coordination.causal.Publications.Publication;
+import io.coordination.causal.PublicationQueue.Publication;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Member;
@@ -33,8 +33,8 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     private final @Nullable Channel channel;
     private final Observers<MessageObserver> observers;
-    private final RefusalFactory refusals;
-    private final PayloadSerializer payloads;
+    private final RefusalFactory refusalFactory;
+    private final PayloadSerializer serializer;
     private final Duration shutdownTimeout;
     private final Stepper stepper;
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -42,25 +42,25 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     // Accessed only within steps
     private final EffectRunner effects;
     private final Broadcast broadcast;
-    private final Publications publications;
+    private final PublicationQueue publications;
     private final SubscriberQueues queues;
     private boolean isStarted;
 
     PeerSynchronizer(SynchronizerBuilder from) {
         channel = from.channel;
         observers = from.allObservers();
-        refusals = new RefusalFactory(observers);
-        payloads = new PayloadSerializer(from.codec, refusals);
+        refusalFactory = new RefusalFactory(observers);
+        serializer = new PayloadSerializer(from.codec, refusalFactory);
         shutdownTimeout = from.farewell;
-        stepper = new Stepper(from.time, from.scheduler, this::afterStep);
-        HandlerCall call = new HandlerCall(payloads, from.deadLetters, from.keptDeadLetters, observers, from.time);
-        effects = new EffectRunner(from.self, from.settings, channel, from.workers(), call, stepper);
+        stepper = new Stepper(from.timeSource, from.scheduler, this::afterStep);
+        HandlerCall handlerCall = new HandlerCall(serializer, from.deadLetters, from.keptDeadLetters, observers, from.timeSource);
+        effects = new EffectRunner(from.self, from.settings, channel, from.workers(), handlerCall, stepper);
         broadcast = effects.broadcast;
         publications = effects.publications;
         queues = effects.queues;
         if (channel != null) {
-            channel.receive(MessageReceiver.MESSAGES, new MessageReceiver(this::received));
-            channel.receive(StopNotice.DESTINATION, (sender, body) -> received(sender, StopNotice.read(body)));
+            channel.receive(MessageReceiver.DESTINATION, new MessageReceiver(this::onReceived));
+            channel.receive(StopNotice.DESTINATION, (sender, body) -> onReceived(sender, StopNotice.read(body)));
             Channel.Subscription unused = channel.watch(this::onMemberChanged);
         }
     }
@@ -69,18 +69,18 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
-        Body body = payloads.write(topic, payload, SyncMessage.MAX_PAYLOAD_BYTES);
+        Body body = serializer.write(topic, payload, SyncMessage.MAX_PAYLOAD_BYTES);
         boolean isInHandler = HandlerCall.isHandling();
         Publication publication = stepper.take(now -> publications.offer(topic, body, options, isInHandler, now));
         if (publication.isDeferred) {
             return publication.confirmed;
         }
         await(publication, options);
-        published(publication);
+        onPublished(publication);
         return publication.isConfirmed ? CompletableFuture.completedFuture(publication.id()) : publication.confirmed;
     }
 
-    private void published(Publication publication) {
+    private void onPublished(Publication publication) {
         MessageId id = publication.id();
         observers.tell(observer -> observer.published(publication.topic, id, publication.payload.length()));
         if (publication.isDeferred && publication.isConfirmed) {
@@ -97,14 +97,14 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             InterruptibleThread.interruptAgain();
             if (stepper.take(now -> publications.withdraw(publication))) {
                 String detail = "The thread was interrupted while waiting for capacity.";
-                throw refusals.create(publication.topic, Reason.NO_ROOM, detail, interrupted);
+                throw refusalFactory.create(publication.topic, Reason.NO_ROOM, detail, interrupted);
             }
         } catch (ExecutionException unexpected) {
             throw new IllegalStateException(unexpected);
         }
         Reason reason = publication.refused;
         if (reason != null) {
-            throw refusals.create(publication.topic, reason, refusalDetail(reason, options), null);
+            throw refusalFactory.create(publication.topic, reason, refusalDetail(reason, options), null);
         }
     }
 
@@ -182,9 +182,9 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         await(finish().toCompletableFuture(), shutdownTimeout);
         CompletableFuture<MessageId> delivered = stepper.take(now -> {
             publications.close().forEach(this::failDeferred);
-            return publications.lastDelivered();
+            return publications.whenAllDelivered();
         });
-        boolean isAwaited = stepper.take(now -> publications.awaitsDelivery());
+        boolean isAwaited = stepper.take(now -> publications.isAwaitingDelivery());
         Duration timeout = isAwaited || shutdownTimeout.compareTo(SHORT_SHUTDOWN_TIMEOUT) < 0
                 ? shutdownTimeout
                 : SHORT_SHUTDOWN_TIMEOUT;
@@ -202,7 +202,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             isStarted = false;
             queues.interruptAll();
             publications
-                    .expired(Alarm.NEVER)
+                    .removeExpired(Alarm.NEVER)
                     .forEach(
                             publication -> fail(publication, "will not be confirmed: this instance is shutting down."));
         });
@@ -212,7 +212,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private void failDeferred(Publication deferred) {
         String detail = "This instance is shutting down, and has not joined since it started.";
         effects.runOnWorkerAfterStep(() ->
-                deferred.confirmed.completeExceptionally(refusals.create(deferred.topic, Reason.CLOSED, detail, null)));
+                deferred.confirmed.completeExceptionally(refusalFactory.create(deferred.topic, Reason.CLOSED, detail, null)));
     }
 
     private static boolean await(CompletableFuture<?> future, Duration timeout) {
@@ -229,7 +229,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     // ---- steps
 
-    private void received(ProcessId from, List<SyncMessage> messages) {
+    private void onReceived(ProcessId from, List<SyncMessage> messages) {
         stepper.act(now -> {
             if (isStarted) {
                 broadcast.onReceived(from, messages, now);
@@ -237,7 +237,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         });
     }
 
-    private void received(ProcessId from, StopNotice notice) {
+    private void onReceived(ProcessId from, StopNotice notice) {
         stepper.act(now -> {
             if (isStarted) {
                 broadcast.onReceived(from, notice, now);
@@ -265,14 +265,14 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     /** Runs at the end of each step. Returns the time at which the next step is due. */
     private long afterStep(long now) {
-        if (isStarted && effects.wakeAt <= now) {
-            effects.wakeAt = Alarm.NEVER;
+        if (isStarted && effects.nextTickAt <= now) {
+            effects.nextTickAt = Alarm.NEVER;
             broadcast.tick(channel != null && channel.isAlone(), now);
         }
         for (Publication deferred : publications.admit(now)) {
-            stepper.afterwards(() -> published(deferred));
+            stepper.afterwards(() -> onPublished(deferred));
         }
-        for (Publication expired : publications.expired(now)) {
+        for (Publication expired : publications.removeExpired(now)) {
             String problem = "was published, but not confirmed in time by "
                     + broadcast.processes.unconfirmedProcesses(expired.id().number())
                     + ". It will still be sent to them. If this happens often, their handlers are slow or the"
@@ -280,7 +280,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             fail(expired, problem);
         }
         queues.tick(now);
-        return Math.min(effects.wakeAt, Math.min(publications.nextDeadline(), queues.nextDeadline()));
+        return Math.min(effects.nextTickAt, Math.min(publications.nextDeadline(), queues.nextDeadline()));
     }
 
     private void fail(Publication publication, String problem) {

@@ -27,7 +27,7 @@ record PendingMessage(
     }
 
     /** Returns a copy with the id that the message has in the outbox. */
-    PendingMessage claimed(MessageId id) {
+    PendingMessage withId(MessageId id) {
         Row current = Objects.requireNonNull(row);
         Row claimed = new Row(current.key(), current.owner(), id, topic, payload);
         return new PendingMessage(topic, Envelope.durable(id, payload), options, stage, claimed);
@@ -37,7 +37,7 @@ record PendingMessage(
      * Returns the exception with which the stage fails if this process does not publish the message. For a durable
      * message, the exception explains that the message is not lost.
      */
-    Throwable notPublished(Throwable failure) {
+    Throwable toPublishFailure(Throwable failure) {
         MessageId id = row == null ? null : row.id();
         return id == null
                 ? failure

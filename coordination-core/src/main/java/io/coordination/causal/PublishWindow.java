@@ -28,7 +28,7 @@ final class PublishWindow {
     private boolean isOpen(int bytes, long now) {
         SenderLog ownLog = processes.ownLog;
         return ownLog.known() - processes.handledByResponsive(now) < settings.window()
-                && (ownLog.bytes() == 0 || ownLog.bytes() + bytes <= settings.unhandledBytes())
+                && (ownLog.retainedBytes() == 0 || ownLog.retainedBytes() + bytes <= settings.unhandledBytes())
                 && !isCongested();
     }
 
@@ -40,14 +40,14 @@ final class PublishWindow {
     boolean hasCapacityForHandler(int bytes) {
         SenderLog ownLog = processes.ownLog;
         return ownLog.known() - ownLog.forgotten() < MessageSettings.RESERVE_FACTOR * (long) settings.window()
-                && ownLog.bytes() + bytes <= MessageSettings.RESERVE_FACTOR * settings.unhandledBytes();
+                && ownLog.retainedBytes() + bytes <= MessageSettings.RESERVE_FACTOR * settings.unhandledBytes();
     }
 
     /** Whether the retained messages of a sender use nearly all of its capacity. */
     boolean isRetainingTooMuch() {
         long limit = settings.unhandledBytes();
         long threshold = limit - Math.min(MessageSettings.LARGEST_PAYLOAD, limit / 2);
-        return isCongested() || processes.logs.values().stream().anyMatch(log -> log.bytes() > threshold);
+        return isCongested() || processes.logs.values().stream().anyMatch(log -> log.retainedBytes() > threshold);
     }
 
     /**

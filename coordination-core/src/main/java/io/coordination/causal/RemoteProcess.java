@@ -53,7 +53,7 @@ final class RemoteProcess {
     long behindSince = Alarm.NEVER;
 
     /** Local messages up to this number have been sent to the process, or do not need to be. */
-    long pushed;
+    long lastPushed;
 
     boolean isPushing;
 
@@ -63,7 +63,7 @@ final class RemoteProcess {
     long nextDigestAt = Alarm.NEVER;
 
     /** The delay after the next digest if nothing changes. */
-    long digestPause;
+    long digestInterval;
 
     /**
      * Departed processes that its digests still contain. The departures are reported to it until its digests drop them.
@@ -76,7 +76,7 @@ final class RemoteProcess {
     /** Whether its last digest lacks a link that the previous digest had. */
     boolean hasLostLink;
 
-    private long lastDigest;
+    private long lastDigestNumber;
     private final Progress noProgress;
     private Map<ProcessId, Progress> progress = Map.of();
 
@@ -109,7 +109,7 @@ final class RemoteProcess {
     }
 
     /** Whether publishers wait for its confirmation. */
-    boolean mustConfirm() {
+    boolean isConfirmationRequired() {
         return isTracked() && !isStopped;
     }
 
@@ -117,7 +117,7 @@ final class RemoteProcess {
      * Returns the number up to which local messages were handled by the process and by the running processes that it
      * reports for.
      */
-    long confirmed(ProcessId self) {
+    long lastConfirmed(ProcessId self) {
         return Math.max(progress(self).minHandled(), handledByRunning);
     }
 
@@ -132,7 +132,7 @@ final class RemoteProcess {
     }
 
     boolean isOutdated(Digest digest) {
-        return digest.number() <= lastDigest;
+        return digest.number() <= lastDigestNumber;
     }
 
     /**
@@ -142,7 +142,7 @@ final class RemoteProcess {
     List<Progress> applyDigest(Digest digest, ProcessId self, long now) {
         List<Progress> advanced = new ArrayList<>();
         boolean hasProgress = phase != digest.phase();
-        lastDigest = digest.number();
+        lastDigestNumber = digest.number();
         phase = digest.phase();
         if (phase == Phase.JOINED) {
             startingPoint = null;
@@ -168,7 +168,7 @@ final class RemoteProcess {
     }
 
     /** Whether the process may have the message that follows the given number. */
-    boolean mayHaveAfter(ProcessId sender, long number) {
+    boolean mayHaveMessageAfter(ProcessId sender, long number) {
         return linked
                 && forgotten.getOrDefault(sender, 0L) <= number
                 && (process.equals(sender) || progress(sender).delivered() > number);
@@ -180,7 +180,7 @@ final class RemoteProcess {
     }
 
     /** Whether the process still considers {@code other} present rather than departed. */
-    boolean waitsFor(ProcessId other) {
+    boolean isWaitingFor(ProcessId other) {
         Progress entry = progress.get(other);
         return entry != null && entry.presence() != Presence.TERMINATED;
     }

@@ -63,7 +63,7 @@ final class SenderLog {
     private long delivered;
     private long known;
     private long unhandledBytes;
-    private long bytes;
+    private long retainedBytes;
     private VectorClock clock = VectorClock.empty();
 
     SenderLog(ProcessId sender) {
@@ -99,8 +99,8 @@ final class SenderLog {
         return clock;
     }
 
-    long bytes() {
-        return bytes;
+    long retainedBytes() {
+        return retainedBytes;
     }
 
     long unhandledBytes() {
@@ -112,7 +112,7 @@ final class SenderLog {
         return messages.findAll(number -> number > delivered);
     }
 
-    boolean has(long number) {
+    boolean contains(long number) {
         return messages.get(number) != null;
     }
 
@@ -130,7 +130,7 @@ final class SenderLog {
     void add(Published message) {
         messages.add(message);
         int size = message.payload().length();
-        bytes += size;
+        retainedBytes += size;
         unhandledBytes += size;
         advanceKnown(message.id().number());
         if (message.guarantee() != Guarantee.ACCEPTED) {
@@ -143,7 +143,7 @@ final class SenderLog {
         known = Math.max(known, number);
     }
 
-    void deliver(VectorClock messageClock) {
+    void markNextDelivered(VectorClock messageClock) {
         delivered++;
         clock = messageClock;
         stuckSince = Alarm.NEVER;
@@ -157,7 +157,7 @@ final class SenderLog {
         clock = clock.without(member);
     }
 
-    void handle(long number) {
+    void markHandledThrough(long number) {
         while (handled < number) {
             Published message = messages.get(++handled);
             if (message != null) {
@@ -166,7 +166,7 @@ final class SenderLog {
         }
     }
 
-    void forget(long number) {
+    void forgetThrough(long number) {
         while (forgotten < number) {
             remove(++forgotten);
         }
@@ -178,7 +178,7 @@ final class SenderLog {
      */
     void trim(long maxBytes) {
         trimmed = discarded();
-        while (bytes > maxBytes && trimmed < handled) {
+        while (retainedBytes > maxBytes && trimmed < handled) {
             remove(++trimmed);
         }
     }
@@ -210,18 +210,18 @@ final class SenderLog {
     private void remove(long number) {
         Published message = messages.remove(number);
         if (message != null) {
-            bytes -= message.payload().length();
+            retainedBytes -= message.payload().length();
         }
     }
 
     /** Returns the ranges of messages up to {@code last} that have not arrived. */
-    List<Range> missing(long last, int maxRanges, int maxMessages) {
+    List<Range> findMissingRanges(long last, int maxRanges, int maxMessages) {
         List<Range> ranges = new ArrayList<>();
         int remaining = maxMessages;
         for (long number = delivered + 1; number <= last && remaining > 0 && ranges.size() < maxRanges; number++) {
-            if (!has(number)) {
+            if (!contains(number)) {
                 long first = number;
-                while (number < last && !has(number + 1) && --remaining > 0) {
+                while (number < last && !contains(number + 1) && --remaining > 0) {
                     number++;
                 }
                 ranges.add(new Range(first, number));

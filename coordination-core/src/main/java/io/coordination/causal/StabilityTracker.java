@@ -7,42 +7,42 @@ package io.coordination.causal;
 final class StabilityTracker {
 
     private final KnownProcesses processes;
-    private final AwaitedNodes awaited;
+    private final AwaitedNodes awaitedNodes;
     private final BroadcastEffects effects;
 
-    /** See {@link KnownProcesses#allDigestsCoverAllSenders}. */
+    /** See {@link KnownProcesses#isCoveredByAllDigests}. */
     private boolean mayForget;
 
-    StabilityTracker(KnownProcesses processes, AwaitedNodes awaited, BroadcastEffects effects) {
+    StabilityTracker(KnownProcesses processes, AwaitedNodes awaitedNodes, BroadcastEffects effects) {
         this.processes = processes;
-        this.awaited = awaited;
+        this.awaitedNodes = awaitedNodes;
         this.effects = effects;
     }
 
     /** Called when other processes have handled more messages or are no longer waited for. */
     void updateAll() {
-        mayForget = processes.allDigestsCoverAllSenders();
+        mayForget = processes.isCoveredByAllDigests();
         processes.logs.values().forEach(this::update);
     }
 
-    void updateBy(RemoteProcess remote) {
-        mayForget = mayForget ? processes.digestCoversAllSenders(remote) : processes.allDigestsCoverAllSenders();
+    void onRemoteProgress(RemoteProcess remote) {
+        mayForget = mayForget ? processes.isCoveredByDigest(remote) : processes.isCoveredByAllDigests();
         processes.logs.values().forEach(this::update);
     }
 
     /** Called when the first message of a sender has been delivered. */
     void onNewSender() {
-        mayForget = mayForget && processes.allDigestsCoverAllSenders();
+        mayForget = mayForget && processes.isCoveredByAllDigests();
     }
 
     void update(SenderLog log) {
         long handled = processes.handledByAll(log);
-        if (mayForget && awaited.isEmpty()) {
-            log.forget(handled);
+        if (mayForget && awaitedNodes.isEmpty()) {
+            log.forgetThrough(handled);
         }
         if (log == processes.ownLog) {
-            effects.confirmed(Guarantee.HANDLED, processes.handledByRunning());
-            effects.confirmed(Guarantee.DELIVERED, processes.deliveredByAll(log));
+            effects.onConfirmed(Guarantee.HANDLED, processes.handledByRunning());
+            effects.onConfirmed(Guarantee.DELIVERED, processes.deliveredByAll(log));
         }
     }
 }

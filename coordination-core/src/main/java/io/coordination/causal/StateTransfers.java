@@ -14,7 +14,7 @@ import org.slf4j.Logger;
  * Transfers subscriber state to joining processes, and restores it there. Call only while holding the synchronizer's
  * lock.
  */
-record StateTransfers(ProcessId self, PayloadSerializer payloads) {
+record StateTransfers(ProcessId self, PayloadSerializer serializer) {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
@@ -26,7 +26,7 @@ record StateTransfers(ProcessId self, PayloadSerializer payloads) {
             queue.addBarrier(() -> {
                 snapshot(queue.subscriber, snapshots);
                 if (remaining.decrementAndGet() == 0) {
-                    callback.accept(write(cut.with(snapshots)));
+                    callback.accept(write(cut.withSnapshots(snapshots)));
                 }
             });
         }
@@ -42,7 +42,7 @@ record StateTransfers(ProcessId self, PayloadSerializer payloads) {
                             + " to where the state can be read.",
                     cut.snapshots().keySet(),
                     SyncMessage.MAX_CUT_BYTES);
-            return SyncWriter.write(self, cut.with(Map.of()));
+            return SyncWriter.write(self, cut.withSnapshots(Map.of()));
         }
     }
 
@@ -50,7 +50,7 @@ record StateTransfers(ProcessId self, PayloadSerializer payloads) {
         StateTransfer<?> transfer = subscriber.transfer();
         try {
             if (transfer != null) {
-                snapshots.put(subscriber.name(), payloads.write(transfer.snapshot()));
+                snapshots.put(subscriber.name(), serializer.write(transfer.snapshot()));
             }
         } catch (Throwable failure) {
             log.error(
@@ -66,7 +66,7 @@ record StateTransfers(ProcessId self, PayloadSerializer payloads) {
         for (SubscriberQueue queue : queues) {
             byte[] snapshot = snapshots.get(queue.subscriber.name());
             if (snapshot != null) {
-                queue.included = included;
+                queue.lastTransferredNumbers = included;
                 queue.addBarrier(() -> restore(queue.subscriber, queue.subscriber.transfer(), snapshot));
             }
         }
@@ -76,7 +76,7 @@ record StateTransfers(ProcessId self, PayloadSerializer payloads) {
         try {
             if (transfer != null && subscriber.stateType() != null) {
                 @SuppressWarnings("unchecked") // The codec returns the type that the subscriber declared
-                S state = (S) payloads.read(snapshot, subscriber.stateType());
+                S state = (S) serializer.read(snapshot, subscriber.stateType());
                 transfer.restore(state);
             }
         } catch (Throwable failure) {

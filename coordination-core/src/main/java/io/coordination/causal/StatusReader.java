@@ -24,7 +24,7 @@ record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
             clock.put(log.name, log.delivered());
             List<Published> earlyMessages = log.undelivered();
             early += earlyMessages.size();
-            keptBytes += log.bytes();
+            keptBytes += log.retainedBytes();
             addHeldBack(log, earlyMessages, heldBack, now);
         }
         return new MessagesStatus(
@@ -50,7 +50,7 @@ record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
     }
 
     private void addHeldBack(SenderLog log, List<Published> early, List<HeldBack> heldBack, long now) {
-        MessageId missing = early.isEmpty() ? null : broadcast.deliveries.missing(log);
+        MessageId missing = early.isEmpty() ? null : broadcast.deliveries.missingMessage(log);
         if (missing != null) {
             Duration since = Duration.ofNanos(log.stuckSince == Alarm.NEVER ? 0 : now - log.stuckSince);
             early.stream()

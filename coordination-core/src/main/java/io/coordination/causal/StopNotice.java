@@ -56,11 +56,11 @@ sealed interface StopNotice {
 
         @Override
         public Body write() {
-            WireWriter bytes = new WireWriter();
-            bytes.octet(HANDLED_BY_RUNNING);
-            bytes.number(to, Long.MAX_VALUE);
-            bytes.number(number, Long.MAX_VALUE);
-            return bytes.body();
+            WireWriter writer = new WireWriter();
+            writer.octet(HANDLED_BY_RUNNING);
+            writer.number(to, Long.MAX_VALUE);
+            writer.number(number, Long.MAX_VALUE);
+            return writer.body();
         }
     }
 }

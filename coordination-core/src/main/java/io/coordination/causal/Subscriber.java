@@ -22,8 +22,8 @@ public record Subscriber<T>(
         @Nullable StateTransfer<?> transfer) {
 
     public Subscriber {
-        Topics.require(topic);
-        Topics.require(name, "The name of a subscriber");
+        Topics.requireValidName(topic);
+        Topics.requireValidName(name, "The name of a subscriber");
         Objects.requireNonNull(type, "type");
         Objects.requireNonNull(handler, "handler");
         Objects.requireNonNull(options, "options");

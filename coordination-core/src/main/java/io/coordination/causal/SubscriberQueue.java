@@ -42,18 +42,18 @@ final class SubscriberQueue {
     final List<Batch> running = new ArrayList<>();
 
     /** The number of threads that are handling messages or are about to start. */
-    int workers;
+    int workerCount;
 
     /** Whether a requested worker thread has not started yet. */
     boolean isWorkerPending;
 
     /** The last message of each process that is included in the state transferred to the subscriber. */
-    Map<ProcessId, Long> included = Map.of();
+    Map<ProcessId, Long> lastTransferredNumbers = Map.of();
 
     /** Matches payloads that are meant for other subscribers of the topic. */
     volatile Predicate<Body> foreignPayloadFilter = payload -> false;
 
-    private final HandlerCall call;
+    private final HandlerCall handlerCall;
     private final Deque<QueueEntry> waiting = new ArrayDeque<>();
 
     /** Messages awaiting redelivery to the handler. Messages that depend on them have to wait. */
@@ -63,26 +63,26 @@ final class SubscriberQueue {
     private boolean isRemoved;
     private volatile boolean isStopped;
     private long workerRetryAt = Alarm.NEVER;
-    private @Nullable UnhandledMessage previous;
+    private @Nullable UnhandledMessage previousMessage;
 
-    SubscriberQueue(Subscriber<?> subscriber, HandlerCall call) {
+    SubscriberQueue(Subscriber<?> subscriber, HandlerCall handlerCall) {
         this.subscriber = subscriber;
-        this.call = call;
+        this.handlerCall = handlerCall;
     }
 
     /** Queues a message. Returns false if it is already included in the state transferred to the subscriber. */
     boolean add(UnhandledMessage message) {
         MessageId id = message.published.id();
-        if (!included.isEmpty() && id.number() <= included.getOrDefault(id.sender(), 0L)) {
+        if (!lastTransferredNumbers.isEmpty() && id.number() <= lastTransferredNumbers.getOrDefault(id.sender(), 0L)) {
             return false;
         }
-        ClockOrder toPrevious = null;
-        if (previous != null) {
-            boolean isAfter = message.log == previous.log || previous.isBefore(message);
-            toPrevious = isAfter ? ClockOrder.AFTER : ClockOrder.CONCURRENT;
+        ClockOrder orderToPrevious = null;
+        if (previousMessage != null) {
+            boolean isAfter = message.log == previousMessage.log || previousMessage.isBefore(message);
+            orderToPrevious = isAfter ? ClockOrder.AFTER : ClockOrder.CONCURRENT;
         }
-        previous = message;
-        waiting.add(new Delivery(message, toPrevious));
+        previousMessage = message;
+        waiting.add(new Delivery(message, orderToPrevious));
         return true;
     }
 
@@ -93,14 +93,14 @@ final class SubscriberQueue {
 
     /**
      * Returns the next task for the calling thread, or null if there is currently none. Each task must be followed by a
-     * call to {@link #end}.
+     * call to {@link #finishTask}.
      */
     @Nullable
     Runnable next(long now) {
-        Delivery dueRetry = dueRetry(now);
+        Delivery dueRetry = retryDelivery(now);
         if (dueRetry != null) {
             failed.remove(dueRetry);
-            return begin(List.of(dueRetry), now);
+            return startBatch(List.of(dueRetry), now);
         }
         QueueEntry next = nextReadyEntry();
         if (next instanceof Barrier barrier) {
@@ -108,12 +108,12 @@ final class SubscriberQueue {
             isAtBarrier = true;
             return barrier.action;
         } else if (next instanceof Delivery delivery) {
-            return begin(subscriber.options().concurrency() == 1 ? removeBatch() : remove(delivery), now);
+            return startBatch(subscriber.options().concurrency() == 1 ? removeBatch() : remove(delivery), now);
         }
         return null;
     }
 
-    private Batch begin(List<Delivery> deliveries, long now) {
+    private Batch startBatch(List<Delivery> deliveries, long now) {
         Batch batch = new Batch(deliveries, now);
         running.add(batch);
         return batch;
@@ -133,7 +133,7 @@ final class SubscriberQueue {
         return deliveries;
     }
 
-    private @Nullable Delivery dueRetry(long now) {
+    private @Nullable Delivery retryDelivery(long now) {
         for (Delivery delivery : failed) {
             if (delivery.retryAt <= now) {
                 return delivery;
@@ -169,7 +169,7 @@ final class SubscriberQueue {
     }
 
     /** Called after a thread has run a task. Returns the completed messages and requeues the others. */
-    List<Delivery> end(Runnable task, long now) {
+    List<Delivery> finishTask(Runnable task, long now) {
         if (!(task instanceof Batch batch)) {
             isAtBarrier = false;
             return List.of();
@@ -177,15 +177,15 @@ final class SubscriberQueue {
         running.remove(batch);
         List<Delivery> batchDeliveries = batch.deliveries;
         if (isRemoved) {
-            return batchDeliveries.subList(batch.reported, batchDeliveries.size());
+            return batchDeliveries.subList(batch.reportedCount, batchDeliveries.size());
         }
-        int untried = batch.completedCount;
+        int firstUntried = batch.completedCount;
         if (batch.hasFailed) {
-            Delivery dueRetry = batchDeliveries.get(untried++);
-            dueRetry.failed(subscriber.options(), now);
+            Delivery dueRetry = batchDeliveries.get(firstUntried++);
+            dueRetry.onFailure(subscriber.options(), now);
             failed.add(dueRetry);
         }
-        for (int last = batchDeliveries.size() - 1; last >= untried; last--) {
+        for (int last = batchDeliveries.size() - 1; last >= firstUntried; last--) {
             waiting.addFirst(batchDeliveries.get(last));
         }
         return batch.takeUnreported();
@@ -214,19 +214,19 @@ final class SubscriberQueue {
         if (workerRetryAt <= now) {
             workerRetryAt = Alarm.NEVER;
         }
-        return canAddWorker() && (dueRetry(now) != null || nextReadyEntry() != null);
+        return canAddWorker() && (retryDelivery(now) != null || nextReadyEntry() != null);
     }
 
     private boolean canAddWorker() {
         return !isWorkerPending
                 && workerRetryAt == Alarm.NEVER
-                && workers < subscriber.options().concurrency();
+                && workerCount < subscriber.options().concurrency();
     }
 
     /** Called when no worker thread was available. Delays the next request for one. */
     void deferWorker(long now) {
         isWorkerPending = false;
-        workers--;
+        workerCount--;
         workerRetryAt = now + WORKER_RETRY_DELAY_NANOS;
     }
 
@@ -281,22 +281,22 @@ final class SubscriberQueue {
     static final class Delivery implements QueueEntry {
 
         final UnhandledMessage message;
-        final @Nullable ClockOrder toPrevious;
+        final @Nullable ClockOrder orderToPrevious;
         int failures;
 
         /** The time at which the message is redelivered after a failure. */
         long retryAt = Alarm.NEVER;
 
-        Delivery(UnhandledMessage message, @Nullable ClockOrder toPrevious) {
+        Delivery(UnhandledMessage message, @Nullable ClockOrder orderToPrevious) {
             this.message = message;
-            this.toPrevious = toPrevious;
+            this.orderToPrevious = orderToPrevious;
         }
 
         MessageId id() {
             return message.published.id();
         }
 
-        void failed(SubscriberOptions options, long now) {
+        void onFailure(SubscriberOptions options, long now) {
             retryAt = now + options.pauseAfter(++failures).toNanos();
         }
     }
@@ -318,7 +318,7 @@ final class SubscriberQueue {
          * The number of completed messages that {@link #takeUnreported} has returned. Guarded by the synchronizer's
          * lock.
          */
-        private int reported;
+        private int reportedCount;
 
         final long startedAt;
 
@@ -339,22 +339,22 @@ final class SubscriberQueue {
         @Override
         public void run() {
             try {
-                HandlerCall.Stopwatch watch = new HandlerCall.Stopwatch(call.time());
+                HandlerCall.Stopwatch stopwatch = new HandlerCall.Stopwatch(handlerCall.time());
                 boolean shouldContinue = true;
                 for (int next = 0; shouldContinue && next < deliveries.size(); next++) {
                     Delivery delivery = deliveries.get(next);
-                    hasFailed = !call.call(
+                    hasFailed = !handlerCall.call(
                             subscriber,
                             foreignPayloadFilter,
                             delivery.message,
                             delivery.failures + 1,
-                            delivery.toPrevious,
-                            watch);
+                            delivery.orderToPrevious,
+                            stopwatch);
                     completedCount = hasFailed ? next : next + 1;
                     shouldContinue = !hasFailed
                             && !isStopped
                             && delivery.message.published.guarantee() != Guarantee.HANDLED
-                            && watch.nanos() < BATCH_TIME_LIMIT_NANOS;
+                            && stopwatch.nanos() < BATCH_TIME_LIMIT_NANOS;
                 }
             } finally {
                 body.leave();
@@ -363,9 +363,9 @@ final class SubscriberQueue {
 
         /** Returns the messages completed since the last call. Call only while holding the synchronizer's lock. */
         List<Delivery> takeUnreported() {
-            int first = reported;
-            reported = completedCount;
-            return deliveries.subList(first, reported);
+            int first = reportedCount;
+            reportedCount = completedCount;
+            return deliveries.subList(first, reportedCount);
         }
 
         /** Returns the number of messages not yet passed to the handler. */

@@ -31,7 +31,7 @@ final class SubscriberQueues {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
 
     private final Executor workers;
-    private final HandlerCall call;
+    private final HandlerCall handlerCall;
     private final Stepper stepper;
     private final ObjLongConsumer<List<SubscriberQueue.Delivery>> onHandled;
     private final SortedMap<String, SubscriberQueue> byName = new TreeMap<>();
@@ -42,17 +42,17 @@ final class SubscriberQueues {
     /** @param onHandled called while holding the synchronizer's lock when a subscriber has finished with messages */
     SubscriberQueues(
             Executor workers,
-            HandlerCall call,
+            HandlerCall handlerCall,
             Stepper stepper,
             ObjLongConsumer<List<SubscriberQueue.Delivery>> onHandled) {
         this.workers = workers;
-        this.call = call;
+        this.handlerCall = handlerCall;
         this.stepper = stepper;
         this.onHandled = onHandled;
     }
 
     SubscriberQueue add(Subscriber<?> subscriber) {
-        SubscriberQueue queue = new SubscriberQueue(subscriber, call);
+        SubscriberQueue queue = new SubscriberQueue(subscriber, handlerCall);
         if (byName.putIfAbsent(subscriber.name(), queue) != null) {
             throw new IllegalArgumentException(
                     "A subscriber named \"" + subscriber.name() + "\" already exists. Choose a different name.");
@@ -67,7 +67,7 @@ final class SubscriberQueues {
         List<Type> types =
                 queues.stream().map(queue -> queue.subscriber.type()).distinct().toList();
         queues.forEach(queue ->
-                queue.foreignPayloadFilter = call.payloads().codec().otherKinds(queue.subscriber.type(), types));
+                queue.foreignPayloadFilter = handlerCall.payloads().codec().otherTypesFilter(queue.subscriber.type(), types));
     }
 
     /** Removes a subscriber. Its pending messages count as handled. */
@@ -81,11 +81,11 @@ final class SubscriberQueues {
 
     /** Queues a message, and returns the number of subscribers that must handle it. */
     int deliver(UnhandledMessage message) {
-        int subscribers = 0;
+        int subscriberCount = 0;
         for (SubscriberQueue queue : byTopic.getOrDefault(message.published.topic(), List.of())) {
-            subscribers += queue.add(message) ? 1 : 0;
+            subscriberCount += queue.add(message) ? 1 : 0;
         }
-        return subscribers;
+        return subscriberCount;
     }
 
     /** Ensures that later messages are handled after all earlier ones. */
@@ -125,7 +125,7 @@ final class SubscriberQueues {
             }
             if (!isClosed && queue.needsWorker(now)) {
                 queue.isWorkerPending = true;
-                queue.workers++;
+                queue.workerCount++;
                 stepper.afterwards(() -> startWorker(queue));
             }
         }
@@ -162,7 +162,7 @@ final class SubscriberQueues {
 
     /** A handler that has called {@link System#exit} never returns. */
     private static boolean isIdle(SubscriberQueue queue) {
-        return queue.workers
+        return queue.workerCount
                 == queue.running.stream()
                         .filter(batch -> batch.body.isExiting())
                         .count();
@@ -193,24 +193,24 @@ final class SubscriberQueues {
     private void runWorker(SubscriberQueue queue) {
         Runnable task = stepper.take(now -> {
             queue.isWorkerPending = false;
-            return next(queue, now);
+            return nextTask(queue, now);
         });
         while (task != null) {
             Runnable current = task;
             current.run();
             task = stepper.take(now -> {
-                onHandled.accept(queue.end(current, now), now);
-                return next(queue, now);
+                onHandled.accept(queue.finishTask(current, now), now);
+                return nextTask(queue, now);
             });
         }
     }
 
-    private @Nullable Runnable next(SubscriberQueue queue, long now) {
-        Runnable next = isClosed ? null : queue.next(now);
-        if (next == null) {
-            queue.workers--;
+    private @Nullable Runnable nextTask(SubscriberQueue queue, long now) {
+        Runnable nextTask = isClosed ? null : queue.next(now);
+        if (nextTask == null) {
+            queue.workerCount--;
             completeIfFinished();
         }
-        return next;
+        return nextTask;
     }
 }

@@ -46,12 +46,12 @@ final class SyncReader extends WireReader {
     static SyncMessage read(ProcessId from, Body body) throws MalformedMessageException {
         SyncReader reader = new SyncReader(from, body);
         SyncMessage message = switch (reader.choice(SyncWriter.CUT_PART)) {
-            case SyncWriter.PUBLISHED -> reader.published();
-            case SyncWriter.DIGEST -> reader.digest();
-            case SyncWriter.RESEND_REQUEST -> reader.resendRequest();
-            case SyncWriter.FORGOTTEN -> new Forgotten(reader.process(), reader.positive());
-            case SyncWriter.CUT_REQUEST -> reader.cutRequest();
-            default -> reader.cutPart();
+            case SyncWriter.PUBLISHED -> reader.readPublished();
+            case SyncWriter.DIGEST -> reader.readDigest();
+            case SyncWriter.RESEND_REQUEST -> reader.readResendRequest();
+            case SyncWriter.FORGOTTEN -> new Forgotten(reader.process(), reader.readMessageNumber());
+            case SyncWriter.CUT_REQUEST -> reader.readCutRequest();
+            default -> reader.readCutPart();
         };
         reader.end();
         return message;
@@ -59,9 +59,9 @@ final class SyncReader extends WireReader {
 
     static Cut readCut(ProcessId from, byte[] bytes) throws MalformedMessageException {
         SyncReader reader = new SyncReader(from, bytes);
-        Map<ProcessId, Long> begin = reader.numbers();
-        Map<ProcessId, Long> terminated = reader.numbers();
-        Map<ProcessId, Long> delivered = reader.numbers();
+        Map<ProcessId, Long> begin = reader.processNumbers();
+        Map<ProcessId, Long> terminated = reader.processNumbers();
+        Map<ProcessId, Long> delivered = reader.processNumbers();
         int size = reader.count(Integer.MAX_VALUE, MIN_SNAPSHOT_BYTES);
         SortedMap<String, byte[]> snapshots = new TreeMap<>();
         for (int i = 0; i < size; i++) {
@@ -76,16 +76,16 @@ final class SyncReader extends WireReader {
         return "A message from " + from;
     }
 
-    private Published published() throws MalformedMessageException {
-        MessageId id = id();
+    private Published readPublished() throws MalformedMessageException {
+        MessageId messageId = messageId();
         int size = count(SyncMessage.MAX_PROCESSES, MIN_NUMBER_BYTES);
         List<MessageId> dependencies = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
-            dependencies.add(id());
+            dependencies.add(messageId());
         }
         String topic = topic();
         Guarantee guarantee = SyncWriter.GUARANTEES.get(choice(SyncWriter.GUARANTEES.size() - 1));
-        return new Published(id, dependencies, topic, body(SyncMessage.MAX_PAYLOAD_BYTES), guarantee);
+        return new Published(messageId, dependencies, topic, body(SyncMessage.MAX_PAYLOAD_BYTES), guarantee);
     }
 
     private String topic() throws MalformedMessageException {
@@ -95,14 +95,14 @@ final class SyncReader extends WireReader {
         }
         String topic = text(Topics.MAX_LENGTH);
         try {
-            CACHE.topic = Topics.require(topic);
+            CACHE.topic = Topics.requireValidName(topic);
         } catch (IllegalArgumentException invalid) {
             throw malformed("invalid topic: " + invalid.getMessage());
         }
         return topic;
     }
 
-    private Digest digest() throws MalformedMessageException {
+    private Digest readDigest() throws MalformedMessageException {
         long to = number(Long.MAX_VALUE);
         long digestNumber = number(Long.MAX_VALUE);
         Phase phase = SyncWriter.PHASES.get(choice(SyncWriter.PHASES.size() - 1));
@@ -124,7 +124,7 @@ final class SyncReader extends WireReader {
         return new Digest(to, digestNumber, phase, progress);
     }
 
-    private ResendRequest resendRequest() throws MalformedMessageException {
+    private ResendRequest readResendRequest() throws MalformedMessageException {
         ProcessId sender = process();
         int size = count(SyncMessage.MAX_RANGES, MIN_NUMBER_BYTES);
         if (size == 0) {
@@ -133,7 +133,7 @@ final class SyncReader extends WireReader {
         List<Range> ranges = new ArrayList<>(size);
         long last = 0;
         for (int i = 0; i < size; i++) {
-            long first = positive();
+            long first = readMessageNumber();
             if (first <= last) {
                 throw malformed("the requested ranges are not in ascending order");
             }
@@ -143,11 +143,11 @@ final class SyncReader extends WireReader {
         return new ResendRequest(sender, ranges);
     }
 
-    private CutRequest cutRequest() throws MalformedMessageException {
-        return new CutRequest(signed(), (int) number(SyncMessage.MAX_PARTS), numbers());
+    private CutRequest readCutRequest() throws MalformedMessageException {
+        return new CutRequest(signed(), (int) number(SyncMessage.MAX_PARTS), processNumbers());
     }
 
-    private CutPart cutPart() throws MalformedMessageException {
+    private CutPart readCutPart() throws MalformedMessageException {
         long attempt = signed();
         int part = (int) number(SyncMessage.MAX_PARTS);
         int parts = (int) number(SyncMessage.MAX_PARTS);
@@ -157,7 +157,7 @@ final class SyncReader extends WireReader {
         return new CutPart(attempt, part, parts, Body.of(bytes(SyncMessage.MAX_PART_BYTES)));
     }
 
-    private Map<ProcessId, Long> numbers() throws MalformedMessageException {
+    private Map<ProcessId, Long> processNumbers() throws MalformedMessageException {
         int size = count(Integer.MAX_VALUE, MIN_NUMBER_BYTES);
         SortedMap<ProcessId, Long> numbers = new TreeMap<>();
         for (int i = 0; i < size; i++) {
@@ -170,11 +170,11 @@ final class SyncReader extends WireReader {
         return numbers;
     }
 
-    private MessageId id() throws MalformedMessageException {
-        return new MessageId(process(), positive());
+    private MessageId messageId() throws MalformedMessageException {
+        return new MessageId(process(), readMessageNumber());
     }
 
-    private long positive() throws MalformedMessageException {
+    private long readMessageNumber() throws MalformedMessageException {
         long value = number(Long.MAX_VALUE);
         if (value == 0) {
             throw malformed("message numbers must start at 1");

@@ -37,7 +37,7 @@ final class SyncWriter extends WireWriter {
     static final List<Phase> PHASES = List.of(Phase.JOINING, Phase.JOINED, Phase.RESYNCING, Phase.LEAVING);
 
     /** The typical length of a message without its payload. */
-    private static final int OVERHEAD = 128;
+    private static final int TYPICAL_OVERHEAD_BYTES = 128;
 
     private final ProcessId self;
 
@@ -47,18 +47,18 @@ final class SyncWriter extends WireWriter {
     }
 
     static Body write(ProcessId self, SyncMessage message) {
-        int payload =
+        int payloadLength =
                 message instanceof Published published ? published.payload().length() : 0;
-        SyncWriter writer = new SyncWriter(self, Body.LONGEST, OVERHEAD + payload);
+        SyncWriter writer = new SyncWriter(self, Body.LONGEST, TYPICAL_OVERHEAD_BYTES + payloadLength);
         if (message instanceof Published published) {
-            writer.published(published);
-        } else if (message instanceof Digest digest) {
-            writer.digest(digest);
+            writer.writePublished(published);
+        } else if (message instanceof Digest digestMessage) {
+            writer.digestMessage(digestMessage);
         } else if (message instanceof ResendRequest request) {
-            writer.request(request);
+            writer.writeRequest(request);
         } else if (message instanceof Forgotten forgotten) {
             writer.octet(FORGOTTEN);
-            writer.id(forgotten.sender(), forgotten.last());
+            writer.writeMessageId(forgotten.sender(), forgotten.last());
         } else if (message instanceof CutRequest request) {
             writer.octet(CUT_REQUEST);
             writer.signed(request.attempt());
@@ -75,7 +75,7 @@ final class SyncWriter extends WireWriter {
     }
 
     static byte[] write(ProcessId self, Cut cut) {
-        SyncWriter writer = new SyncWriter(self, SyncMessage.MAX_CUT_BYTES, OVERHEAD);
+        SyncWriter writer = new SyncWriter(self, SyncMessage.MAX_CUT_BYTES, TYPICAL_OVERHEAD_BYTES);
         writer.numbers(cut.begin());
         writer.numbers(cut.terminated());
         writer.numbers(cut.delivered());
@@ -87,26 +87,26 @@ final class SyncWriter extends WireWriter {
         return writer.toBytes();
     }
 
-    private void published(Published message) {
+    private void writePublished(Published message) {
         octet(PUBLISHED);
-        id(message.id().sender(), message.id().number());
+        writeMessageId(message.id().sender(), message.id().number());
         number(message.dependencies().size(), SyncMessage.MAX_PROCESSES);
         for (MessageId dependency : message.dependencies()) {
-            id(dependency.sender(), dependency.number());
+            writeMessageId(dependency.sender(), dependency.number());
         }
         text(message.topic(), Topics.MAX_LENGTH);
         octet(GUARANTEES.indexOf(message.guarantee()));
         bytes(message.payload());
     }
 
-    private void digest(Digest message) {
+    private void digestMessage(Digest message) {
         octet(DIGEST);
         number(message.to(), Long.MAX_VALUE);
         number(message.number(), Long.MAX_VALUE);
         octet(PHASES.indexOf(message.phase()));
         number(message.progress().size(), SyncMessage.MAX_PROCESSES);
         for (Progress progress : message.progress()) {
-            process(progress.process());
+            writeProcess(progress.process());
             octet(PRESENCES.indexOf(progress.presence()));
             number(progress.delivered(), Long.MAX_VALUE);
             near(progress.known(), progress.delivered());
@@ -116,9 +116,9 @@ final class SyncWriter extends WireWriter {
         }
     }
 
-    private void request(ResendRequest message) {
+    private void writeRequest(ResendRequest message) {
         octet(RESEND_REQUEST);
-        process(message.sender());
+        writeProcess(message.sender());
         number(message.ranges().size(), SyncMessage.MAX_RANGES);
         for (Range range : message.ranges()) {
             number(range.first(), Long.MAX_VALUE);
@@ -128,15 +128,15 @@ final class SyncWriter extends WireWriter {
 
     private void numbers(Map<ProcessId, Long> numbers) {
         number(numbers.size(), Integer.MAX_VALUE);
-        new TreeMap<>(numbers).forEach(this::id);
+        new TreeMap<>(numbers).forEach(this::writeMessageId);
     }
 
-    private void id(ProcessId process, long number) {
-        process(process);
+    private void writeMessageId(ProcessId process, long number) {
+        writeProcess(process);
         number(number, Long.MAX_VALUE);
     }
 
-    private void process(ProcessId process) {
+    private void writeProcess(ProcessId process) {
         if (process.equals(self)) {
             octet(SENDER);
         } else {

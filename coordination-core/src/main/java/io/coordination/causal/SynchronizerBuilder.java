@@ -36,7 +36,7 @@ public final class SynchronizerBuilder {
     DeadLetters deadLetters = letter -> {};
     private @Nullable Executor workers;
 
-    TimeSource time = new SystemTimeSource();
+    TimeSource timeSource = new SystemTimeSource();
 
     @Nullable
     Scheduler scheduler;
@@ -50,7 +50,7 @@ public final class SynchronizerBuilder {
     Outbox outbox;
 
     @Nullable
-    DistributedLockManager locks;
+    DistributedLockManager lockManager;
 
     /** Creates a builder. Without a {@link #channel}, messages stay within this instance. */
     public SynchronizerBuilder(ProcessId self, PayloadCodec codec) {
@@ -101,7 +101,7 @@ public final class SynchronizerBuilder {
 
     /** Sets the time source. A custom {@link #scheduler} must use the same clocks. */
     public SynchronizerBuilder timeSource(TimeSource value) {
-        time = Objects.requireNonNull(value, "time");
+        timeSource = Objects.requireNonNull(value, "time");
         return this;
     }
 
@@ -153,7 +153,7 @@ public final class SynchronizerBuilder {
      */
     public SynchronizerBuilder outbox(Outbox value, DistributedLockManager manager) {
         outbox = Objects.requireNonNull(value, "outbox");
-        locks = Objects.requireNonNull(manager, "manager");
+        lockManager = Objects.requireNonNull(manager, "manager");
         return this;
     }
 
@@ -168,7 +168,7 @@ public final class SynchronizerBuilder {
 
     Observers<MessageObserver> allObservers() {
         List<MessageObserver> all = new ArrayList<>(observers);
-        all.add(0, new MessageLog());
+        all.add(0, new LoggingMessageObserver());
         return new Observers<>(all);
     }
 

@@ -25,13 +25,13 @@ final class TextClockCodec {
         for (String entry : text.split(",", -1)) {
             int colon = entry.indexOf(':');
             if (colon < 1) {
-                throw malformed(text, entry);
+                throw invalidEntryException(text, entry);
             }
             String member = unescape(entry.substring(0, colon));
             long count = count(text, entry, colon);
             boolean isInOrder = entries.isEmpty() || entries.lastKey().compareTo(member) < 0;
             if (!isInOrder || count < 1 || !entry.equals(write(member, count))) {
-                throw malformed(text, entry);
+                throw invalidEntryException(text, entry);
             }
             entries.put(member, count);
         }
@@ -42,7 +42,7 @@ final class TextClockCodec {
         try {
             return Long.parseLong(entry, colon + 1, entry.length(), 10);
         } catch (NumberFormatException e) {
-            throw malformed(text, entry);
+            throw invalidEntryException(text, entry);
         }
     }
 
@@ -54,7 +54,7 @@ final class TextClockCodec {
         return name.replace("%3A", ":").replace("%2C", ",").replace("%25", "%");
     }
 
-    private static IllegalArgumentException malformed(String text, String entry) {
+    private static IllegalArgumentException invalidEntryException(String text, String entry) {
         return new IllegalArgumentException(
                 "A vector clock must have the form a:3,b:1, sorted and with each member listed once," + " but \""
                         + LogText.of(entry) + "\" in \"" + LogText.of(text) + "\" is not a valid entry.");

@@ -10,11 +10,11 @@ final class Topics {
 
     private Topics() {}
 
-    static String require(String topic) {
-        return require(topic, "A topic");
+    static String requireValidName(String topic) {
+        return requireValidName(topic, "A topic");
     }
 
-    static String require(String name, String description) {
+    static String requireValidName(String name, String description) {
         Objects.requireNonNull(name, description);
         if (name.isBlank() || name.length() > MAX_LENGTH || !hasValidCharacters(name)) {
             throw new IllegalArgumentException(description + " must have 1 to " + MAX_LENGTH

@@ -21,42 +21,42 @@ import org.jspecify.annotations.Nullable;
 final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
 
     private final CrossInstanceSynchronizer target;
-    private final Map<String, Publishing> topics;
+    private final Map<String, Publishing> publishingByTopic;
     private final UnaryOperator<String> topicKeyResolver;
     private final Transactions transactions;
-    private final PayloadSerializer payloads;
-    private final CommittedMessages committed;
-    private final @Nullable DurableMessages durable;
-    private final @Nullable AbandonedMessages abandoned;
+    private final PayloadSerializer payloadSerializer;
+    private final CommittedMessages committedMessages;
+    private final @Nullable DurableMessages durableMessages;
+    private final @Nullable AbandonedMessages abandonedMessages;
     private final Duration shutdownTimeout;
     private final Executor workers = Workers.onDemand("coordination-end");
 
     TransactionalSynchronizer(PeerSynchronizer target, SynchronizerBuilder builder) {
         this.target = target;
-        topics = builder.topics;
+        publishingByTopic = builder.topics;
         topicKeyResolver = builder.topicKeyResolver;
         transactions = builder.transactions;
-        RefusalFactory refusals = new RefusalFactory(builder.allObservers());
-        payloads = new PayloadSerializer(builder.codec, refusals);
-        long bytes = builder.settings.unhandledBytes();
-        committed = new CommittedMessages(target, refusals, bytes);
-        if (topics.containsValue(Publishing.DURABLE)) {
+        RefusalFactory refusalFactory = new RefusalFactory(builder.allObservers());
+        payloadSerializer = new PayloadSerializer(builder.codec, refusalFactory);
+        long maxUnhandledBytes = builder.settings.unhandledBytes();
+        committedMessages = new CommittedMessages(target, refusalFactory, maxUnhandledBytes);
+        if (publishingByTopic.containsValue(Publishing.DURABLE)) {
             Outbox outbox = Objects.requireNonNull(
                     builder.outbox, "Durable messages require an outbox: call SynchronizerBuilder.outbox");
-            Scheduler scheduler = builder.scheduler != null ? builder.scheduler : new SystemScheduler(builder.time);
-            durable = new DurableMessages(
-                    target, target::isHandledByRunning, refusals, bytes, builder.self, outbox, builder.time, scheduler);
-            abandoned = new AbandonedMessages(durable, Objects.requireNonNull(builder.locks, "locks"));
+            Scheduler scheduler = builder.scheduler != null ? builder.scheduler : new SystemScheduler(builder.timeSource);
+            durableMessages = new DurableMessages(
+                    target, target::isHandledByRunning, refusalFactory, maxUnhandledBytes, builder.self, outbox, builder.timeSource, scheduler);
+            abandonedMessages = new AbandonedMessages(durableMessages, Objects.requireNonNull(builder.lockManager, "locks"));
         } else {
-            durable = null;
-            abandoned = null;
+            durableMessages = null;
+            abandonedMessages = null;
         }
         shutdownTimeout = builder.farewell;
     }
 
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
-        Publishing publishing = payload instanceof Body ? null : topics.get(topicKeyResolver.apply(topic));
+        Publishing publishing = payload instanceof Body ? null : publishingByTopic.get(topicKeyResolver.apply(topic));
         if (publishing == null) {
             return target.publish(topic, payload, options);
         }
@@ -64,27 +64,27 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         int maxPayloadSize = isDurable ? Envelope.MAX_PAYLOAD_BYTES : MessageSettings.LARGEST_PAYLOAD;
         // Serialize before the commit: the caller may modify the payload later, and sees a serialization failure
         // immediately
-        PendingMessage message = new PendingMessage(topic, payloads.write(topic, payload, maxPayloadSize), options);
-        return isDurable && durable != null ? publishDurably(durable, message) : publishAfterCommit(message);
+        PendingMessage message = new PendingMessage(topic, payloadSerializer.write(topic, payload, maxPayloadSize), options);
+        return isDurable && durableMessages != null ? publishDurably(durableMessages, message) : publishAfterCommit(message);
     }
 
     private CompletionStage<MessageId> publishAfterCommit(PendingMessage message) {
         Runnable unregister =
-                transactions.afterCompletion(isCommitted -> committed.onTransactionEnded(message, isCommitted));
+                transactions.afterCompletion(isCommitted -> committedMessages.onTransactionEnded(message, isCommitted));
         if (unregister != null) {
             message.stage().bindToCurrentTransaction();
             try {
-                committed.reserve(message);
+                committedMessages.reserve(message);
             } catch (MessageRefusedException refused) {
                 unregister.run();
                 throw refused;
             }
-        } else if (committed.isEmpty()) {
+        } else if (committedMessages.isEmpty()) {
             return target.publish(message.topic(), message.payload(), message.options());
         } else {
             // Queue behind any messages that the caller has committed earlier
-            committed.reserve(message);
-            committed.add(message);
+            committedMessages.reserve(message);
+            committedMessages.add(message);
         }
         return message.stage();
     }
@@ -102,8 +102,8 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     @Override
     public Subscription subscribe(Subscriber<?> subscriber) {
         Inbox inbox = subscriber.options().inbox();
-        if (abandoned != null && inbox != null) {
-            abandoned.watch(inbox);
+        if (abandonedMessages != null && inbox != null) {
+            abandonedMessages.registerInbox(inbox);
         }
         return target.subscribe(subscriber);
     }
@@ -111,8 +111,8 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     @Override
     public void start() {
         target.start();
-        if (abandoned != null) {
-            abandoned.start();
+        if (abandonedMessages != null) {
+            abandonedMessages.start();
         }
     }
 
@@ -127,18 +127,18 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     }
 
     private void awaitPendingMessages() {
-        committed.settle(shutdownTimeout);
-        if (durable != null) {
-            durable.settle(shutdownTimeout);
+        committedMessages.flush(shutdownTimeout);
+        if (durableMessages != null) {
+            durableMessages.flush(shutdownTimeout);
         }
     }
 
     @Override
     public void close() {
         awaitPendingMessages();
-        if (durable != null && abandoned != null) {
-            durable.close();
-            abandoned.close();
+        if (durableMessages != null && abandonedMessages != null) {
+            durableMessages.close();
+            abandonedMessages.close();
         }
         target.close();
     }

@@ -13,7 +13,7 @@ final class UnhandledMessage {
      * The number of subscribers that have not handled the message, plus one until the message has been queued, so that
      * it does not count as handled too early.
      */
-    int subscribers = 1;
+    int pendingSubscribers = 1;
 
     UnhandledMessage(SenderLog log, Published published, VectorClock clock) {
         this.log = log;

@@ -70,7 +70,7 @@ public final class VectorClockManager<M> {
      */
     public void add(String member) {
         Objects.requireNonNull(member, "member");
-        locked(() -> {
+        withLock(() -> {
             if (departed.contains(member)) {
                 throw new IllegalArgumentException(
                         "\"" + member + "\" has left permanently. If it has returned, it must use a different name.");
@@ -89,7 +89,7 @@ public final class VectorClockManager<M> {
         if (member.equals(self)) {
             throw new IllegalArgumentException("\"" + self + "\" is the local member and cannot be removed.");
         }
-        return locked(() -> {
+        return withLock(() -> {
             Map<Long, Stamped<M>> dropped = buffered.remove(member);
             if (dropped == null) {
                 return List.of();
@@ -104,7 +104,7 @@ public final class VectorClockManager<M> {
 
     /** {@return the stamp for this member's next message, to be sent with it to all other members} */
     public VectorClock stamp() {
-        return locked(() -> clock = clock.next(self));
+        return withLock(() -> clock = clock.next(self));
     }
 
     /**
@@ -112,12 +112,12 @@ public final class VectorClockManager<M> {
      * messages stamped}
      */
     public VectorClock clock() {
-        return locked(() -> clock);
+        return withLock(() -> clock);
     }
 
     /** {@return the number of messages being held back} */
     public int buffered() {
-        return locked(() -> size);
+        return withLock(() -> size);
     }
 
     /**
@@ -128,26 +128,26 @@ public final class VectorClockManager<M> {
      */
     public Reception<M> receive(String sender, VectorClock stamp, M message) {
         Objects.requireNonNull(message, "message");
-        return locked(() -> {
+        return withLock(() -> {
             long number = stamp.get(sender);
             Why reason = refusalReason(sender, stamp, number);
             if (reason != null) {
                 return new Refused<>(reason);
             }
-            Map<Long, Stamped<M>> senderBuffer = bufferOf(sender);
+            Map<Long, Stamped<M>> senderBuffer = getBuffer(sender);
             if (number <= clock.get(sender) || senderBuffer.containsKey(number)) {
                 return new Duplicate<>();
             }
             boolean isNext = number == clock.get(sender) + 1;
-            Buffered<M> missing = isNext ? missing(sender, stamp) : new Buffered<>(sender, clock.get(sender) + 1);
-            if (missing != null && size >= capacity) {
+            Buffered<M> missingDependency = isNext ? missingDependency(sender, stamp) : new Buffered<>(sender, clock.get(sender) + 1);
+            if (missingDependency != null && size >= capacity) {
                 return new Refused<>(Why.NO_ROOM);
             }
             senderBuffer.put(number, new Stamped<>(stamp, message));
             size++;
             Deliverer deliverer = new Deliverer();
             order.advance(sender, deliverer);
-            return missing != null ? missing : new Deliverable<>(deliverer.delivered);
+            return missingDependency != null ? missingDependency : new Deliverable<>(deliverer.delivered);
         });
     }
 
@@ -164,7 +164,7 @@ public final class VectorClockManager<M> {
     }
 
     /** Returns the message that the sender's next message is waiting for, or null if there is none. */
-    private @Nullable Buffered<M> missing(String sender, VectorClock stamp) {
+    private @Nullable Buffered<M> missingDependency(String sender, VectorClock stamp) {
         for (Map.Entry<String, Long> entry : stamp.entries().entrySet()) {
             String member = entry.getKey();
             if (!member.equals(sender) && entry.getValue() > clock.get(member) && buffered.containsKey(member)) {
@@ -174,11 +174,11 @@ public final class VectorClockManager<M> {
         return null;
     }
 
-    private Map<Long, Stamped<M>> bufferOf(String member) {
+    private Map<Long, Stamped<M>> getBuffer(String member) {
         return Objects.requireNonNull(buffered.get(member), member);
     }
 
-    private <T> T locked(Supplier<T> action) {
+    private <T> T withLock(Supplier<T> action) {
         lock.lock();
         try {
             return action.get();
@@ -201,21 +201,21 @@ public final class VectorClockManager<M> {
         }
 
         @Override
-        public @Nullable String waitsFor(String sender) {
-            Buffered<M> missing = missing(sender, next(sender).stamp());
-            return missing == null ? null : missing.member();
+        public @Nullable String findBlockingSender(String sender) {
+            Buffered<M> missingDependency = missingDependency(sender, next(sender).stamp());
+            return missingDependency == null ? null : missingDependency.member();
         }
 
         @Override
         public void deliver(String sender) {
             delivered.add(next(sender).message());
             clock = clock.next(sender);
-            bufferOf(sender).remove(clock.get(sender));
+            getBuffer(sender).remove(clock.get(sender));
             size--;
         }
 
         private Stamped<M> next(String sender) {
-            return Objects.requireNonNull(bufferOf(sender).get(clock.get(sender) + 1), sender);
+            return Objects.requireNonNull(getBuffer(sender).get(clock.get(sender) + 1), sender);
         }
     }
 }

@@ -18,12 +18,12 @@ public final class ChannelCounts {
      * given cause}
      */
     public long refused(Cause cause) {
-        return count(cause).sum();
+        return counterFor(cause).sum();
     }
 
     /** {@return the number of messages in the given lane that were dropped because there was no link or no capacity} */
     public long dropped(Lane lane) {
-        return count(lane).sum();
+        return counterFor(lane).sum();
     }
 
     /** {@return the number of links that were established} */
@@ -36,7 +36,7 @@ public final class ChannelCounts {
         return dialFailures.sum();
     }
 
-    LongAdder count(Enum<?> key) {
+    LongAdder counterFor(Enum<?> key) {
         return counts.computeIfAbsent(key, unused -> new LongAdder());
     }
 }

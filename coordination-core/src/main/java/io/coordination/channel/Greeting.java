@@ -56,7 +56,7 @@ public record Greeting(SortedMap<String, String> fields) {
 
     ProcessId process() throws LinkRefusedException {
         try {
-            return new ProcessId(required(NODE), Long.parseLong(required(INCARNATION)));
+            return new ProcessId(getRequired(NODE), Long.parseLong(getRequired(INCARNATION)));
         } catch (IllegalArgumentException e) {
             throw new LinkRefusedException(Cause.MALFORMED, "its identity is not valid: " + e.getMessage());
         }
@@ -67,15 +67,15 @@ public record Greeting(SortedMap<String, String> fields) {
      *
      * @param parser throws {@link NumberFormatException} if it cannot parse the field
      */
-    <T> T required(String name, Function<String, T> parser) throws LinkRefusedException {
+    <T> T getRequired(String name, Function<String, T> parser) throws LinkRefusedException {
         try {
-            return parser.apply(required(name));
+            return parser.apply(getRequired(name));
         } catch (NumberFormatException e) {
             throw new LinkRefusedException(Cause.MALFORMED, "its " + name + " cannot be read.");
         }
     }
 
-    String required(String name) throws LinkRefusedException {
+    String getRequired(String name) throws LinkRefusedException {
         String value = fields.get(name);
         if (value == null || value.isEmpty()) {
             throw new LinkRefusedException(Cause.MALFORMED, "its greeting has no \"" + name + "\".");

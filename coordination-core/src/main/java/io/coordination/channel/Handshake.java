@@ -25,8 +25,8 @@ final class Handshake {
 
     private final LinkIdentity local;
     private final String node;
-    private @Nullable Greeting dialer;
-    private @Nullable Greeting acceptor;
+    private @Nullable Greeting dialerGreeting;
+    private @Nullable Greeting acceptorGreeting;
     private @Nullable Greeting remoteGreeting;
     private @Nullable ProcessId remoteProcess;
     private @Nullable Secret secret;
@@ -34,7 +34,7 @@ final class Handshake {
     /** The discovered contact, or null for a link between listed instances. */
     private @Nullable Contact contact;
 
-    private boolean isCertified;
+    private boolean hasCertificate;
     int version;
     int rank;
     private Moment helloSentAt = new Moment(0, 0);
@@ -46,9 +46,9 @@ final class Handshake {
     }
 
     /** Refuses a connection that is authenticated by neither certificates nor a secret. */
-    void requireAuthentication(boolean certified) throws LinkRefusedException {
-        isCertified = certified;
-        if (secret == null && local.contacts() == null && !certified) {
+    void requireAuthentication(boolean certificatePresented) throws LinkRefusedException {
+        hasCertificate = certificatePresented;
+        if (secret == null && local.contacts() == null && !certificatePresented) {
             throw new LinkRefusedException(
                     Cause.SECRET,
                     "it presented no certificate, and no secret is configured."
@@ -63,67 +63,67 @@ final class Handshake {
             resolveContact(Objects.requireNonNull(route.process));
         }
         helloSentAt = now;
-        dialer = greeting(now);
-        return new Frame.Hello(dialer);
+        dialerGreeting = createGreeting(now);
+        return new Frame.Hello(dialerGreeting);
     }
 
-    Frame.Proof respond(Frame.Welcome welcome, String expected, Moment now) throws LinkRefusedException {
-        acceptor = welcome.greeting();
+    Frame.Proof respond(Frame.Welcome welcome, String expectedNodeId, Moment now) throws LinkRefusedException {
+        acceptorGreeting = welcome.greeting();
         Route route = local.route();
-        rank = route != null ? route.rank : Route.direction(node, expected);
+        rank = route != null ? route.rank : Route.directionRank(node, expectedNodeId);
         verifyProof(welcome.proof(), Role.ACCEPTOR);
-        readGreeting(acceptor);
-        if (!process().nodeId().equals(expected)) {
+        readGreeting(acceptorGreeting);
+        if (!remoteProcess().nodeId().equals(expectedNodeId)) {
             throw new LinkRefusedException(
                     Cause.IDENTITY,
-                    "it is " + process().nodeId() + " and not " + expected
+                    "it is " + remoteProcess().nodeId() + " and not " + expectedNodeId
                             + ". Give each instance its own address in coordination.peers.members.");
         }
-        requireContact(acceptor);
-        requireClock(acceptor, helloSentAt, now);
+        verifyContact(acceptorGreeting);
+        verifyClock(acceptorGreeting, helloSentAt, now);
         return new Frame.Proof(proof(Role.DIALER));
     }
 
     Frame.Welcome respond(Frame.Hello hello, Moment now) throws LinkRefusedException {
-        dialer = hello.greeting();
+        dialerGreeting = hello.greeting();
         // Refuse before checking the proof: none of this is secret, and the reason helps to fix the configuration
-        readGreeting(dialer);
-        requireClock(dialer, null, now);
+        readGreeting(dialerGreeting);
+        verifyClock(dialerGreeting, null, now);
         if (local.contacts() != null) {
-            acceptDiscovered(dialer);
+            acceptDiscovered(dialerGreeting);
         } else {
-            rank = Route.direction(process().nodeId(), node);
+            rank = Route.directionRank(remoteProcess().nodeId(), node);
         }
-        acceptor = greeting(now);
-        return new Frame.Welcome(acceptor, proof(Role.ACCEPTOR));
+        acceptorGreeting = createGreeting(now);
+        return new Frame.Welcome(acceptorGreeting, proof(Role.ACCEPTOR));
     }
 
     private void acceptDiscovered(Greeting hello) throws LinkRefusedException {
-        String to = hello.fields().getOrDefault(Greeting.TO, "a listed member");
-        if (!to.equals(local.self().toString())) {
-            String reason = process() + " expected " + to + " at an address that now belongs to " + local.self() + ".";
+        String addressee = hello.fields().getOrDefault(Greeting.TO, "a listed member");
+        if (!addressee.equals(local.self().toString())) {
+            String reason = remoteProcess() + " expected " + addressee + " at an address that now belongs to " + local.self() + ".";
             // The dialer has not learned of a restart yet
-            throw to.startsWith(node + "/")
+            throw addressee.startsWith(node + "/")
                     ? LinkRefusedException.temporary(reason)
                     : new LinkRefusedException(
                             Cause.IDENTITY,
                             reason + " If this persists, give each instance its own"
                                     + " coordination.peers.advertise.");
         }
-        rank = hello.required(Greeting.RANK, Integer::valueOf);
-        resolveContact(process());
-        requireContact(hello);
+        rank = hello.getRequired(Greeting.RANK, Integer::valueOf);
+        resolveContact(remoteProcess());
+        verifyContact(hello);
     }
 
-    private void resolveContact(ProcessId process) throws LinkRefusedException {
-        Contact found = Objects.requireNonNull(local.contacts()).apply(process);
+    private void resolveContact(ProcessId remoteProcess) throws LinkRefusedException {
+        Contact found = Objects.requireNonNull(local.contacts()).apply(remoteProcess);
         if (found == null) {
-            throw LinkRefusedException.temporary(local.self() + " has not found " + process + " in its store.");
+            throw LinkRefusedException.temporary(local.self() + " has not found " + remoteProcess + " in its store.");
         } else if (found.encryption() instanceof Encryption.Impossible impossible) {
             throw new LinkRefusedException(Cause.SECRET, impossible.reason());
         } else if (found.encryption() instanceof Encryption.Legacy legacy
                 && legacy.needsCertificates()
-                && !isCertified) {
+                && !hasCertificate) {
             throw new LinkRefusedException(
                     Cause.SECRET,
                     "version 0.2 presents its certificate only on direct links with"
@@ -135,10 +135,10 @@ final class Handshake {
     }
 
     /** Refuses a greeting that contradicts the registration of the remote end. */
-    private void requireContact(Greeting remoteGreeting) throws LinkRefusedException {
-        if (contact != null && !contact.process().equals(process())) {
+    private void verifyContact(Greeting remoteGreeting) throws LinkRefusedException {
+        if (contact != null && !contact.process().equals(remoteProcess())) {
             throw new LinkRefusedException(
-                    Cause.IDENTITY, "it is " + process() + " and not " + contact.process() + ".");
+                    Cause.IDENTITY, "it is " + remoteProcess() + " and not " + contact.process() + ".");
         } else if (isLegacy() && remoteGreeting.fields().containsKey(Greeting.TLS)) {
             throw new LinkRefusedException(
                     Cause.SECRET,
@@ -154,7 +154,7 @@ final class Handshake {
     /** Returns the cipher to use after the hello. */
     LinkCipher cipherAfterHello(Role role) throws LinkRefusedException {
         return contact != null && contact.encryption() instanceof Encryption.Tls tls
-                ? new TlsCipher(tls.peer(), role, isCertified)
+                ? new TlsCipher(tls.peer(), role, hasCertificate)
                 : LinkCipher.NONE;
     }
 
@@ -163,14 +163,14 @@ final class Handshake {
         return contact == null || contact.encryption() instanceof Encryption.Tls
                 ? previous
                 : new LegacyCipher(
-                        contact.secret(), role, Objects.requireNonNull(dialer), Objects.requireNonNull(acceptor));
+                        contact.secret(), role, Objects.requireNonNull(dialerGreeting), Objects.requireNonNull(acceptorGreeting));
     }
 
-    void check(Frame.Proof proof) throws LinkRefusedException {
+    void verifyDialerProof(Frame.Proof proof) throws LinkRefusedException {
         verifyProof(proof.proof(), Role.DIALER);
     }
 
-    ProcessId process() {
+    ProcessId remoteProcess() {
         return Objects.requireNonNull(remoteProcess);
     }
 
@@ -184,14 +184,14 @@ final class Handshake {
     }
 
     /** Returns the names of the destinations for which the remote end has a receiver. */
-    List<String> receivers() {
+    List<String> remoteReceivers() {
         return List.of(Objects.requireNonNull(remoteGreeting)
                 .fields()
                 .getOrDefault(Greeting.RECEIVERS, "")
                 .split(",", -1));
     }
 
-    private Greeting greeting(Moment now) {
+    private Greeting createGreeting(Moment now) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put(Greeting.CLUSTER, local.cluster());
         fields.put(Greeting.NODE, node);
@@ -226,7 +226,7 @@ final class Handshake {
 
     private void readGreeting(Greeting remoteGreeting) throws LinkRefusedException {
         this.remoteGreeting = remoteGreeting;
-        String cluster = remoteGreeting.required(Greeting.CLUSTER);
+        String cluster = remoteGreeting.getRequired(Greeting.CLUSTER);
         if (!cluster.equals(local.cluster())) {
             throw new LinkRefusedException(
                     Cause.CLUSTER,
@@ -238,18 +238,18 @@ final class Handshake {
                                             + " of this instance."));
         }
         remoteProcess = remoteGreeting.process();
-        remoteGreeting.required(Greeting.NONCE);
+        remoteGreeting.getRequired(Greeting.NONCE);
         version = highestCommonVersion(remoteGreeting);
-        if (process().nodeId().equals(node)) {
+        if (remoteProcess().nodeId().equals(node)) {
             throw new LinkRefusedException(
                     Cause.IDENTITY,
-                    "both ends are " + node + ", as " + process() + " and " + local.self()
+                    "both ends are " + node + ", as " + remoteProcess() + " and " + local.self()
                             + ". Give each instance its own coordination.node-id and its own address.");
         }
     }
 
     private int highestCommonVersion(Greeting remoteGreeting) throws LinkRefusedException {
-        OptionalInt highest = remoteGreeting.required(
+        OptionalInt highest = remoteGreeting.getRequired(
                 Greeting.VERSIONS,
                 text -> Arrays.stream(text.split(",", -1))
                         .mapToInt(Integer::parseInt)
@@ -258,7 +258,7 @@ final class Handshake {
         if (highest.isEmpty()) {
             throw new LinkRefusedException(
                     Cause.VERSION,
-                    "it supports protocol versions " + remoteGreeting.required(Greeting.VERSIONS) + ", but " + node
+                    "it supports protocol versions " + remoteGreeting.getRequired(Greeting.VERSIONS) + ", but " + node
                             + " supports " + local.versions() + ". Update one release at a time.");
         }
         return highest.getAsInt();
@@ -270,9 +270,9 @@ final class Handshake {
      * @param requestedAt the time at which the remote clock was requested, or null if it was not, in which case only a
      *     clock that is ahead can be detected
      */
-    private void requireClock(Greeting remoteGreeting, @Nullable Moment requestedAt, Moment now)
+    private void verifyClock(Greeting remoteGreeting, @Nullable Moment requestedAt, Moment now)
             throws LinkRefusedException {
-        long clock = remoteGreeting.required(Greeting.CLOCK, Long::valueOf);
+        long clock = remoteGreeting.getRequired(Greeting.CLOCK, Long::valueOf);
         long ahead = clock - now.micros();
         long behind = requestedAt == null ? 0 : requestedAt.micros() - clock;
         long maxDifference = local.maxClockDifference().toNanos() / 1_000;
@@ -288,8 +288,8 @@ final class Handshake {
 
     /** Returns the proof for a role, or an empty string if there is no secret. */
     private String proof(Role role) {
-        Greeting hello = Objects.requireNonNull(dialer);
-        Greeting welcome = Objects.requireNonNull(acceptor);
+        Greeting hello = Objects.requireNonNull(dialerGreeting);
+        Greeting welcome = Objects.requireNonNull(acceptorGreeting);
         return secret == null ? "" : secret.proof(role, hello, welcome);
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The protocol state machine for one end of a link, from the opening of its connection ({@link Pipe}) until it ends. It
- * performs no I/O: the time is passed in with every event, {@link #next} returns the frames to write, and
+ * performs no I/O: the time is passed in with every event, {@link #nextFrames} returns the frames to write, and
  * {@link #nextTickAt} returns the time of the next {@link #tick}. Not thread-safe.
  */
 final class Link {
@@ -42,15 +42,15 @@ final class Link {
          * @param cause the reason category, or null if the remote end sent nothing invalid
          * @param announced whether either end announced that it was closing the link
          */
-        void ended(@Nullable Cause cause, String reason, boolean announced);
+        void onEnded(@Nullable Cause cause, String reason, boolean announced);
     }
 
-    record View(
+    record Statistics(
             boolean sameGroup,
             @Nullable Duration roundTrip,
             @Nullable Duration clockDifference,
-            int controlWaiting,
-            int dataWaiting) {}
+            int queuedControlFrames,
+            int queuedDataFrames) {}
 
     private final String dialedNodeId;
     private final Listener listener;
@@ -83,13 +83,13 @@ final class Link {
         this.deadline = now.nanos() + LinkLimits.HANDSHAKE_TIMEOUT.toNanos();
     }
 
-    void opened(boolean certified, Moment now) {
+    void onOpened(boolean hasVerifiedCertificates, Moment now) {
         if (state != LinkState.OPENING) {
             return;
         }
         state = dialedNodeId.isEmpty() ? LinkState.WAITING : LinkState.GREETED;
         try {
-            handshake.requireAuthentication(certified);
+            handshake.requireAuthentication(hasVerifiedCertificates);
             if (!dialedNodeId.isEmpty()) {
                 outgoing.enqueueControl(handshake.hello(now));
                 cipher = handshake.cipherAfterHello(Role.DIALER);
@@ -100,12 +100,12 @@ final class Link {
     }
 
     /** @param frames the frames that arrived together, which count as one frame towards the rate limit */
-    void received(List<Frame> frames, Moment now) {
+    void onReceived(List<Frame> frames, Moment now) {
         if (state == LinkState.CLOSED) {
             return;
         }
         try {
-            countFrame(now);
+            checkRateLimit(now);
             for (Frame encrypted : frames) {
                 for (Frame frame : cipher.decrypt(encrypted)) {
                     lastReceivedAt = now.nanos();
@@ -122,7 +122,7 @@ final class Link {
      * A token bucket (ITU-T I.371) that limits the frames per second, and allows a burst of the same size after an idle
      * second.
      */
-    private void countFrame(Moment now) throws LinkRefusedException {
+    private void checkRateLimit(Moment now) throws LinkRefusedException {
         double seconds = Math.max(0, now.nanos() - lastCountedAt) / NANOS_PER_SECOND;
         remainingFrames =
                 Math.min(LinkLimits.FRAMES_PER_SECOND, remainingFrames + seconds * LinkLimits.FRAMES_PER_SECOND) - 1;
@@ -133,11 +133,11 @@ final class Link {
         lastCountedAt = now.nanos();
     }
 
-    void malformed(Cause cause, String reason) {
+    void onMalformed(Cause cause, String reason) {
         refuse(new LinkRefusedException(cause, LinkRefusedException.sanitizeUnauthenticated(reason)));
     }
 
-    void closed(String reason) {
+    void onClosed(String reason) {
         if (state != LinkState.CLOSED) {
             end(null, LinkRefusedException.sanitizeUnauthenticated(reason), false);
         }
@@ -145,7 +145,7 @@ final class Link {
 
     void tick(Moment now) {
         if (state.isInHandshake() && now.nanos() >= deadline) {
-            timedOut();
+            onHandshakeTimeout();
         } else if (state == LinkState.UP) {
             if (now.nanos() - lastReceivedAt >= LinkLimits.GONE_TIMEOUT.toNanos()) {
                 end(null, "nothing was received from it for " + LinkLimits.GONE_TIMEOUT.toSeconds() + " s.", false);
@@ -156,7 +156,7 @@ final class Link {
         }
     }
 
-    private void timedOut() {
+    private void onHandshakeTimeout() {
         String within = " within " + LinkLimits.HANDSHAKE_TIMEOUT.toSeconds() + " s";
         if (state == LinkState.OPENING && !dialedNodeId.isEmpty()) {
             end(
@@ -187,12 +187,12 @@ final class Link {
         }
     }
 
-    List<Frame> next() {
+    List<Frame> nextFrames() {
         try {
             return cipher.encrypt(outgoing.next());
         } catch (LinkRefusedException e) {
             if (state != LinkState.CLOSED) {
-                end(e.kind, e.reason, false);
+                end(e.refusalCause, e.reason, false);
             }
             return List.of();
         }
@@ -213,13 +213,13 @@ final class Link {
         return state == LinkState.UP ? nextPing : deadline;
     }
 
-    View view() {
-        return new View(
+    Statistics statistics() {
+        return new Statistics(
                 handshake.isSameGroup(),
                 roundTrip,
                 clockDifference,
-                outgoing.waiting(Lane.CONTROL),
-                outgoing.waiting(Lane.DATA));
+                outgoing.queueSize(Lane.CONTROL),
+                outgoing.queueSize(Lane.DATA));
     }
 
     private void handleFrame(Frame frame, Moment now) throws LinkRefusedException {
@@ -249,12 +249,12 @@ final class Link {
             outgoing.enqueueControl(handshake.respond(welcome, dialedNodeId, now));
             state = LinkState.PROVED;
         } else if (frame instanceof Frame.Proof proof) {
-            handshake.check(proof);
-            listener.admit(handshake.process());
+            handshake.verifyDialerProof(proof);
+            listener.admit(handshake.remoteProcess());
             outgoing.enqueueControl(new Frame.Accepted());
             onUp(now);
         } else if (frame instanceof Frame.Accepted) {
-            listener.admit(handshake.process());
+            listener.admit(handshake.remoteProcess());
             onUp(now);
         } else if (frame instanceof Frame.Refused refused) {
             end(null, refused.reason(), true);
@@ -288,7 +288,7 @@ final class Link {
 
     private void refuse(LinkRefusedException e) {
         if (state != LinkState.CLOSED) {
-            end(e.kind, e.reason, false);
+            end(e.refusalCause, e.reason, false);
             outgoing.enqueueControl(new Frame.Refused(e.reason));
         }
     }
@@ -297,7 +297,7 @@ final class Link {
         outgoing.clear();
         state = LinkState.CLOSED;
         dispatchMessages();
-        listener.ended(cause, LogText.of(reason), announced);
+        listener.onEnded(cause, LogText.of(reason), announced);
     }
 
     private void dispatchMessages() {

@@ -36,7 +36,7 @@ record LinkIdentity(
                 self, cluster, group, secret, versions, maxClockDifference, nonces, contacts, route, value);
     }
 
-    LinkIdentity forDiscovered(Function<ProcessId, @Nullable Contact> contactLookup, @Nullable Route dialedRoute) {
+    LinkIdentity withDiscovery(Function<ProcessId, @Nullable Contact> contactLookup, @Nullable Route dialedRoute) {
         return new LinkIdentity(
                 self,
                 cluster,

@@ -20,7 +20,7 @@ final class LinkLog {
     private final Map<Cause, Long> lastWarned = new EnumMap<>(Cause.class);
 
     /** @param remote the node id or address of the remote end */
-    void refused(Cause cause, String remote, String reason, Moment now) {
+    void logRefusal(Cause cause, String remote, String reason, Moment now) {
         Long last = lastWarned.get(cause);
         if (last == null || now.nanos() - last >= WARN_INTERVAL_NANOS) {
             lastWarned.put(cause, now.nanos());
@@ -36,7 +36,7 @@ final class LinkLog {
         }
     }
 
-    void changed(MemberChange change) {
+    void logMemberChange(MemberChange change) {
         Member now = change.now();
         if (now.state() == MemberState.UP && now.detour() != null) {
             log.info("{} is linked through the store, which is slower: {}", now.process(), now.detour());
@@ -52,11 +52,11 @@ final class LinkLog {
     }
 
     /** @param wasRefused whether the remote end refused the link, which will not resolve without intervention */
-    void noLink(String node, String reason, boolean wasRefused) {
+    void logDialFailure(String node, String reason, boolean wasRefused) {
         log.atLevel(wasRefused ? Level.WARN : Level.INFO).log("No link with {} yet: {}", node, reason);
     }
 
-    void failed(Destination destination, RuntimeException failure) {
+    void logReceiverFailure(Destination destination, RuntimeException failure) {
         log.error("A receiver of {} failed; the message is lost. Please report this as a bug.", destination, failure);
     }
 }

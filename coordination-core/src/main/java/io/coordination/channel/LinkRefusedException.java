@@ -14,13 +14,13 @@ final class LinkRefusedException extends Exception {
     private static final String SHUTDOWN_SUFFIX = " is shutting down.";
 
     /** Null if the refusal is not an error. */
-    final @Nullable Cause kind;
+    final @Nullable Cause refusalCause;
 
     final String reason;
 
-    LinkRefusedException(@Nullable Cause kind, String reason) {
+    LinkRefusedException(@Nullable Cause refusalCause, String reason) {
         super(reason, null, false, false);
-        this.kind = kind;
+        this.refusalCause = refusalCause;
         this.reason = reason;
     }
 

@@ -31,7 +31,7 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     private boolean inWrite;
 
     // Written under the lock; the channel reads these without it
-    volatile String remote = "";
+    volatile String remoteAddress = "";
     volatile long lastReceivedAt;
     volatile int rank;
     volatile List<String> receivers = List.of();
@@ -39,21 +39,21 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     /** The process at the remote end, once it has been admitted. */
     volatile @Nullable ProcessId process;
 
-    LinkRunner(String dialed, Function<LinkRunner, Link.Listener> listener, LinkIdentity identity, TimeSource time) {
+    LinkRunner(String dialedNodeId, Function<LinkRunner, Link.Listener> listener, LinkIdentity identity, TimeSource time) {
 
         this.time = time;
         Moment now = time.now();
         this.lastReceivedAt = now.nanos();
-        this.link = new Link(dialed, identity, this, now);
+        this.link = new Link(dialedNodeId, identity, this, now);
         this.listener = listener.apply(this);
     }
 
     @Override
     public void opened(Pipe opened) {
-        step(now -> {
+        update(now -> {
             pipe = opened;
-            remote = opened.remote();
-            link.opened(opened.isMutuallyAuthenticated(), now);
+            remoteAddress = opened.remote();
+            link.onOpened(opened.isMutuallyAuthenticated(), now);
         });
     }
 
@@ -64,22 +64,22 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
 
     @Override
     public void received(List<Frame> frames) {
-        step(now -> {
-            link.received(frames, now);
+        update(now -> {
+            link.onReceived(frames, now);
             lastReceivedAt = link.lastReceivedAt;
         });
     }
 
     @Override
     public void malformed(Cause cause, String reason) {
-        step(now -> link.malformed(cause, reason));
+        update(now -> link.onMalformed(cause, reason));
     }
 
     @Override
     public void closed(String reason) {
-        step(now -> {
+        update(now -> {
             pipe = null;
-            link.closed(reason);
+            link.onClosed(reason);
         });
     }
 
@@ -100,27 +100,27 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     }
 
     void tick() {
-        step(link::tick);
+        update(link::tick);
     }
 
-    void replaced() {
-        step(now -> link.closed("it was replaced by another link to the same instance."));
+    void onReplaced() {
+        update(now -> link.onClosed("it was replaced by another link to the same instance."));
     }
 
     void closeGracefully(String reason) {
-        step(now -> link.closeGracefully(reason));
+        update(now -> link.closeGracefully(reason));
     }
 
-    long due() {
-        return locked(link::nextTickAt);
+    long nextTickAt() {
+        return withLock(link::nextTickAt);
     }
 
     /** Returns null unless the link is up. */
-    Link.@Nullable View view() {
-        return locked(() -> link.isUp() ? link.view() : null);
+    Link.@Nullable Statistics statistics() {
+        return withLock(() -> link.isUp() ? link.statistics() : null);
     }
 
-    private <T> T locked(Supplier<T> query) {
+    private <T> T withLock(Supplier<T> query) {
         lock.lock();
         try {
             return query.get();
@@ -132,7 +132,7 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     @Override
     public void admit(ProcessId remoteProcess) throws LinkRefusedException {
         rank = link.handshake.rank;
-        receivers = link.handshake.receivers();
+        receivers = link.handshake.remoteReceivers();
         listener.admit(remoteProcess);
         process = remoteProcess;
     }
@@ -148,11 +148,11 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     }
 
     @Override
-    public void ended(@Nullable Cause cause, String reason, boolean isExplicit) {
-        effects.add(() -> listener.ended(cause, reason, isExplicit));
+    public void onEnded(@Nullable Cause cause, String reason, boolean isExplicit) {
+        effects.add(() -> listener.onEnded(cause, reason, isExplicit));
     }
 
-    private void step(Consumer<Moment> step) {
+    private void update(Consumer<Moment> step) {
         lock.lock();
         try {
             step.accept(time.now());
@@ -175,7 +175,7 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
                 if (writing || inWrite || target == null) {
                     return;
                 }
-                batch = link.next();
+                batch = link.nextFrames();
                 if (batch.isEmpty() && !link.isClosed()) {
                     return;
                 }
@@ -191,12 +191,12 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
                 effects.run();
                 return;
             }
-            target.write(batch, this::written);
+            target.write(batch, this::onWriteCompleted);
             hasWritten = true;
         }
     }
 
-    private void written() {
+    private void onWriteCompleted() {
         lock.lock();
         try {
             writing = false;

@@ -26,7 +26,7 @@ final class Membership {
     static final int MAX_UNLISTED = 1_024;
 
     private final String self;
-    private final Consumer<? super MemberChange> changes;
+    private final Consumer<? super MemberChange> changeListener;
     private final Map<String, Peer> peers = new TreeMap<>();
     private final Map<String, LinkRunner> links = new ConcurrentHashMap<>();
     private final int listedCount;
@@ -36,18 +36,18 @@ final class Membership {
     private final Map<Peer, Long> recentlyDialed = new HashMap<>();
 
     /** @param dialsAll whether this process must dial all instances, because none can dial it */
-    Membership(String self, Map<String, URI> members, boolean dialsAll, Consumer<? super MemberChange> changes) {
+    Membership(String self, Map<String, URI> members, boolean dialsAll, Consumer<? super MemberChange> changeListener) {
         this.self = self;
-        this.changes = changes;
+        this.changeListener = changeListener;
         this.dialsAll = dialsAll;
         members.forEach((node, address) -> {
             if (!node.equals(self)) {
                 Peer peer = new Peer(self, node);
                 peers.put(node, peer);
-                peer.listedAt(address);
+                peer.setListedAddress(address);
                 // One link per pair: both ends agree on which of them dials
                 if (dialsAll || self.compareTo(node) < 0) {
-                    peer.dialAt(address);
+                    peer.addRoute(address);
                 }
             }
         });
@@ -55,7 +55,7 @@ final class Membership {
     }
 
     void start(Moment now) {
-        peers.values().forEach(peer -> peer.dialBack(now));
+        peers.values().forEach(peer -> peer.scheduleDialBack(now));
     }
 
     boolean willDialBack() {
@@ -63,17 +63,17 @@ final class Membership {
     }
 
     /** Sets the currently registered processes. A link to any other process is kept while it works. */
-    void discovered(List<Contact> contacts, Moment now) {
+    void onDiscovered(List<Contact> contacts, Moment now) {
         peers.values().forEach(peer -> peer.isExpected = false);
         for (Contact contact : contacts) {
             peers.computeIfAbsent(contact.process().nodeId(), node -> new Peer(self, node))
-                    .discovered(contact, contacts.size(), now);
+                    .onDiscovered(contact, contacts.size(), now);
         }
     }
 
     /** Returns null if the process has not been discovered. */
     @Nullable
-    Contact contactOf(ProcessId process) {
+    Contact findContact(ProcessId process) {
         Peer peer = peers.get(process.nodeId());
         Contact contact = peer == null ? null : peer.contact;
         return contact != null && contact.process().equals(process) ? contact : null;
@@ -101,8 +101,8 @@ final class Membership {
         if (previous != null) {
             requireReplaceable(process, link, previous, now);
         }
-        Member before = peer.member(null);
-        peer.linked(link, process);
+        Member before = peer.toMember(null);
+        peer.onLinked(link, process);
         recentlyDialed.remove(peer);
         links.put(peer.node, link);
         notifyIfChanged(peer, before);
@@ -128,11 +128,11 @@ final class Membership {
     }
 
     /** Does nothing if another link has replaced the given link. */
-    void ended(LinkRunner link, String reason, boolean isExplicit, Moment now) {
+    void onLinkEnded(LinkRunner link, String reason, boolean isExplicit, Moment now) {
         for (Peer peer : peers.values()) {
             if (peer.link == link) {
-                Member before = peer.member(null);
-                peer.unlinked(link, reason, isExplicit, now);
+                Member before = peer.toMember(null);
+                peer.onUnlinked(link, reason, isExplicit, now);
                 links.remove(peer.node);
                 peer.updateState(now);
                 notifyIfChanged(peer, before);
@@ -142,18 +142,18 @@ final class Membership {
     }
 
     /** Records a failed attempt to dial an instance. Returns whether the problem is new. */
-    boolean dialFailed(Route route, String problem, Moment now) {
+    boolean onDialFailed(Route route, String problem, Moment now) {
         Peer peer = peers.get(route.node);
         Duration maxRetryDelay =
                 dialsAll && links.isEmpty() ? LinkLimits.MAX_RETRY_DELAY_WITHOUT_LINKS : LinkLimits.MAX_RETRY_DELAY;
-        return peer != null && !route.isDialBack() && peer.dialFailed(route, problem, maxRetryDelay, now);
+        return peer != null && !route.isDialBack() && peer.onDialFailed(route, problem, maxRetryDelay, now);
     }
 
     /** Updates all states, and returns the routes to dial now. */
     List<Route> tick(Moment now) {
         List<Route> toDial = new ArrayList<>();
         for (Peer peer : List.copyOf(peers.values())) {
-            Member before = peer.member(null);
+            Member before = peer.toMember(null);
             peer.updateState(now);
             notifyIfChanged(peer, before);
             if (peers.containsKey(peer.node)) {
@@ -162,22 +162,22 @@ final class Membership {
                         .forEach(toDial::add);
             }
         }
-        return pace(toDial, now);
+        return limitConcurrentDials(toDial, now);
     }
 
     /**
      * Limits concurrent dialing. Processes that start at the same time would otherwise begin more handshakes than they
      * can finish in time.
      */
-    private List<Route> pace(List<Route> due, Moment now) {
+    private List<Route> limitConcurrentDials(List<Route> nextDue, Moment now) {
         recentlyDialed.entrySet().removeIf(entry -> !entry.getKey().isDialing() || entry.getValue() <= now.nanos());
-        due.sort(Comparator.comparing(Route::isThroughStore).reversed().thenComparingLong(route -> route.dialAt));
+        nextDue.sort(Comparator.comparing(Route::isThroughStore).reversed().thenComparingLong(route -> route.dialAt));
         List<Route> dialed = new ArrayList<>();
-        for (Route route : due) {
+        for (Route route : nextDue) {
             Peer peer = Objects.requireNonNull(peers.get(route.node));
-            if (!isBusy() || recentlyDialed.containsKey(peer)) {
+            if (!isDialingThrottled() || recentlyDialed.containsKey(peer)) {
                 recentlyDialed.putIfAbsent(peer, now.nanos() + LinkLimits.SLOW_DIAL_THRESHOLD.toNanos());
-                peer.dialing(route, now);
+                peer.onDialStarted(route, now);
                 dialed.add(route);
             }
         }
@@ -188,15 +188,15 @@ final class Membership {
      * Returns whether new dial attempts must wait. A handshake delays them until it completes, because it is slow only
      * if one of the ends is short of CPU time.
      */
-    private boolean isBusy() {
+    private boolean isDialingThrottled() {
         return listedCount == 0
                 && peers.size() > LinkLimits.MAX_UNPACED_INSTANCES
                 && (recentlyDialed.keySet().stream().anyMatch(Peer::isDialing)
                         || peers.values().stream().anyMatch(Peer::isInHandshake));
     }
 
-    long due() {
-        return (isBusy() ? recentlyDialed.keySet() : peers.values())
+    long nextDue() {
+        return (isDialingThrottled() ? recentlyDialed.keySet() : peers.values())
                 .stream()
                         .flatMap(Peer::dialableRoutes)
                         .mapToLong(route -> route.dialAt)
@@ -210,18 +210,18 @@ final class Membership {
         return links.get(node);
     }
 
-    List<Member> members(Map<LinkRunner, Link.View> views) {
+    List<Member> members(Map<LinkRunner, Link.Statistics> views) {
         return peers.values().stream()
-                .map(peer -> peer.member(peer.link == null ? null : views.get(peer.link)))
+                .map(peer -> peer.toMember(peer.link == null ? null : views.get(peer.link)))
                 .toList();
     }
 
     private void notifyIfChanged(Peer peer, Member before) {
-        Member now = peer.member(null);
+        Member now = peer.toMember(null);
         if (now.state() != before.state()
                 || !Objects.equals(now.process(), before.process())
                 || (now.detour() == null) != (before.detour() == null)) {
-            changes.accept(new MemberChange(before, now));
+            changeListener.accept(new MemberChange(before, now));
         }
         if (!peer.isExpected && peer.link == null && now.state() == MemberState.GONE) {
             peers.remove(peer.node);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutgoingFrames {
 
-    private static final int TYPICAL_HEAD_BYTES = 128;
+    private static final int TYPICAL_HEADER_BYTES = 128;
     private static final int BATCH_BYTES = 240 << 10;
 
     private final Queue<Frame> control = new ArrayDeque<>();
@@ -67,7 +67,7 @@ final class OutgoingFrames {
     }
 
     boolean offer(Lane lane, Destination destination, Body body) {
-        int size = body.length() + TYPICAL_HEAD_BYTES;
+        int size = body.length() + TYPICAL_HEADER_BYTES;
         if (lane == Lane.CONTROL) {
             if (controlBytes + size > LinkLimits.LANE_BYTES) {
                 return false;
@@ -134,13 +134,13 @@ final class OutgoingFrames {
             batch.add(ping);
             ping = null;
         }
-        for (Frame frame = control.peek(); frame != null && fits(frame, bytes); frame = control.peek()) {
+        for (Frame frame = control.peek(); frame != null && fitsInBatch(frame, bytes); frame = control.peek()) {
             batch.add(control.remove());
             controlBytes -= size(frame);
             bytes += size(frame);
         }
         for (Frame.Message message = data.peek();
-                message != null && fits(message, bytes) && hasWindow(message);
+                message != null && fitsInBatch(message, bytes) && fitsInWindow(message);
                 message = data.peek()) {
             batch.add(data.remove());
             dataBytes -= size(message);
@@ -151,20 +151,20 @@ final class OutgoingFrames {
         return batch;
     }
 
-    int waiting(Lane lane) {
+    int queueSize(Lane lane) {
         return lane == Lane.CONTROL ? control.size() : data.size();
     }
 
-    private static boolean fits(Frame frame, int bytes) {
+    private static boolean fitsInBatch(Frame frame, int bytes) {
         return bytes == 0 || bytes + size(frame) <= BATCH_BYTES;
     }
 
-    private boolean hasWindow(Frame.Message message) {
+    private boolean fitsInWindow(Frame.Message message) {
         return inFlight.isEmpty() || inFlightBytes + size(message) <= LinkLimits.WINDOW_BYTES;
     }
 
     private static int size(Frame frame) {
-        return TYPICAL_HEAD_BYTES
+        return TYPICAL_HEADER_BYTES
                 + (frame instanceof Frame.Message message ? message.body().length() : 0);
     }
 }

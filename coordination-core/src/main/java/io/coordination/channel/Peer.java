@@ -45,12 +45,12 @@ final class Peer {
         this.node = node;
     }
 
-    void listedAt(URI address) {
+    void setListedAddress(URI address) {
         listedAddress = address;
         isExpected = true;
     }
 
-    void dialAt(URI address) {
+    void addRoute(URI address) {
         routes.add(new Route(node, address, null, 0));
         problem = "it has not been reached yet.";
     }
@@ -59,9 +59,9 @@ final class Peer {
      * A voter that has been down for a while is dialed only every few seconds, so it dials the other voters itself when
      * it starts.
      */
-    void dialBack(Moment now) {
+    void scheduleDialBack(Moment now) {
         if (listedAddress != null && routes.isEmpty()) {
-            Route route = new Route(node, listedAddress, null, Route.REVERSE_DIRECTION);
+            Route route = new Route(node, listedAddress, null, Route.REVERSE_DIRECTION_RANK);
             route.dialAt = now.nanos() + LinkLimits.DIAL_BACK_DELAY.toNanos();
             routes.add(route);
         }
@@ -72,7 +72,7 @@ final class Peer {
     }
 
     /** Both ends dial a discovered instance, because the network may allow connections in only one direction. */
-    void discovered(Contact newContact, int processCount, Moment now) {
+    void onDiscovered(Contact newContact, int processCount, Moment now) {
         headStart = processCount * LinkLimits.HEAD_START.toNanos();
         isExpected = true;
         if (newContact.equals(contact)) {
@@ -84,18 +84,18 @@ final class Peer {
         }
         routes.clear();
         for (URI address : newContact.addresses()) {
-            int rank = (Contact.STORE.equals(address.getScheme()) ? Route.THROUGH_STORE : 0)
-                    + Route.direction(self, node)
+            int rank = (Contact.STORE.equals(address.getScheme()) ? Route.STORE_RANK : 0)
+                    + Route.directionRank(self, node)
                     + routes.size();
             Route route = new Route(node, address, newContact.process(), rank);
             route.dialAt = now.nanos();
             routes.add(route);
         }
-        stagger();
+        staggerDialTimes();
     }
 
     /** Gives each address a head start over the next, without waiting for an unresponsive address (RFC 8305). */
-    private void stagger() {
+    private void staggerDialTimes() {
         for (int i = 0; i < routes.size(); i++) {
             Route route = routes.get(i);
             route.dialAt += self.compareTo(node) > 0 ? headStart : 0;
@@ -106,13 +106,13 @@ final class Peer {
     }
 
     /** The delay before falling back to the store starts with the first attempt at a direct address. */
-    void dialing(Route route, Moment now) {
+    void onDialStarted(Route route, Moment now) {
         route.isDialing = true;
         route.dialAt = now.nanos();
         routes.removeIf(Route::isDialBack);
         routes.stream()
-                .filter(store -> store.dialAt == Alarm.NEVER)
-                .forEach(store -> store.dialAt = now.nanos() + storeFallbackDelay());
+                .filter(storeRoute -> storeRoute.dialAt == Alarm.NEVER)
+                .forEach(storeRoute -> storeRoute.dialAt = now.nanos() + storeFallbackDelay());
     }
 
     private long storeFallbackDelay() {
@@ -134,7 +134,7 @@ final class Peer {
     /** Whether a direct address has responded but the link is not up yet. */
     boolean isInHandshake() {
         return routes.stream()
-                .anyMatch(route -> route.isDialing && !route.isThroughStore() && route.awaitsProof.getAsBoolean());
+                .anyMatch(route -> route.isDialing && !route.isThroughStore() && route.isAwaitingHandshake.getAsBoolean());
     }
 
     boolean isDialing() {
@@ -142,12 +142,12 @@ final class Peer {
     }
 
     private boolean isThroughStore() {
-        return link != null && link.rank >= Route.THROUGH_STORE;
+        return link != null && link.rank >= Route.STORE_RANK;
     }
 
     /** Records a failed dial attempt and schedules the next one. Returns whether the problem is new. */
-    boolean dialFailed(Route route, String reason, Duration maxRetryDelay, Moment now) {
-        route.dialLater(self, link == null ? maxRetryDelay : LinkLimits.MAX_RETRY_DELAY_WITH_STORE_LINK, now);
+    boolean onDialFailed(Route route, String reason, Duration maxRetryDelay, Moment now) {
+        route.scheduleRedial(self, link == null ? maxRetryDelay : LinkLimits.MAX_RETRY_DELAY_WITH_STORE_LINK, now);
         if (link != null && (!isThroughStore() || route.isThroughStore())) {
             return false;
         }
@@ -157,19 +157,19 @@ final class Peer {
         problem = reason;
         boolean haveAllFailed =
                 routes.stream().allMatch(candidate -> candidate.isThroughStore() || candidate.problem != null);
-        for (Route store : routes) {
-            if (store.isThroughStore() && store != route && !store.isDialing) {
+        for (Route storeRoute : routes) {
+            if (storeRoute.isThroughStore() && storeRoute != route && !storeRoute.isDialing) {
                 if (isReached) {
-                    store.dialAt = Alarm.NEVER;
+                    storeRoute.dialAt = Alarm.NEVER;
                 } else if (isNew && haveAllFailed) {
-                    store.dialAt = now.nanos();
+                    storeRoute.dialAt = now.nanos();
                 }
             }
         }
         return isNew && !isReached;
     }
 
-    void linked(LinkRunner newLink, ProcessId remoteProcess) {
+    void onLinked(LinkRunner newLink, ProcessId remoteProcess) {
         link = newLink;
         process = remoteProcess;
         state = MemberState.UP;
@@ -177,7 +177,7 @@ final class Peer {
     }
 
     /** @param isExplicit whether one of the ends announced that it is leaving */
-    void unlinked(LinkRunner previous, String reason, boolean isExplicit, Moment now) {
+    void onUnlinked(LinkRunner previous, String reason, boolean isExplicit, Moment now) {
         link = null;
         problem = reason;
         long timeoutAt = contact == null
@@ -187,9 +187,9 @@ final class Peer {
         for (Route route : routes) {
             route.failures = 0;
             route.problem = null;
-            route.dialLater(self, LinkLimits.MAX_RETRY_DELAY, now);
+            route.scheduleRedial(self, LinkLimits.MAX_RETRY_DELAY, now);
         }
-        stagger();
+        staggerDialTimes();
     }
 
     void updateState(Moment now) {
@@ -205,7 +205,7 @@ final class Peer {
         }
     }
 
-    Member member(Link.@Nullable View view) {
+    Member toMember(Link.@Nullable Statistics statistics) {
         URI address = routes.stream()
                 .filter(route -> link != null && route.rank == link.rank)
                 .map(route -> route.address)
@@ -216,9 +216,9 @@ final class Peer {
                 process,
                 state,
                 address,
-                view == null ? null : view.roundTrip(),
-                view == null ? null : view.clockDifference(),
-                view == null ? null : view.sameGroup(),
+                statistics == null ? null : statistics.roundTrip(),
+                statistics == null ? null : statistics.clockDifference(),
+                statistics == null ? null : statistics.sameGroup(),
                 link == null ? problem : null,
                 isThroughStore() ? detourReason() : null);
     }

@@ -33,7 +33,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
     private final TimeSource time;
     private final Alarm alarm;
     private final Transport transport;
-    private final boolean listens;
+    private final boolean isListening;
     private final @Nullable Runnable unknownProcessHandler;
     private final Map<Destination, Receiver> receivers = new ConcurrentHashMap<>();
     private final List<Consumer<? super MemberChange>> watchers = new CopyOnWriteArrayList<>();
@@ -59,10 +59,10 @@ public final class PeerChannel implements Channel, AutoCloseable {
         this.alarm = new Alarm(source.scheduler, this::tick);
         this.transport = source.transport;
         String self = identity.self().nodeId();
-        this.unknownProcessHandler = source.onUnknown;
-        this.listens = unknownProcessHandler != null || source.members.containsKey(self);
+        this.unknownProcessHandler = source.onUnknownProcess;
+        this.isListening = unknownProcessHandler != null || source.members.containsKey(self);
         this.membership =
-                new Membership(self, source.members, !listens, change -> effects.add(() -> notifyWatchers(change)));
+                new Membership(self, source.members, !isListening, change -> effects.add(() -> notifyWatchers(change)));
     }
 
     /**
@@ -71,10 +71,10 @@ public final class PeerChannel implements Channel, AutoCloseable {
      * @throws LinkException if the channel cannot listen
      */
     public void start() {
-        if (listens) {
+        if (isListening) {
             transport.listen(() -> open(null));
         }
-        locked(() -> {
+        withLock(() -> {
             membership.start(time.now());
             return null;
         });
@@ -86,12 +86,12 @@ public final class PeerChannel implements Channel, AutoCloseable {
      * {@linkplain #discovers uses discovery}.
      */
     public void discovered(List<Contact> contacts) {
-        locked(() -> {
-            membership.discovered(contacts, time.now());
+        withLock(() -> {
+            membership.onDiscovered(contacts, time.now());
             return null;
         });
         expectsOthers = !contacts.isEmpty();
-        wake(time.nanos());
+        scheduleTick(time.nanos());
     }
 
     /** Closes all links and sends the reason to the remote ends. */
@@ -119,8 +119,8 @@ public final class PeerChannel implements Channel, AutoCloseable {
         return expectsOthers || links.stream().anyMatch(link -> link.process == null);
     }
 
-    private @Nullable Contact contactOf(ProcessId process) {
-        Contact contact = locked(() -> membership.contactOf(process));
+    private @Nullable Contact findContact(ProcessId process) {
+        Contact contact = withLock(() -> membership.findContact(process));
         if (contact == null && unknownProcessHandler != null) {
             effects.add(unknownProcessHandler);
         }
@@ -132,7 +132,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         LinkRunner link = membership.link(node);
         boolean accepted = link != null && link.offer(lane, destination, body);
         if (!accepted) {
-            counts.count(lane).increment();
+            counts.counterFor(lane).increment();
         }
         return accepted;
     }
@@ -158,27 +158,27 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
     @Override
     public List<Member> members() {
-        Map<LinkRunner, Link.View> views = views();
-        return locked(() -> membership.members(views));
+        Map<LinkRunner, Link.Statistics> linkStatistics = linkStatistics();
+        return withLock(() -> membership.members(linkStatistics));
     }
 
     /** {@return the number of messages waiting in a lane, across all links} */
     public int waiting(Lane lane) {
-        return views().values().stream()
-                .mapToInt(view -> lane == Lane.CONTROL ? view.controlWaiting() : view.dataWaiting())
+        return linkStatistics().values().stream()
+                .mapToInt(statistics -> lane == Lane.CONTROL ? statistics.queuedControlFrames() : statistics.queuedDataFrames())
                 .sum();
     }
 
     /** Returns the statistics of the links that are up. Must not be called while holding the lock. */
-    private Map<LinkRunner, Link.View> views() {
-        Map<LinkRunner, Link.View> views = new HashMap<>();
+    private Map<LinkRunner, Link.Statistics> linkStatistics() {
+        Map<LinkRunner, Link.Statistics> linkStatistics = new HashMap<>();
         for (LinkRunner link : links) {
-            Link.View view = link.view();
-            if (view != null) {
-                views.put(link, view);
+            Link.Statistics statistics = link.statistics();
+            if (statistics != null) {
+                linkStatistics.put(link, statistics);
             }
         }
-        return views;
+        return linkStatistics;
     }
 
     /** {@return the link and message counters since startup} */
@@ -188,9 +188,9 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
     /** Counts and logs a refusal that happened outside a link, in the transport or in a receiver. */
     public void refused(Cause cause, String reason, String remote) {
-        counts.count(cause).increment();
-        locked(() -> {
-            log.refused(cause, remote, reason, time.now());
+        counts.counterFor(cause).increment();
+        withLock(() -> {
+            log.logRefusal(cause, remote, reason, time.now());
             return null;
         });
     }
@@ -198,7 +198,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
     /** Notifies the other instances of the shutdown, and closes the links and the transport. Idempotent. */
     @Override
     public void close() {
-        boolean wasClosed = locked(() -> {
+        boolean wasClosed = withLock(() -> {
             boolean before = closed;
             closed = true;
             return before;
@@ -215,33 +215,33 @@ public final class PeerChannel implements Channel, AutoCloseable {
         LinkRunner link = new LinkRunner(
                 route == null ? "" : route.node,
                 opened -> new LinkEvents(opened, route),
-                (discovers() ? identity.forDiscovered(this::contactOf, route) : identity)
+                (discovers() ? identity.withDiscovery(this::findContact, route) : identity)
                         .withReceivers(List.copyOf(receivers.keySet())),
                 time);
         if (route != null) {
-            route.awaitsProof = () -> !link.remote.isEmpty() && link.process == null;
+            route.isAwaitingHandshake = () -> !link.remoteAddress.isEmpty() && link.process == null;
         }
         links.add(link);
-        wake(link.due());
+        scheduleTick(link.nextTickAt());
         return link;
     }
 
     /** Returns the time at which the next tick is due. */
     private long tick() {
         links.forEach(LinkRunner::tick);
-        List<Route> toDial = locked(() -> closed ? List.of() : membership.tick(time.now()));
+        List<Route> toDial = withLock(() -> closed ? List.of() : membership.tick(time.now()));
         toDial.forEach(route -> transport.dial(route.address, open(route)));
         if (expectsOthers && !discovers()) {
-            expectsOthers = locked(membership::willDialBack);
+            expectsOthers = withLock(membership::willDialBack);
         }
         effects.run();
-        long pings = links.stream().mapToLong(LinkRunner::due).min().orElse(Long.MAX_VALUE);
-        long check = time.nanos() + LinkLimits.PING_INTERVAL.toNanos();
-        return applyMinInterval(Math.min(Math.min(pings, check), locked(membership::due)));
+        long nextLinkTickAt = links.stream().mapToLong(LinkRunner::nextTickAt).min().orElse(Long.MAX_VALUE);
+        long nextCheckAt = time.nanos() + LinkLimits.PING_INTERVAL.toNanos();
+        return applyMinInterval(Math.min(Math.min(nextLinkTickAt, nextCheckAt), withLock(membership::nextDue)));
     }
 
     /** Makes {@link #tick} run no later than the given time. */
-    private void wake(long due) {
+    private void scheduleTick(long due) {
         alarm.ringNoLaterThan(applyMinInterval(due));
     }
 
@@ -251,13 +251,13 @@ public final class PeerChannel implements Channel, AutoCloseable {
 
     private void notifyWatchers(MemberChange change) {
         // Changes that this process causes by closing are not logged
-        if (!locked(() -> closed)) {
-            log.changed(change);
+        if (!withLock(() -> closed)) {
+            log.logMemberChange(change);
         }
         watchers.forEach(watcher -> watcher.accept(change));
     }
 
-    private <T> T locked(Supplier<T> action) {
+    private <T> T withLock(Supplier<T> action) {
         lock.lock();
         try {
             return action.get();
@@ -287,7 +287,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
                 LinkRunner previous = membership.admit(process, link, time.now());
                 if (previous != null) {
                     // Deferred, because that link has its own lock
-                    effects.add(previous::replaced);
+                    effects.add(previous::onReplaced);
                 }
             } finally {
                 lock.unlock();
@@ -298,7 +298,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         public void onUp() {
             counts.opened.increment();
             effects.run();
-            wake(link.due());
+            scheduleTick(link.nextTickAt());
         }
 
         @Override
@@ -352,42 +352,42 @@ public final class PeerChannel implements Channel, AutoCloseable {
             try {
                 call.run();
             } catch (RuntimeException e) {
-                log.failed(destination, e);
+                log.logReceiverFailure(destination, e);
             }
         }
 
         @Override
-        public void ended(@Nullable Cause cause, String reason, boolean isExplicit) {
+        public void onEnded(@Nullable Cause cause, String reason, boolean isExplicit) {
             boolean isShutdown = LinkRefusedException.isShutdown(reason);
-            if (!discovers() && !link.remote.isEmpty() && !isShutdown) {
+            if (!discovers() && !link.remoteAddress.isEmpty() && !isShutdown) {
                 hasLostListedNode = true;
             }
             links.remove(link);
             ProcessId process = link.process;
-            Route failed = process == null ? route : null;
+            Route failedRoute = process == null ? route : null;
             if (cause != null) {
-                counts.count(cause).increment();
+                counts.counterFor(cause).increment();
             }
-            if (failed != null && !LinkRefusedException.isTemporary(reason)) {
+            if (failedRoute != null && !LinkRefusedException.isTemporary(reason)) {
                 counts.dialFailures.increment();
             }
-            long due = locked(() -> {
+            long due = withLock(() -> {
                 Moment now = time.now();
                 if (cause != null) {
-                    String end = failed != null ? failed.node : link.remote;
-                    log.refused(cause, process != null ? process.toString() : end, reason, now);
+                    String remoteName = failedRoute != null ? failedRoute.node : link.remoteAddress;
+                    log.logRefusal(cause, process != null ? process.toString() : remoteName, reason, now);
                 }
-                membership.ended(link, reason, isExplicit, now);
+                membership.onLinkEnded(link, reason, isExplicit, now);
                 if (route != null) {
                     route.isDialing = false;
                 }
-                if (failed != null && membership.dialFailed(failed, reason, now) && !closed) {
-                    log.noLink(failed.node, reason, isExplicit && !isShutdown);
+                if (failedRoute != null && membership.onDialFailed(failedRoute, reason, now) && !closed) {
+                    log.logDialFailure(failedRoute.node, reason, isExplicit && !isShutdown);
                 }
-                return membership.due();
+                return membership.nextDue();
             });
             effects.run();
-            wake(due);
+            scheduleTick(due);
         }
     }
 }

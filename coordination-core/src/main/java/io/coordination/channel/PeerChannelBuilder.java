@@ -23,7 +23,7 @@ public final class PeerChannelBuilder {
     Map<String, URI> members = Map.of();
 
     @Nullable
-    Runnable onUnknown;
+    Runnable onUnknownProcess;
 
     private final ProcessId self;
     private String cluster = "default";
@@ -56,10 +56,10 @@ public final class PeerChannelBuilder {
      * Enables discovery: the channel links with the processes passed to {@link PeerChannel#discovered} instead of with
      * listed instances. Messages are encrypted. Without TLS, they must be 16 bytes shorter than {@link Body#LONGEST}.
      *
-     * @param onUnknown called when an unknown process dials; must not block
+     * @param onUnknownProcess called when an unknown process dials; must not block
      */
-    public PeerChannelBuilder discovering(Runnable onUnknown) {
-        this.onUnknown = Objects.requireNonNull(onUnknown, "onUnknown");
+    public PeerChannelBuilder discovering(Runnable onUnknownProcess) {
+        this.onUnknownProcess = Objects.requireNonNull(onUnknownProcess, "onUnknown");
         return this;
     }
 

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** One address of another instance, and the time at which it is dialed next. */
 final class Route {
     /** The lowest rank of a link through the store. */
-    static final int THROUGH_STORE = 1_000;
+    static final int STORE_RANK = 1_000;
 
     /** Added to the rank if the dialer has the larger node id. */
-    static final int REVERSE_DIRECTION = 100;
+    static final int REVERSE_DIRECTION_RANK = 100;
 
     private static final int MAX_DOUBLINGS = 16;
 
@@ -31,7 +31,7 @@ final class Route {
     String problem;
 
     /** Whether the latest attempt has an open connection whose handshake has not completed yet. */
-    volatile BooleanSupplier awaitsProof = () -> false;
+    volatile BooleanSupplier isAwaitingHandshake = () -> false;
 
     boolean isDialing;
     long dialAt;
@@ -49,25 +49,25 @@ final class Route {
      * startup.
      */
     boolean isDialBack() {
-        return process == null && rank == REVERSE_DIRECTION;
+        return process == null && rank == REVERSE_DIRECTION_RANK;
     }
 
     /** {@return the rank of a link, without the part that depends on the address} */
-    static int direction(String dialer, String hub) {
-        return dialer.compareTo(hub) > 0 ? REVERSE_DIRECTION : 0;
+    static int directionRank(String dialer, String acceptor) {
+        return dialer.compareTo(acceptor) > 0 ? REVERSE_DIRECTION_RANK : 0;
     }
 
     boolean isThroughStore() {
-        return rank >= THROUGH_STORE;
+        return rank >= STORE_RANK;
     }
 
     /** @param seed varies the delay between instances, so that they do not all dial at the same time */
-    void dialLater(String seed, Duration maxDelay, Moment now) {
-        long pause = Math.min(
+    void scheduleRedial(String seed, Duration maxDelay, Moment now) {
+        long backoff = Math.min(
                 maxDelay.toNanos(), LinkLimits.INITIAL_RETRY_DELAY.toNanos() << Math.min(failures, MAX_DOUBLINGS));
         failures++;
         dialAt = now.nanos()
-                + pause / 2
-                + Math.floorMod((seed + node + failures).hashCode() * 0x9E3779B97F4A7C15L, pause / 2 + 1);
+                + backoff / 2
+                + Math.floorMod((seed + node + failures).hashCode() * 0x9E3779B97F4A7C15L, backoff / 2 + 1);
     }
 }

@@ -47,10 +47,10 @@ public final class Secret {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
-            add(mac, purpose);
-            add(mac, role.name());
-            add(mac, dialer);
-            add(mac, acceptor);
+            updateMac(mac, purpose);
+            updateMac(mac, role.name());
+            updateMac(mac, dialer);
+            updateMac(mac, acceptor);
             return mac.doFinal();
         } catch (GeneralSecurityException e) {
             throw new LinkException(
@@ -60,17 +60,17 @@ public final class Secret {
         }
     }
 
-    private static void add(Mac mac, Greeting greeting) {
+    private static void updateMac(Mac mac, Greeting greeting) {
         mac.update(
                 ByteBuffer.allocate(Integer.BYTES).putInt(0, greeting.fields().size()));
         for (Map.Entry<String, String> field : greeting.fields().entrySet()) {
-            add(mac, field.getKey());
-            add(mac, field.getValue());
+            updateMac(mac, field.getKey());
+            updateMac(mac, field.getValue());
         }
     }
 
     /** Prefixes the text with its length, so that the boundaries between strings are unambiguous. */
-    private static void add(Mac mac, String text) {
+    private static void updateMac(Mac mac, String text) {
         byte[] bytes = text.getBytes(UTF_8);
         mac.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes.length));
         mac.update(bytes);

@@ -31,7 +31,7 @@ final class TlsCipher implements LinkCipher {
 
     private final Role role;
     private final TlsSession session;
-    private final WireWriter group = new WireWriter(FrameBytes.LONGEST);
+    private final WireWriter groupWriter = new WireWriter(FrameCodec.MAX_GROUP_BYTES);
 
     /** The bytes of an incomplete group of frames. */
     private ByteBuffer unread = ByteBuffer.allocate(0);
@@ -41,14 +41,14 @@ final class TlsCipher implements LinkCipher {
     private boolean hasFailed;
     private long pings;
 
-    /** @param certified whether the pipe has already verified the operator's certificates */
-    TlsCipher(TlsPeer peer, Role role, boolean certified) throws LinkRefusedException {
+    /** @param hasVerifiedCertificates whether the pipe has already verified the operator's certificates */
+    TlsCipher(TlsPeer peer, Role role, boolean hasVerifiedCertificates) throws LinkRefusedException {
         this.role = role;
         TlsSession.Side side = role == Role.DIALER ? TlsSession.Side.CLIENT : TlsSession.Side.SERVER;
         try {
-            session = certified ? peer.open(side) : peer.openWithCertificates(side);
+            session = hasVerifiedCertificates ? peer.open(side) : peer.openWithCertificates(side);
         } catch (SSLException | RuntimeException e) {
-            throw failed(e);
+            throw handleFailure(e);
         }
     }
 
@@ -69,7 +69,7 @@ final class TlsCipher implements LinkCipher {
                 addRecords(outerFrames);
             }
         } catch (SSLException | RuntimeException e) {
-            throw failed(e);
+            throw handleFailure(e);
         }
         return outerFrames;
     }
@@ -88,19 +88,19 @@ final class TlsCipher implements LinkCipher {
 
     /** Encrypts one group, and returns the index after its last frame. */
     private int write(List<Frame> frames, int first, List<Frame> outerFrames) throws SSLException {
-        int end = FrameBytes.endOfGroup(frames, first, GROUP_BYTES);
+        int end = FrameCodec.findEndOfGroup(frames, first, GROUP_BYTES);
         for (int i = 0; i < Integer.BYTES; i++) {
-            group.octet(0);
+            groupWriter.octet(0);
         }
         for (Frame frame : frames.subList(first, end)) {
-            FrameBytes.write(frame, group);
+            FrameCodec.write(frame, groupWriter);
             if (frame instanceof Frame.Accepted) {
                 outerFrames.add(frame);
             } else if (frame instanceof Frame.Ping && role == Role.DIALER && ++pings % PINGS_PER_KEY == 0) {
                 session.updateKeys();
             }
         }
-        ByteBuffer bytes = group.drainBuffer();
+        ByteBuffer bytes = groupWriter.drainBuffer();
         session.write(bytes.putInt(0, bytes.remaining() - Integer.BYTES));
         return end;
     }
@@ -141,7 +141,7 @@ final class TlsCipher implements LinkCipher {
                             .flip()
                     : plain;
         } catch (SSLException | RuntimeException e) {
-            throw failed(e);
+            throw handleFailure(e);
         }
         try {
             return readCompleteGroups();
@@ -155,19 +155,19 @@ final class TlsCipher implements LinkCipher {
         while (unread.remaining() >= Integer.BYTES) {
             int begin = unread.position() + Integer.BYTES;
             int length = unread.getInt(unread.position());
-            if (length < 0 || length > FrameBytes.LONGEST) {
+            if (length < 0 || length > FrameCodec.MAX_GROUP_BYTES) {
                 throw new LinkRefusedException(
-                        Cause.TOO_LARGE, "it sent more than " + FrameBytes.LONGEST + " bytes in one batch.");
+                        Cause.TOO_LARGE, "it sent more than " + FrameCodec.MAX_GROUP_BYTES + " bytes in one batch.");
             } else if (length > unread.limit() - begin) {
                 break;
             }
-            frames.addAll(FrameBytes.read(unread.array(), begin, length));
+            frames.addAll(FrameCodec.read(unread.array(), begin, length));
             unread.position(begin + length);
         }
         return frames;
     }
 
-    private LinkRefusedException failed(Exception failure) {
+    private LinkRefusedException handleFailure(Exception failure) {
         hasFailed = true;
         return hasDecryptedData
                 ? LinkRefusedException.tamperedInTransit()

@@ -16,9 +16,9 @@ public class WireReader {
     private static final int LAST_SHIFT = 63;
 
     private final byte[] bytes;
-    private final int begin;
+    private final int start;
     private final int end;
-    private int next;
+    private int position;
 
     /** Creates a reader positioned at the start of a message. */
     protected WireReader(Body body) {
@@ -32,9 +32,9 @@ public class WireReader {
 
     WireReader(byte[] bytes, int offset, int length) {
         this.bytes = bytes;
-        this.begin = offset;
+        this.start = offset;
         this.end = offset + length;
-        this.next = offset;
+        this.position = offset;
     }
 
     /** {@return a description of the input, for error messages} */
@@ -47,7 +47,7 @@ public class WireReader {
         if (remaining() == 0) {
             throw malformed("it ends too early");
         }
-        return bytes[next++] & 0xFF;
+        return bytes[position++] & 0xFF;
     }
 
     /** {@return a fixed-length number of eight bytes} */
@@ -102,46 +102,46 @@ public class WireReader {
         if (size == 0) {
             return "";
         }
-        String text = new String(bytes, next, size, StandardCharsets.UTF_8);
+        String text = new String(bytes, position, size, StandardCharsets.UTF_8);
         if (text.length() > maxCharacters) {
             throw malformed("a string has " + text.length() + " characters, but the maximum is " + maxCharacters);
         }
         // Decoding replaces invalid UTF-8 with this character
         if (text.indexOf(REPLACEMENT) >= 0
                 && !Arrays.equals(
-                        text.getBytes(StandardCharsets.UTF_8), Arrays.copyOfRange(bytes, next, next + size))) {
+                        text.getBytes(StandardCharsets.UTF_8), Arrays.copyOfRange(bytes, position, position + size))) {
             throw malformed("a string is not valid UTF-8");
         }
-        next += size;
+        position += size;
         return text;
     }
 
     /** {@return whether the given text came next and was skipped} Matches only short ASCII strings. */
     protected final boolean skipText(String text) {
-        if (remaining() <= text.length() || bytes[next] != text.length()) {
+        if (remaining() <= text.length() || bytes[position] != text.length()) {
             return false;
         }
         for (int i = 0; i < text.length(); i++) {
-            if (bytes[next + 1 + i] != text.charAt(i)) {
+            if (bytes[position + 1 + i] != text.charAt(i)) {
                 return false;
             }
         }
-        next += 1 + text.length();
+        position += 1 + text.length();
         return true;
     }
 
     /** {@return a copy of the next byte array} */
     public final byte[] bytes(int max) throws MalformedMessageException {
         int size = count(max, 1);
-        next += size;
-        return Arrays.copyOfRange(bytes, next - size, next);
+        position += size;
+        return Arrays.copyOfRange(bytes, position - size, position);
     }
 
     /** {@return the same bytes as {@link #bytes}, as a view of the input instead of a copy} */
     public final Body body(int max) throws MalformedMessageException {
         int size = count(max, 1);
-        next += size;
-        return Body.of(bytes, next - size, size);
+        position += size;
+        return Body.of(bytes, position - size, size);
     }
 
     /** Verifies that no unread bytes remain. */
@@ -153,7 +153,7 @@ public class WireReader {
 
     /** {@return an exception that reports malformed input} */
     public final MalformedMessageException malformed(String problem) {
-        return new MalformedMessageException(source() + " is malformed at byte " + (next - begin) + ": "
+        return new MalformedMessageException(source() + " is malformed at byte " + (position - start) + ": "
                 + LogText.of(problem)
                 + ". It is dropped. If this happens again, check that both instances run compatible" + " versions.");
     }
@@ -164,7 +164,7 @@ public class WireReader {
     }
 
     private int remaining() {
-        return end - next;
+        return end - position;
     }
 
     private long varint() throws MalformedMessageException {

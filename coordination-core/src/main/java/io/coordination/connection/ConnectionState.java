@@ -53,12 +53,12 @@ public enum ConnectionState {
         // An instance that runs alone counts as linked, because it has no other instance to link with
         boolean isLinked =
                 members.stream().anyMatch(member -> member.state() == MemberState.UP) || allGone && usesDiscovery;
-        ConnectionState withoutLink = allGone ? FAILED : null;
+        ConnectionState stateWithoutLink = allGone ? FAILED : null;
         return switch (this) {
             case DISCONNECTED -> CONNECTING;
             case CONNECTING -> isLinked ? CONNECTED : null;
             case CONNECTED -> isLinked ? null : RECONNECTING;
-            case RECONNECTING -> isLinked ? CONNECTED : withoutLink;
+            case RECONNECTING -> isLinked ? CONNECTED : stateWithoutLink;
             case FAILED -> isLinked ? CONNECTING : null;
             case CLOSED -> null;
         };

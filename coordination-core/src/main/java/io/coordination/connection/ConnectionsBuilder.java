@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds a {@link ConnectionStateSynchronizer}. Not thread-safe. */
 public final class ConnectionsBuilder {
 
-    final ProcessId self;
+    final ProcessId localProcess;
     final CrossInstanceSynchronizer messages;
     final StateManagers managers;
 
@@ -30,8 +30,8 @@ public final class ConnectionsBuilder {
     Executor workers = Workers.onDemand("coordination-connections");
 
     /** Creates a builder. The codec of {@code messages} must support strings. */
-    public ConnectionsBuilder(ProcessId self, CrossInstanceSynchronizer messages, StateManagers managers) {
-        this.self = Objects.requireNonNull(self, "self");
+    public ConnectionsBuilder(ProcessId localProcess, CrossInstanceSynchronizer messages, StateManagers managers) {
+        this.localProcess = Objects.requireNonNull(localProcess, "self");
         this.messages = Objects.requireNonNull(messages, "messages");
         this.managers = Objects.requireNonNull(managers, "managers");
     }

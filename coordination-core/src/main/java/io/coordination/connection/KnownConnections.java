@@ -50,13 +50,13 @@ final class KnownConnections {
     }
 
     /** Records a state change of one of this instance's connections. */
-    void changed(Report report, long now) {
+    void onChanged(Report report, long now) {
         receive(report, now);
         unpublished.put(report.name(), report);
         publishAt = now;
     }
 
-    void refused(Report report, long now) {
+    void onPublishRefused(Report report, long now) {
         unpublished.putIfAbsent(report.name(), report);
         publishAt = Math.min(publishAt, now + RETRY_DELAY_NANOS);
     }
@@ -100,7 +100,7 @@ final class KnownConnections {
         owners.keySet().retainAll(nodes);
     }
 
-    List<ReceivedReport> all() {
+    List<ReceivedReport> getReports() {
         return owners.values().stream()
                 .flatMap(owner -> owner.connections.values().stream())
                 .toList();

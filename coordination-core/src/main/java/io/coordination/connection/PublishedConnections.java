@@ -39,12 +39,12 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
 
     static final String TOPIC = "coordination.connections";
 
-    private static final PublishOptions WITHOUT_WAITING =
+    private static final PublishOptions NON_BLOCKING_OPTIONS =
             PublishOptions.defaults().withWaitAtMost(Duration.ZERO).withConfirmWithin(Duration.ZERO);
     private static final long SHUTDOWN_TIMEOUT_MILLIS = 1_000;
 
     private final ProcessId self;
-    private final CrossInstanceSynchronizer messages;
+    private final CrossInstanceSynchronizer synchronizer;
     private final StateManagers managers;
     private final @Nullable Channel channel;
     private final Executor workers;
@@ -53,17 +53,17 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
 
     // Accessed only within stepper steps
     private final Map<String, AtomicStateManager<ConnectionState, ?>> localConnections = new TreeMap<>();
-    private final KnownConnections known = new KnownConnections(new Effects());
+    private final KnownConnections knownConnections = new KnownConnections(new Effects());
     private boolean isStarted;
     private boolean isClosed;
 
     PublishedConnections(ConnectionsBuilder builder) {
-        self = builder.self;
-        messages = builder.messages;
+        self = builder.localProcess;
+        synchronizer = builder.messages;
         managers = builder.managers;
         channel = builder.channel;
         workers = builder.workers;
-        stepper = new Stepper(builder.time, builder.scheduler, now -> isStarted ? known.tick(now) : Alarm.NEVER);
+        stepper = new Stepper(builder.time, builder.scheduler, now -> isStarted ? knownConnections.tick(now) : Alarm.NEVER);
     }
 
     @Override
@@ -72,7 +72,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         if (name.isBlank() || name.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException("A connection name must not be blank or contain control characters.");
         }
-        AtomicStateManager<ConnectionState, E> machine = managers.start(definition, name);
+        AtomicStateManager<ConnectionState, E> stateManager = managers.start(definition, name);
         stepper.act(now -> {
             if (localConnections.containsKey(name)) {
                 throw new IllegalArgumentException(
@@ -82,14 +82,14 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
                 throw new IllegalArgumentException("There are already " + KnownConnections.MAX_CONNECTIONS
                         + " connections, which is the maximum.");
             }
-            localConnections.put(name, machine);
+            localConnections.put(name, stateManager);
         });
         // The state machine calls this before its next transition, so versions arrive in order
-        Object unused = machine.watch((before, state) -> {
-            Report report = new Report(self, name, machine.version(), state);
-            stepper.act(now -> known.changed(report, now));
+        Object unused = stateManager.watch((before, state) -> {
+            Report report = new Report(self, name, stateManager.version(), state);
+            stepper.act(now -> knownConnections.onChanged(report, now));
         });
-        return machine;
+        return stateManager;
     }
 
     private final class Effects implements KnownConnections.Callbacks {
@@ -106,9 +106,9 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         public void publish(Report report) {
             stepper.afterwards(() -> {
                 try {
-                    Object unused = messages.publish(TOPIC, body(report.toText()), WITHOUT_WAITING);
+                    Object unused = synchronizer.publish(TOPIC, body(report.toText()), NON_BLOCKING_OPTIONS);
                 } catch (MessageRefusedException refused) {
-                    stepper.act(now -> known.refused(report, now));
+                    stepper.act(now -> knownConnections.onPublishRefused(report, now));
                 }
             });
         }
@@ -125,42 +125,42 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     private void received(ReceivedMessage<Body> message) {
         Report report = Report.parse(text(message.payload()));
         if (report.owner().equals(message.id().sender())) {
-            stepper.act(now -> known.receive(report, now));
+            stepper.act(now -> knownConnections.receive(report, now));
         }
     }
 
     /** Transfers all reports to an instance that starts later. */
-    private final class Transfer implements StateTransfer<Body> {
+    private final class ReportTransfer implements StateTransfer<Body> {
 
         @Override
         public Body snapshot() {
             return stepper.take(now -> body(Report.toText(
-                    known.all().stream().map(ReceivedReport::report).toList())));
+                    knownConnections.getReports().stream().map(ReceivedReport::report).toList())));
         }
 
         @Override
         public void restore(Body state) {
             List<Report> reports = Report.parseAll(text(state));
-            stepper.act(now -> reports.forEach(report -> known.receive(report, now)));
+            stepper.act(now -> reports.forEach(report -> knownConnections.receive(report, now)));
         }
     }
 
     @Override
     public void start() {
-        boolean isFirst = stepper.take(now -> {
+        boolean isFirstStart = stepper.take(now -> {
             boolean shouldStart = !isStarted && !isClosed;
             isStarted |= shouldStart;
             return shouldStart;
         });
-        if (!isFirst) {
+        if (!isFirstStart) {
             return;
         }
-        Object unused = messages.subscribe(
-                Subscriber.of(TOPIC, Body.class, this::received).withTransfer(Body.class, new Transfer()));
+        Object unused = synchronizer.subscribe(
+                Subscriber.of(TOPIC, Body.class, this::received).withTransfer(Body.class, new ReportTransfer()));
         if (channel != null) {
-            AtomicStateManager<ConnectionState, Void> links = register(INSTANCES);
-            Object unusedWatch = channel.watch(change -> workers.execute(() -> updateLinkState(links)));
-            workers.execute(() -> updateLinkState(links));
+            AtomicStateManager<ConnectionState, Void> linksConnection = register(INSTANCES);
+            Object unusedWatch = channel.watch(change -> workers.execute(() -> updateLinkState(linksConnection)));
+            workers.execute(() -> updateLinkState(linksConnection));
         }
     }
 
@@ -168,18 +168,18 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
      * Updates the state of the {@link #INSTANCES} connection. Loops, because the links may have changed again in the
      * meantime.
      */
-    private void updateLinkState(AtomicStateManager<ConnectionState, Void> links) {
+    private void updateLinkState(AtomicStateManager<ConnectionState, Void> linksConnection) {
         try {
-            ConnectionState next = next(links.state());
-            while (next != null && links.transitionTo(next).isDone()) {
-                next = next(links.state());
+            ConnectionState nextState = nextState(linksConnection.state());
+            while (nextState != null && linksConnection.transitionTo(nextState).isDone()) {
+                nextState = nextState(linksConnection.state());
             }
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         }
     }
 
-    private @Nullable ConnectionState next(ConnectionState state) {
+    private @Nullable ConnectionState nextState(ConnectionState state) {
         return state.nextStateForLinks(members(), channel != null && channel.discovers());
     }
 
@@ -194,9 +194,9 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         return stepper.take(now -> {
             if (channel != null) {
                 // Instances that have left permanently are no longer members
-                known.retain(nodes);
+                knownConnections.retain(nodes);
             }
-            return known.all().stream()
+            return knownConnections.getReports().stream()
                     .map(received -> status(received, now))
                     .sorted(Comparator.comparing(status -> !status.owner().equals(self)))
                     .toList();
@@ -224,16 +224,16 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
 
     @Override
     public void close() {
-        List<AtomicStateManager<ConnectionState, ?>> closing = stepper.take(now -> {
+        List<AtomicStateManager<ConnectionState, ?>> connectionsToClose = stepper.take(now -> {
             boolean wasClosed = isClosed;
             isClosed = true;
             return wasClosed ? List.of() : List.copyOf(localConnections.values());
         });
-        CompletableFuture<?>[] closed = closing.stream()
-                .map(machine -> machine.transitionToAsync(ConnectionState.CLOSED))
+        CompletableFuture<?>[] closeFutures = connectionsToClose.stream()
+                .map(stateManager -> stateManager.transitionToAsync(ConnectionState.CLOSED))
                 .toArray(CompletableFuture<?>[]::new);
         try {
-            CompletableFuture.allOf(closed).get(SHUTDOWN_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            CompletableFuture.allOf(closeFutures).get(SHUTDOWN_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         } catch (ExecutionException | TimeoutException ex) {

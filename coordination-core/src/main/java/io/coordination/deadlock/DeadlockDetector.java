@@ -35,7 +35,7 @@ public final class DeadlockDetector implements AutoCloseable {
 
     static final Destination DESTINATION = new Destination("deadlocks");
 
-    private static final long ROUND_INTERVAL = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long ROUND_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final ProcessId self;
     private final LongWaits waits;
@@ -44,7 +44,7 @@ public final class DeadlockDetector implements AutoCloseable {
 
     // Guarded by the stepper
     private final KnownHolds knownHolds = new KnownHolds();
-    private long nextRound = Alarm.NEVER;
+    private long nextRoundAt = Alarm.NEVER;
 
     private DeadlockDetector(ProcessId self, LongWaits waits, Channel channel, TimeSource time, Scheduler scheduler) {
         this.self = self;
@@ -61,8 +61,8 @@ public final class DeadlockDetector implements AutoCloseable {
     public static DeadlockDetector start(
             ProcessId self, LongWaits waits, Channel channel, TimeSource time, Scheduler scheduler) {
         DeadlockDetector detector = new DeadlockDetector(self, waits, channel, time, scheduler);
-        channel.receive(DESTINATION, detector::received);
-        waits.onLongWait(detector::wake);
+        channel.receive(DESTINATION, detector::onMessage);
+        waits.addListener(detector::wake);
         // There may already be a long wait
         detector.wake();
         return detector;
@@ -75,23 +75,23 @@ public final class DeadlockDetector implements AutoCloseable {
     }
 
     private void wake() {
-        stepper.act(now -> nextRound = nextRound == Alarm.NEVER ? now : nextRound);
+        stepper.act(now -> nextRoundAt = nextRoundAt == Alarm.NEVER ? now : nextRoundAt);
     }
 
     private long beginRoundIfDue(long now) {
-        if (nextRound <= now) {
-            List<Wait> ownWaits = waits.all();
-            nextRound = ownWaits.isEmpty() ? Alarm.NEVER : now + ROUND_INTERVAL;
-            query(knownHolds.beginRound(ownWaits));
+        if (nextRoundAt <= now) {
+            List<Wait> localWaits = waits.list();
+            nextRoundAt = localWaits.isEmpty() ? Alarm.NEVER : now + ROUND_INTERVAL_NANOS;
+            query(knownHolds.beginRound(localWaits));
         }
-        return nextRound;
+        return nextRoundAt;
     }
 
-    private void received(ProcessId from, Body body) throws MalformedMessageException {
+    private void onMessage(ProcessId from, Body body) throws MalformedMessageException {
         DeadlockMessage message = DeadlockWire.read(from, body);
         if (message instanceof HoldsRequest request) {
             HoldsResponse response =
-                    new HoldsResponse(from.incarnation(), request.round(), ownHolds(request.resources()));
+                    new HoldsResponse(from.incarnation(), request.round(), findLocalHolds(request.resources()));
             send(from.nodeId(), DeadlockWire.write(response));
         } else if (message instanceof HoldsResponse response && response.incarnation() == self.incarnation()) {
             stepper.act(now -> query(knownHolds.onResponse(response.round(), response.holds())));
@@ -99,28 +99,28 @@ public final class DeadlockDetector implements AutoCloseable {
     }
 
     /** Queries this instance and the others, and aborts the waits of victims in this instance. */
-    private void query(List<Resource> initial) {
+    private void query(List<Resource> initialResources) {
         List<Resource> queried = new ArrayList<>();
-        for (List<Resource> next = initial;
+        for (List<Resource> next = initialResources;
                 !next.isEmpty();
-                next = knownHolds.onResponse(knownHolds.round(), ownHolds(next))) {
+                next = knownHolds.onResponse(knownHolds.round(), findLocalHolds(next))) {
             queried.addAll(next);
         }
         if (!queried.isEmpty()) {
             HoldsRequest request = new HoldsRequest(knownHolds.round(), queried);
             stepper.afterwards(() -> sendToAll(DeadlockWire.write(request)));
         }
-        for (Deadlock deadlock : knownHolds.deadlocks()) {
+        for (Deadlock deadlock : knownHolds.findDeadlocks()) {
             if (deadlock.victim().caller().process().equals(self)) {
-                stepper.afterwards(() -> waits.refuseVictim(deadlock));
+                stepper.afterwards(() -> waits.abortVictim(deadlock));
             }
         }
     }
 
-    private Map<Resource, List<Hold>> ownHolds(List<Resource> resources) {
+    private Map<Resource, List<Hold>> findLocalHolds(List<Resource> resources) {
         Map<Resource, List<Hold>> found = new LinkedHashMap<>();
         for (Resource resource : resources) {
-            List<Hold> holds = waits.holdsOf(resource);
+            List<Hold> holds = waits.findHolds(resource);
             if (!holds.isEmpty()) {
                 found.put(resource, holds);
             }

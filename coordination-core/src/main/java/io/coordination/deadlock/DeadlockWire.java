@@ -56,20 +56,20 @@ final class DeadlockWire {
      * this hides a deadlock.
      */
     private static <T> List<Body> split(
-            Collection<T> entries, BiConsumer<WireWriter, T> write, Consumer<WireWriter> header) {
+            Collection<T> entries, BiConsumer<WireWriter, T> write, Consumer<WireWriter> headerWriter) {
         List<WireWriter> bodies = new ArrayList<>();
         for (T entry : entries) {
-            WireWriter trial = new WireWriter(Integer.MAX_VALUE);
-            write.accept(trial, entry);
-            if (trial.length() > MAX_ENTRY_BYTES) {
+            WireWriter sizeProbe = new WireWriter(Integer.MAX_VALUE);
+            write.accept(sizeProbe, entry);
+            if (sizeProbe.length() > MAX_ENTRY_BYTES) {
                 continue;
             }
-            if (bodies.isEmpty() || bodies.get(bodies.size() - 1).length() + trial.length() > Body.LONGEST) {
+            if (bodies.isEmpty() || bodies.get(bodies.size() - 1).length() + sizeProbe.length() > Body.LONGEST) {
                 if (bodies.size() == MAXIMUM_BODIES) {
                     break;
                 }
                 WireWriter next = new WireWriter();
-                header.accept(next);
+                headerWriter.accept(next);
                 bodies.add(next);
             }
             write.accept(bodies.get(bodies.size() - 1), entry);

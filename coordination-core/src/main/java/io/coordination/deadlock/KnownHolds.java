@@ -34,7 +34,7 @@ final class KnownHolds {
 
     private final Map<Resource, Report> reports = new HashMap<>();
     private final Set<Resource> queried = new HashSet<>();
-    private List<Wait> ownWaits = List.of();
+    private List<Wait> localWaits = List.of();
     private long round;
 
     /**
@@ -51,11 +51,11 @@ final class KnownHolds {
     /** Begins the next round with this instance's long waits. Returns the resources to query. */
     List<Resource> beginRound(List<Wait> waits) {
         round++;
-        ownWaits = waits;
+        localWaits = waits;
         queried.clear();
         reports.values().removeIf(report -> isExpired(report.requestRound));
         List<Resource> toQuery = new ArrayList<>();
-        waits.forEach(wait -> follow(wait, toQuery));
+        waits.forEach(wait -> collectDependencies(wait, toQuery));
         reports.keySet().retainAll(queried);
         return toQuery;
     }
@@ -74,20 +74,20 @@ final class KnownHolds {
                     knownSince.put(hold, previous == null ? round : previous.knownSince.getOrDefault(hold, round));
                 }
                 reports.put(resource, new Report(requestRound, knownSince));
-                holds.forEach(hold -> follow(hold.holder(), toQuery));
+                holds.forEach(hold -> collectDependencies(hold.holder(), toQuery));
             }
         });
         return toQuery;
     }
 
     /** Returns the confirmed deadlocks between instances. All instances choose the same victim for a deadlock. */
-    List<Deadlock> deadlocks() {
-        return DeadlockSearch.from(ownWaits, this::holdsOf).stream()
-                .filter(deadlock -> spansInstances(deadlock) && isConfirmed(deadlock))
+    List<Deadlock> findDeadlocks() {
+        return DeadlockSearch.findDeadlocks(localWaits, this::holdsOf).stream()
+                .filter(deadlock -> isCrossInstance(deadlock) && isConfirmed(deadlock))
                 .toList();
     }
 
-    private static boolean spansInstances(Deadlock deadlock) {
+    private static boolean isCrossInstance(Deadlock deadlock) {
         return deadlock.holds().stream()
                 .anyMatch(hold -> !hold.holder()
                         .caller()
@@ -111,7 +111,7 @@ final class KnownHolds {
     }
 
     /** Adds the resources that a wait depends on, unless they have already been queried in this round. */
-    private void follow(Wait start, List<Resource> toQuery) {
+    private void collectDependencies(Wait start, List<Resource> toQuery) {
         Deque<Wait> pending = new ArrayDeque<>(List.of(start));
         while (!pending.isEmpty()) {
             for (Resource wanted : pending.pop().wanted()) {

@@ -33,19 +33,19 @@ final class Contacts {
     final String ownDetails;
     private final ProcessKey key;
     private final Optional<LegacyKeys> legacyKeys;
-    private final DirectTransport direct;
+    private final DirectTransport directTransport;
     private final LinkSecurity security;
 
     /** The contacts by registration, cached because creating a contact is expensive. */
     private final Map<Registration, Contact> cache = new HashMap<>();
 
-    Contacts(ProcessKey key, String mailbox, DirectTransport direct, LinkSecurity security) {
+    Contacts(ProcessKey key, String mailbox, DirectTransport directTransport, LinkSecurity security) {
         this.key = key;
-        this.direct = direct;
+        this.directTransport = directTransport;
         this.security = security;
         legacyKeys = security.legacyRejectionReason() == null ? LegacyKeys.generate() : Optional.empty();
         String legacyKey = legacyKeys.map(LegacyKeys::publicKey).orElse(RegistrationDetails.NO_KEY);
-        ownDetails = new RegistrationDetails(legacyKey, key.fingerprint(), mailbox, direct.addresses()).text();
+        ownDetails = new RegistrationDetails(legacyKey, key.fingerprint(), mailbox, directTransport.addresses()).toText();
     }
 
     List<Contact> resolve(Collection<Registry.Entry> entries) {
@@ -63,26 +63,26 @@ final class Contacts {
         try {
             RegistrationDetails details = RegistrationDetails.parse(registration.details());
             String fingerprint = details.fingerprint();
-            return fingerprint != null ? withTls(process, details, fingerprint) : withLegacyCipher(process, details);
+            return fingerprint != null ? createTlsContact(process, details, fingerprint) : createLegacyContact(process, details);
         } catch (GeneralSecurityException | RuntimeException unusable) {
-            return unlinkable(
+            return createUnlinkableContact(
                     process,
                     "the registration of " + process + " cannot be used. Update one release at a time. " + unusable);
         }
     }
 
-    private Contact withTls(ProcessId process, RegistrationDetails details, String fingerprint)
+    private Contact createTlsContact(ProcessId process, RegistrationDetails details, String fingerprint)
             throws GeneralSecurityException {
         // Including both keys prevents a man in the middle from relaying the proofs of the operator's secret
         String keys = Stream.of(key.fingerprint(), fingerprint).sorted().collect(Collectors.joining(" "));
         Secret secret = Secret.of(keys + " " + Objects.requireNonNullElse(security.secret(), ""));
-        Encryption tls = new Encryption.Tls(key.towards(fingerprint, security.certificates()));
+        Encryption tls = new Encryption.Tls(key.forPeer(fingerprint, security.sslEngineFactory()));
         return new Contact(process, addresses(details), secret, tls);
     }
 
-    private Contact withLegacyCipher(ProcessId process, RegistrationDetails details) throws GeneralSecurityException {
+    private Contact createLegacyContact(ProcessId process, RegistrationDetails details) throws GeneralSecurityException {
         if (legacyKeys.isEmpty()) {
-            return unlinkable(
+            return createUnlinkableContact(
                     process,
                     process + " runs release 0.2, which has no TLS. "
                             + Objects.requireNonNullElse(
@@ -92,12 +92,12 @@ final class Contacts {
         return new Contact(
                 process,
                 addresses(details),
-                legacyKeys.get().secretWith(details.legacyKey()),
-                new Encryption.Legacy(security.legacyNeedsCertificates()));
+                legacyKeys.get().deriveSharedSecret(details.legacyKey()),
+                new Encryption.Legacy(security.isCertificateRequiredForLegacyCipher()));
     }
 
     private List<URI> addresses(RegistrationDetails details) {
-        List<URI> addresses = new ArrayList<>(direct.toDial(details.addresses()));
+        List<URI> addresses = new ArrayList<>(directTransport.toDial(details.addresses()));
         addresses.add(details.addressInStore());
         return addresses;
     }
@@ -106,7 +106,7 @@ final class Contacts {
      * Returns a contact that can never link, so that the health indicator and the page still show the instance. Its
      * secret is random.
      */
-    private static Contact unlinkable(ProcessId process, String problem) {
+    private static Contact createUnlinkableContact(ProcessId process, String problem) {
         String reason = LogText.of(problem);
         log.warn("Cannot establish a link: {}", reason);
         return new Contact(process, List.of(), Secret.of(new SecureNonces().get()), new Encryption.Impossible(reason));

@@ -48,8 +48,8 @@ public final class Discovery {
 
     private final ProcessId self;
     private final Registry registry;
-    private final String id;
-    private final DirectTransport direct;
+    private final String mailboxAddress;
+    private final DirectTransport directTransport;
     private final LinkSecurity security;
     private final ProcessKey key = generateKey();
     private final StoreTransport transport;
@@ -66,7 +66,7 @@ public final class Discovery {
     // Guarded by the stepper
     private CompletableFuture<@Nullable Void> nextCall = new CompletableFuture<>();
     private boolean isRunning;
-    private boolean isCalling;
+    private boolean isCallInProgress;
     private boolean isReadRequested;
     private long writeAt = Alarm.NEVER;
     private long earliestReadAt;
@@ -77,11 +77,11 @@ public final class Discovery {
             String cluster,
             Registry registry,
             Mailbox mailbox,
-            DirectTransport direct,
+            DirectTransport directTransport,
             TimeSource time,
             Scheduler scheduler,
             Executor workers) {
-        this(self, cluster, registry, mailbox, direct, LinkSecurity.DEFAULT, time, scheduler, workers);
+        this(self, cluster, registry, mailbox, directTransport, LinkSecurity.DEFAULT, time, scheduler, workers);
     }
 
     /**
@@ -95,28 +95,28 @@ public final class Discovery {
             String cluster,
             Registry registry,
             Mailbox mailbox,
-            DirectTransport direct,
+            DirectTransport directTransport,
             LinkSecurity security,
             TimeSource time,
             Scheduler scheduler,
             Executor workers) {
         this.self = self;
         this.registry = registry;
-        this.id = mailbox.address();
-        this.direct = direct;
+        this.mailboxAddress = mailbox.address();
+        this.directTransport = directTransport;
         this.security = security;
         this.workers = workers;
         roster = new Roster(self);
-        stepper = new Stepper(time, scheduler, this::settle);
-        transport = new StoreTransport(direct, mailbox, this::refused, time, scheduler, workers);
+        stepper = new Stepper(time, scheduler, this::startDueCall);
+        transport = new StoreTransport(directTransport, mailbox, this::onRefused, time, scheduler, workers);
         channel = new PeerChannelBuilder(self, transport, time, scheduler)
                 .cluster(cluster)
                 .maxClockDifference(UNLIMITED_CLOCK_DIFFERENCE)
-                .discovering(this::readSoon)
+                .discovering(this::requestRead)
                 .build();
         Channel.Subscription unused = channel.watch(change -> {
             if (change.now().state() == MemberState.GONE) {
-                readSoon();
+                requestRead();
             }
         });
     }
@@ -181,19 +181,19 @@ public final class Discovery {
     public CompletableFuture<@Nullable Void> leave() {
         stepper.close();
         channel.close();
-        return transport.flushed();
+        return transport.whenFlushed();
     }
 
-    private void refused(String reason, String remote) {
+    private void onRefused(String reason, String remote) {
         channel.refused(Cause.TOO_MANY, reason, remote);
     }
 
-    private void readSoon() {
+    private void requestRead() {
         stepper.act(now -> isReadRequested = true);
     }
 
-    private long settle(long now) {
-        long due = isCalling
+    private long startDueCall(long now) {
+        long due = isCallInProgress
                 ? Alarm.NEVER
                 : Math.min(writeAt, isRunning && isReadRequested ? earliestReadAt : Alarm.NEVER);
         if (due > now) {
@@ -202,28 +202,28 @@ public final class Discovery {
         Runnable call = this::read;
         if (!isRunning) {
             writeAt = Alarm.NEVER;
-            call = () -> registry.remove(id);
+            call = () -> registry.remove(mailboxAddress);
         } else if (writeAt <= now) {
             writeAt = now + roster.interval().toNanos();
             call = this::renew;
         }
-        begin(call);
+        startStoreCall(call);
         return Alarm.NEVER;
     }
 
-    private void begin(Runnable call) {
+    private void startStoreCall(Runnable call) {
         CompletableFuture<@Nullable Void> done = nextCall;
         nextCall = new CompletableFuture<>();
-        isCalling = true;
+        isCallInProgress = true;
         isReadRequested = false;
         stepper.afterwards(() -> workers.execute(() -> {
             try {
                 call.run();
             } catch (RuntimeException failure) {
-                failed(failure);
+                onStoreFailure(failure);
             } finally {
                 stepper.act(now -> {
-                    isCalling = false;
+                    isCallInProgress = false;
                     earliestReadAt = now + roster.interval().toNanos() / MAX_READS_PER_INTERVAL;
                 });
                 done.complete(null);
@@ -233,7 +233,7 @@ public final class Discovery {
 
     private void renew() {
         if (roster.exclusionReason() == null) {
-            registry.put(id, self, contacts().ownDetails, roster.interval().multipliedBy(LIFETIME_INTERVALS));
+            registry.put(mailboxAddress, self, contacts().ownDetails, roster.interval().multipliedBy(LIFETIME_INTERVALS));
         }
         read();
         unreachable.update(roster.others(), channel.members(), roster.interval());
@@ -254,21 +254,21 @@ public final class Discovery {
         if (exclusionReason != null && wasParticipating) {
             log.error("{}", problem);
             channel.disconnect(exclusionReason);
-            registry.remove(id);
+            registry.remove(mailboxAddress);
         }
     }
 
     private Contacts contacts() {
         if (contacts == null) {
-            contacts = new Contacts(key, id, direct, security);
+            contacts = new Contacts(key, mailboxAddress, directTransport, security);
         }
         return contacts;
     }
 
-    private void failed(RuntimeException failure) {
-        boolean isFirst = problem == null;
+    private void onStoreFailure(RuntimeException failure) {
+        boolean isFirstFailure = problem == null;
         problem = "This instance cannot discover new instances until the store is available again."
                 + " Its direct links keep working. " + failure;
-        log.atLevel(isFirst ? Level.WARN : Level.DEBUG).log("{}", problem);
+        log.atLevel(isFirstFailure ? Level.WARN : Level.DEBUG).log("{}", problem);
     }
 }

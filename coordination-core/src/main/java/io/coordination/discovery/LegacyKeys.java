@@ -35,7 +35,7 @@ final class LegacyKeys {
         return Base64.getEncoder().encodeToString(pair.getPublic().getEncoded());
     }
 
-    Secret secretWith(String publicKey) throws GeneralSecurityException {
+    Secret deriveSharedSecret(String publicKey) throws GeneralSecurityException {
         KeyAgreement agreement = KeyAgreement.getInstance(ALGORITHM);
         agreement.init(pair.getPrivate());
         agreement.doPhase(

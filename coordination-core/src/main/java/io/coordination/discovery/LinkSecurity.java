@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
  * The requirements that an operator sets for links, in addition to a registration in the store.
  *
  * @param secret a secret that the other instance must also know; {@code null} for none
- * @param certificates creates engines that present this process's certificate and verify the other instance's;
+ * @param sslEngineFactory creates engines that present this process's certificate and verify the other instance's;
  *     {@code null} for none
  * @param legacyCipher whether this process links with instances of release 0.2; {@code null} to do so if they meet the
  *     other requirements
  */
 public record LinkSecurity(
         @Nullable String secret,
-        @Nullable Supplier<SSLEngine> certificates,
+        @Nullable Supplier<SSLEngine> sslEngineFactory,
         @Nullable Boolean legacyCipher) {
 
     /** Allows every registered instance to link. */
@@ -32,8 +32,8 @@ public record LinkSecurity(
         return legacyCipher ? null : "Update it, or remove coordination.peers.ssl.legacy-cipher=false.";
     }
 
-    boolean legacyNeedsCertificates() {
-        return certificates != null && legacyCipher == null;
+    boolean isCertificateRequiredForLegacyCipher() {
+        return sslEngineFactory != null && legacyCipher == null;
     }
 
     /** Returns only the type name, so that the secret is never logged. */

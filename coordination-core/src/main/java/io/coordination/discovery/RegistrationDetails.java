@@ -22,8 +22,8 @@ record RegistrationDetails(String legacyKey, @Nullable String fingerprint, Strin
     private static final int MAX_LENGTH = 512;
     private static final int MAXIMUM_ADDRESSES = 16;
     private static final int FIRST_ADDRESS_INDEX = 3;
-    private static final Pattern MAILBOX = Pattern.compile("[0-9a-f]{32}");
-    private static final Pattern WITH_FINGERPRINT = Pattern.compile("(.*)#tls=([\\w-]{43})");
+    private static final Pattern MAILBOX_PATTERN = Pattern.compile("[0-9a-f]{32}");
+    private static final Pattern FINGERPRINT_PATTERN = Pattern.compile("(.*)#tls=([\\w-]{43})");
 
     /**
      * Parses the details.
@@ -36,20 +36,20 @@ record RegistrationDetails(String legacyKey, @Nullable String fingerprint, Strin
         require(
                 words.size() >= FIRST_ADDRESS_INDEX && words.get(0).equals(VERSION),
                 "It must have version " + VERSION + ".");
-        require(MAILBOX.matcher(words.get(2)).matches(), "Its mailbox must be 32 hexadecimal digits.");
+        require(MAILBOX_PATTERN.matcher(words.get(2)).matches(), "Its mailbox must be 32 hexadecimal digits.");
         List<String> addresses = new ArrayList<>(words.subList(FIRST_ADDRESS_INDEX, words.size()));
         String fingerprint = null;
-        var first = WITH_FINGERPRINT.matcher(addresses.isEmpty() ? "" : addresses.get(0));
-        if (first.matches()) {
-            addresses.set(0, first.group(1));
-            fingerprint = first.group(2);
+        var fingerprintMatcher = FINGERPRINT_PATTERN.matcher(addresses.isEmpty() ? "" : addresses.get(0));
+        if (fingerprintMatcher.matches()) {
+            addresses.set(0, fingerprintMatcher.group(1));
+            fingerprint = fingerprintMatcher.group(2);
         }
-        List<URI> direct = addresses.stream()
+        List<URI> directAddresses = addresses.stream()
                 .map(URI::create)
                 .filter(address -> !Contact.STORE.equals(address.getScheme()))
                 .limit(MAXIMUM_ADDRESSES)
                 .toList();
-        return new RegistrationDetails(words.get(1), fingerprint, words.get(2), direct);
+        return new RegistrationDetails(words.get(1), fingerprint, words.get(2), directAddresses);
     }
 
     private static void require(boolean condition, String message) {
@@ -62,7 +62,7 @@ record RegistrationDetails(String legacyKey, @Nullable String fingerprint, Strin
         return URI.create(Contact.STORE + ":" + mailbox);
     }
 
-    String text() {
+    String toText() {
         List<String> words = new ArrayList<>(List.of(VERSION, legacyKey, mailbox));
         (addresses.isEmpty() ? List.of(addressInStore()) : addresses)
                 .forEach(address -> words.add(address.toASCIIString()));

@@ -33,7 +33,7 @@ public final class RegistrationReader {
     private volatile boolean hasWarned;
 
     /** A registration as it is stored. A missing field is {@code null}. */
-    public record Stored(
+    public record StoredRegistration(
             String id,
             @Nullable String process,
             @Nullable String details,
@@ -46,12 +46,12 @@ public final class RegistrationReader {
     }
 
     /** {@return the readable entries} */
-    public List<Entry> read(List<Stored> registrations) {
+    public List<Entry> read(List<StoredRegistration> registrations) {
         List<Entry> entries = new ArrayList<>();
         String problem = null;
-        for (Stored stored : registrations) {
+        for (StoredRegistration stored : registrations) {
             try {
-                entries.add(entry(stored));
+                entries.add(toEntry(stored));
             } catch (IllegalArgumentException unreadable) {
                 String id = stored.id().substring(0, Math.min(stored.id().length(), LOGGED_ID_LENGTH));
                 problem = "The registration \"" + id + "\" in " + location + " cannot be read, and is skipped. "
@@ -69,15 +69,15 @@ public final class RegistrationReader {
         return entries;
     }
 
-    private static Entry entry(Stored stored) {
+    private static Entry toEntry(StoredRegistration stored) {
         return new Entry(
-                process(field(stored.process(), "process")),
-                field(stored.details(), "details"),
-                time(field(stored.since(), "start")),
-                time(field(stored.until(), "expiry")));
+                process(requireField(stored.process(), "process")),
+                requireField(stored.details(), "details"),
+                parseTime(requireField(stored.since(), "start")),
+                parseTime(requireField(stored.until(), "expiry")));
     }
 
-    private static String field(@Nullable String text, String name) {
+    private static String requireField(@Nullable String text, String name) {
         if (text == null || text.length() > MAXIMUM_LENGTH) {
             throw new IllegalArgumentException(
                     "Its " + name + " must be present, with at most " + MAXIMUM_LENGTH + " characters.");
@@ -93,7 +93,7 @@ public final class RegistrationReader {
         }
     }
 
-    private static long time(String text) {
+    private static long parseTime(String text) {
         if (!text.matches("[0-9]{1,18}")) {
             throw new IllegalArgumentException("Its times must be numbers of 1 to 18 digits.");
         }

@@ -29,7 +29,7 @@ final class Roster {
     private final Map<String, Entry> others = new TreeMap<>();
 
     /** For earlier processes with this node id, the expiry time that was first observed, keyed by their details. */
-    private final Map<String, Long> expiryOfSameNodeId = new HashMap<>();
+    private final Map<String, Long> predecessorExpiries = new HashMap<>();
 
     private @Nullable String exclusionReason;
 
@@ -40,7 +40,7 @@ final class Roster {
     void update(List<Entry> entries, String ownDetails) {
         others.clear();
         exclusionReason = null;
-        expiryOfSameNodeId
+        predecessorExpiries
                 .keySet()
                 .retainAll(entries.stream().map(Entry::details).toList());
         boolean isEarlier = true;
@@ -69,7 +69,7 @@ final class Roster {
      * because the entry of a killed process remains for a while.
      */
     private boolean hasRenewed(Entry entry) {
-        return expiryOfSameNodeId.computeIfAbsent(entry.details(), details -> entry.until()) != entry.until();
+        return predecessorExpiries.computeIfAbsent(entry.details(), details -> entry.until()) != entry.until();
     }
 
     /** Returns the reason why this process must not link, or null if it may. */

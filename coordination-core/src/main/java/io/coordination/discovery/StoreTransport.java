@@ -3,7 +3,7 @@ package io.coordination.discovery;
 import io.coordination.channel.Cause;
 import io.coordination.channel.Contact;
 import io.coordination.channel.Frame;
-import io.coordination.channel.FrameBytes;
+import io.coordination.channel.FrameCodec;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.Pipe;
 import io.coordination.channel.Transport;
@@ -71,7 +71,7 @@ final class StoreTransport implements Transport {
 
     private static final int PACKET_LENGTH_LIMIT = 8_000;
     private static final int MAX_PIPES = 4 * Roster.MAX_INSTANCES;
-    private static final long POLL_INTERVAL = Duration.ofMillis(50).toNanos();
+    private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
     private static final String MORE = "more";
     private static final String LAST = "last";
     private static final String CLOSE = "close";
@@ -83,59 +83,59 @@ final class StoreTransport implements Transport {
     private static final Pattern PACKET =
             Pattern.compile("([0-9a-f]{32}) ([0-9a-f]{33,52}) ([0-9]{1,18}) (more|last|close) (.*)");
 
-    private final Transport direct;
+    private final Transport directTransport;
     private final Mailbox mailbox;
-    private final BiConsumer<String, String> refusals;
+    private final BiConsumer<String, String> refusalListener;
     private final Executor workers;
     private final Stepper stepper;
 
     // Guarded by the stepper
     private final Map<String, StorePipe> pipes = new LinkedHashMap<>();
     private final List<Mailbox.Packet> outgoing = new ArrayList<>();
-    private final List<Runnable> whenSent = new ArrayList<>();
+    private final List<Runnable> sendCallbacks = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
     private boolean isSending;
     private boolean isDispatching;
     private boolean isClosed;
     private long pollAt;
-    private long dialed;
+    private long dialCount;
     private int bufferedBytes;
-    private int unaccepted;
+    private int unacceptedCount;
 
     /** A listener call, and the action that afterwards releases its share of the limits. */
-    private record Event(Runnable dispatch, Runnable free) {}
+    private record Event(Runnable dispatch, Runnable cleanup) {}
 
     /**
      * Creates the transport.
      *
-     * @param refusals receives the reason and the sender when a pipe is rejected
+     * @param refusalListener receives the reason and the sender when a pipe is rejected
      */
     StoreTransport(
-            Transport direct,
+            Transport directTransport,
             Mailbox mailbox,
-            BiConsumer<String, String> refusals,
+            BiConsumer<String, String> refusalListener,
             TimeSource time,
             Scheduler scheduler,
             Executor workers) {
-        this.direct = direct;
+        this.directTransport = directTransport;
         this.mailbox = mailbox;
-        this.refusals = refusals;
+        this.refusalListener = refusalListener;
         this.workers = workers;
-        this.stepper = new Stepper(time, scheduler, this::settle);
+        this.stepper = new Stepper(time, scheduler, this::startPendingWork);
     }
 
     @Override
     public void listen(Acceptor acceptor) {
-        direct.listen(acceptor);
+        directTransport.listen(acceptor);
         mailbox.open(text -> received(text, acceptor));
     }
 
     @Override
     public void dial(URI address, Pipe.Listener listener) {
         if (Contact.STORE.equals(address.getScheme())) {
-            stepper.act(now -> open(mailbox.address() + ++dialed, address.getSchemeSpecificPart(), listener));
+            stepper.act(now -> open(mailbox.address() + ++dialCount, address.getSchemeSpecificPart(), listener));
         } else {
-            direct.dial(address, listener);
+            directTransport.dial(address, listener);
         }
     }
 
@@ -152,17 +152,17 @@ final class StoreTransport implements Transport {
     public void close() {
         stepper.act(now -> isClosed = true);
         stepper.close();
-        direct.close();
+        directTransport.close();
     }
 
     /** Returns a future that completes when the current writes, and the writes queued behind them, have been sent. */
-    CompletableFuture<@Nullable Void> flushed() {
+    CompletableFuture<@Nullable Void> whenFlushed() {
         return sent().thenCompose(first -> sent());
     }
 
     private CompletableFuture<@Nullable Void> sent() {
         CompletableFuture<@Nullable Void> sent = new CompletableFuture<>();
-        stepper.act(now -> whenSent.add(() -> sent.complete(null)));
+        stepper.act(now -> sendCallbacks.add(() -> sent.complete(null)));
         return sent;
     }
 
@@ -181,7 +181,7 @@ final class StoreTransport implements Transport {
                 if (isFull()) {
                     return true;
                 }
-                unaccepted++;
+                unacceptedCount++;
                 open(name, from, acceptor.accept());
             }
             StorePipe pipe = pipes.get(name);
@@ -191,26 +191,26 @@ final class StoreTransport implements Transport {
             return false;
         });
         if (isRefused) {
-            refusals.accept(
+            refusalListener.accept(
                     "too many links through the store are being opened. The other instance will retry.",
                     Contact.STORE + ":" + from);
         }
     }
 
     private boolean isFull() {
-        return unaccepted >= MAXIMUM_UNACCEPTED
+        return unacceptedCount >= MAXIMUM_UNACCEPTED
                 || pipes.size() >= MAX_PIPES
                 || outgoing.size() >= MAXIMUM_WAITING_PACKETS;
     }
 
-    private long settle(long now) {
-        if (!isSending && !(outgoing.isEmpty() && whenSent.isEmpty())) {
+    private long startPendingWork(long now) {
+        if (!isSending && !(outgoing.isEmpty() && sendCallbacks.isEmpty())) {
             isSending = true;
             List<Mailbox.Packet> packets = List.copyOf(outgoing);
-            List<Runnable> done = List.copyOf(whenSent);
+            List<Runnable> callbacks = List.copyOf(sendCallbacks);
             outgoing.clear();
-            whenSent.clear();
-            stepper.afterwards(() -> workers.execute(() -> send(packets, done)));
+            sendCallbacks.clear();
+            stepper.afterwards(() -> workers.execute(() -> send(packets, callbacks)));
         }
         if (!isDispatching && !events.isEmpty()) {
             isDispatching = true;
@@ -228,16 +228,16 @@ final class StoreTransport implements Transport {
         return pollAt;
     }
 
-    private void send(List<Mailbox.Packet> packets, List<Runnable> done) {
+    private void send(List<Mailbox.Packet> packets, List<Runnable> callbacks) {
         try {
             if (!packets.isEmpty()) {
                 mailbox.send(packets);
             }
         } catch (RuntimeException failure) {
-            failed(failure);
+            onStoreFailure(failure);
         } finally {
             // Run the callbacks first, so that the next writes of all pipes are batched together
-            done.forEach(Runnable::run);
+            callbacks.forEach(Runnable::run);
             stepper.act(now -> isSending = false);
         }
     }
@@ -248,7 +248,7 @@ final class StoreTransport implements Transport {
         due.forEach(event -> calls.add(event.dispatch()));
         calls.run();
         stepper.act(now -> {
-            due.forEach(event -> event.free().run());
+            due.forEach(event -> event.cleanup().run());
             isDispatching = false;
         });
     }
@@ -259,12 +259,12 @@ final class StoreTransport implements Transport {
                 return;
             }
         } catch (RuntimeException failure) {
-            failed(failure);
+            onStoreFailure(failure);
         }
-        stepper.act(now -> pollAt = now + POLL_INTERVAL);
+        stepper.act(now -> pollAt = now + POLL_INTERVAL_NANOS);
     }
 
-    private void failed(RuntimeException failure) {
+    private void onStoreFailure(RuntimeException failure) {
         stepper.act(now -> List.copyOf(pipes.values())
                 .forEach(pipe -> pipe.end("the store cannot deliver messages: " + failure.getMessage())));
     }
@@ -275,7 +275,7 @@ final class StoreTransport implements Transport {
         private final Listener listener;
         private List<byte[]> group = new ArrayList<>();
         private int groupBytes;
-        private boolean awaitsAcceptance;
+        private boolean isAwaitingAcceptance;
         private boolean isRefused;
         private long sent;
         private long received;
@@ -284,30 +284,30 @@ final class StoreTransport implements Transport {
             this.name = name;
             this.remoteAddress = remoteAddress;
             this.listener = listener;
-            this.awaitsAcceptance = !name.startsWith(mailbox.address());
+            this.isAwaitingAcceptance = !name.startsWith(mailbox.address());
         }
 
         @Override
         public void write(List<Frame> frames, Runnable written) {
             List<byte[]> groups = new ArrayList<>();
             for (int first = 0, end; first < frames.size(); first = end) {
-                end = FrameBytes.endOfGroup(frames, first, GROUP_BYTES);
-                groups.add(FrameBytes.write(frames.subList(first, end)));
+                end = FrameCodec.findEndOfGroup(frames, first, GROUP_BYTES);
+                groups.add(FrameCodec.write(frames.subList(first, end)));
             }
             stepper.act(now -> {
                 if (pipes.get(name) == this) {
-                    if (awaitsAcceptance && frames.stream().anyMatch(Frame.Accepted.class::isInstance)) {
+                    if (isAwaitingAcceptance && frames.stream().anyMatch(Frame.Accepted.class::isInstance)) {
                         freeSlot();
                     }
                     groups.forEach(this::addPackets);
-                    whenSent.add(written);
+                    sendCallbacks.add(written);
                 }
             });
         }
 
         private void freeSlot() {
-            unaccepted -= awaitsAcceptance ? 1 : 0;
-            awaitsAcceptance = false;
+            unacceptedCount -= isAwaitingAcceptance ? 1 : 0;
+            isAwaitingAcceptance = false;
         }
 
         private void addPackets(byte[] bytes) {
@@ -349,8 +349,8 @@ final class StoreTransport implements Transport {
             group.add(part);
             groupBytes += part.length + PACKET_OVERHEAD;
             bufferedBytes += part.length + PACKET_OVERHEAD;
-            if (groupBytes > FrameBytes.LONGEST) {
-                refuse(Cause.TOO_LARGE, "it sent more than " + FrameBytes.LONGEST + " bytes at once.");
+            if (groupBytes > FrameCodec.MAX_GROUP_BYTES) {
+                refuse(Cause.TOO_LARGE, "it sent more than " + FrameCodec.MAX_GROUP_BYTES + " bytes at once.");
             }
             while (bufferedBytes > MAX_BUFFERED_BYTES) {
                 Collections.max(pipes.values(), Comparator.comparingInt(pipe -> pipe.groupBytes))
@@ -364,7 +364,7 @@ final class StoreTransport implements Transport {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             parts.forEach(bytes::writeBytes);
             try {
-                listener.received(FrameBytes.read(bytes.toByteArray(), 0, bytes.size()));
+                listener.received(FrameCodec.read(bytes.toByteArray(), 0, bytes.size()));
             } catch (MalformedMessageException malformed) {
                 listener.malformed(Cause.MALFORMED, String.valueOf(malformed.getMessage()));
             }

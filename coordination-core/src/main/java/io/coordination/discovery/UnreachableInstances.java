@@ -36,7 +36,7 @@ final class UnreachableInstances {
      */
     private static final int GRACE_INTERVALS = 5;
 
-    private Map<ProcessId, Duration> unlinkedFor = Map.of();
+    private Map<ProcessId, Duration> unlinkedDurations = Map.of();
 
     /**
      * The longest renewal interval so far. A killed instance may have registered when there were more instances, and
@@ -59,7 +59,7 @@ final class UnreachableInstances {
         for (Entry entry : registered) {
             Member member = byNode.get(entry.process().nodeId());
             if (member != null && member.linked() == null) {
-                Duration previous = unlinkedFor.get(entry.process());
+                Duration previous = unlinkedDurations.get(entry.process());
                 Duration time = previous == null ? Duration.ZERO : previous.plus(interval);
                 unlinked.put(entry.process(), time);
                 if (time.compareTo(grace) >= 0 || unreachable.contains(member.node())) {
@@ -68,7 +68,7 @@ final class UnreachableInstances {
             }
         }
         logChanges(nodes, byNode);
-        unlinkedFor = unlinked;
+        unlinkedDurations = unlinked;
         unreachable = Set.copyOf(nodes);
     }
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves operator queries from the tables, and provides the stored dead letters to {@link KeptDeadLetters}. */
-final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
+final class Backlogs implements DurableListeners, KeptDeadLetters.StoredLetters {
 
     private static final int MAX_DEAD_LETTERS = 1_000;
     private static final Duration CONFIRM_TIMEOUT = Duration.ofDays(365);
@@ -60,7 +60,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     }
 
     private ListenerBacklog backlog(TopicProgress progress, Cursor cursor, Waiting unsequenced, long deadLetters) {
-        long handled = progress.handledBy(cursor);
+        long handled = progress.handledPosition(cursor);
         Waiting deliveries = handled < progress.head()
                 ? store.cursors().deliveries(cursor, handled + 1)
                 : new Waiting(0, unsequenced.oldest());
@@ -73,18 +73,18 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
                 messages,
                 Duration.of(age, ChronoUnit.MICROS),
                 deadLetters,
-                progress.running(cursor.listener()).stream()
+                progress.findRunningInstances(cursor.listener()).stream()
                         .map(Cursor::node)
                         .sorted()
                         .toList());
     }
 
     private List<TopicProgress> progress() {
-        return topics.hasTables() ? store.cursors().look("", List.of()) : List.of();
+        return topics.hasTables() ? store.cursors().queryProgress("", List.of()) : List.of();
     }
 
     /** Returns the progress of the topic, or empty if the topic has no such listener. */
-    private Optional<TopicProgress> progressOf(String topic, String listener) {
+    private Optional<TopicProgress> findProgress(String topic, String listener) {
         return progress().stream()
                 .filter(candidate -> candidate.topic().equals(topic)
                         && candidate
@@ -117,14 +117,14 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
      * or is already being redelivered.
      */
     private @Nullable String redeliver(StoredDeadLetter letter) {
-        TopicProgress progress = progressOf(letter.topic(), letter.listener())
+        TopicProgress progress = findProgress(letter.topic(), letter.listener())
                 .orElseThrow(
                         () -> new IllegalStateException("The dead letter cannot be redelivered, because the topic \""
                                 + LogText.of(letter.topic()) + "\" has no listener \"" + LogText.of(letter.listener())
                                 + "\". Start an instance with that listener, or discard the letter."));
         String key = progress.find(letter.listener(), "").orElseThrow().kind() == Kind.ONCE
                 ? store.deadLetters().moveToLog(letter)
-                : store.deadLetters().copyToLog(letter, receiverOf(letter, progress));
+                : store.deadLetters().copyToLog(letter, selectReceiver(letter, progress));
         topics.onCommit(letter.topic());
         return key;
     }
@@ -133,9 +133,9 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
      * Selects the instance that receives a redelivery. Prefers the instance on which the message failed, then this
      * instance, then any running instance.
      */
-    private String receiverOf(StoredDeadLetter letter, TopicProgress progress) {
+    private String selectReceiver(StoredDeadLetter letter, TopicProgress progress) {
         List<String> running =
-                progress.running(letter.listener()).stream().map(Cursor::node).toList();
+                progress.findRunningInstances(letter.listener()).stream().map(Cursor::node).toList();
         return Stream.concat(Stream.of(letter.node(), node), running.stream())
                 .filter(running::contains)
                 .findFirst()
@@ -150,7 +150,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
 
     @Override
     public boolean retire(String topic, String listener) {
-        TopicProgress snapshot = progressOf(topic, listener).orElse(null);
+        TopicProgress snapshot = findProgress(topic, listener).orElse(null);
         if (snapshot == null) {
             return false;
         }
@@ -164,7 +164,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
 
     // ---- for KeptDeadLetters
 
-    void remember(String deadLetter, Throwable cause) {
+    void recordCause(String deadLetter, Throwable cause) {
         synchronized (causes) {
             causes.put(deadLetter, cause);
             if (causes.size() > MAX_DEAD_LETTERS) {
@@ -203,10 +203,10 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
                         .sorted(Comparator.comparing(
                                 candidate -> !candidate.node().equals(node)));
         StoredDeadLetter chosen = stored.findFirst().orElse(null);
-        if (chosen == null && !topics.readsLog(letter.topic(), letter.subscriber())) {
+        if (chosen == null && !topics.isLogListener(letter.topic(), letter.subscriber())) {
             return null;
         }
-        String key = redeliver(chosen != null ? chosen : storeAgain(letter));
+        String key = redeliver(chosen != null ? chosen : restoreDeadLetter(letter));
         if (key == null) {
             throw alreadyGoneError(letter);
         }
@@ -217,8 +217,8 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
      * Restores a dead letter that is no longer stored, but that the application may have retained elsewhere. This is
      * rejected for a once-per-application listener, which may have handled the message in the meantime.
      */
-    private StoredDeadLetter storeAgain(DeadLetter letter) {
-        boolean isOnce = progressOf(letter.topic(), letter.subscriber())
+    private StoredDeadLetter restoreDeadLetter(DeadLetter letter) {
+        boolean isOnce = findProgress(letter.topic(), letter.subscriber())
                 .flatMap(progress -> progress.find(letter.subscriber(), ""))
                 .filter(cursor -> cursor.kind() == Kind.ONCE)
                 .isPresent();

@@ -58,7 +58,7 @@ final class Confirmations {
                                 waiter,
                                 "is stored, but was not handled in time." + " Its listeners will still receive it.")));
         waiters.add(waiter);
-        Object unused = waiter.stage().whenComplete((done, failure) -> {
+        Object unused = waiter.stage().whenComplete((confirmed, failure) -> {
             waiters.remove(waiter);
             timeoutTask.cancel();
         });
@@ -75,22 +75,22 @@ final class Confirmations {
         if (snapshot.isEmpty()) {
             return;
         }
-        List<String> unknown = snapshot.stream()
+        List<String> unknownKeys = snapshot.stream()
                 .map(Waiter::key)
                 .filter(key -> !positions.containsKey(key))
                 .limit(MAX_KEYS_PER_QUERY)
                 .toList();
-        Map<String, Long> found = context.store().log().positions(unknown);
+        Map<String, Long> found = context.store().log().findPositions(unknownKeys);
         // A message that is no longer in the log has been handled
-        unknown.forEach(key -> positions.put(key, found.getOrDefault(key, -1L)));
+        unknownKeys.forEach(key -> positions.put(key, found.getOrDefault(key, -1L)));
         positions.values().removeIf(position -> position == 0);
-        Map<String, Long> handled = context.store().cursors().look("", List.of()).stream()
-                .collect(Collectors.toMap(TopicProgress::topic, TopicProgress::handledByRunning));
-        List<Waiter> done = snapshot.stream()
+        Map<String, Long> handled = context.store().cursors().queryProgress("", List.of()).stream()
+                .collect(Collectors.toMap(TopicProgress::topic, TopicProgress::positionHandledByAllInstances));
+        List<Waiter> confirmed = snapshot.stream()
                 .filter(waiter -> positions.getOrDefault(waiter.key(), Long.MAX_VALUE)
                         <= handled.getOrDefault(waiter.topic(), 0L))
                 .toList();
-        for (Waiter waiter : done) {
+        for (Waiter waiter : confirmed) {
             waiters.remove(waiter);
             // Use the executor, because code that depends on one stage may wait for another stage
             executor.execute(() -> waiter.stage().complete(waiter.id()));

@@ -44,7 +44,7 @@ public record Cursor(Kind kind, String topic, String listener, String node, long
         return kind == Kind.READER || kind == Kind.WORKER;
     }
 
-    Cursor at(long newPosition) {
+    Cursor withPosition(long newPosition) {
         return new Cursor(kind, topic, listener, node, newPosition, seenAt);
     }
 }

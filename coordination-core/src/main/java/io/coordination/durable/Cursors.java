@@ -16,7 +16,7 @@ public interface Cursors {
      * {@return a consistent snapshot of the progress of all topics} First records a heartbeat for the given listeners
      * of an instance.
      */
-    List<TopicProgress> look(String node, Collection<ListenerName> listeners);
+    List<TopicProgress> queryProgress(String node, Collection<ListenerName> listeners);
 
     /**
      * Changes the cursors of a topic, creating the topic if necessary. Changes to one topic run sequentially.
@@ -24,7 +24,7 @@ public interface Cursors {
      * @param changeFunction computes the changes; may be called several times
      * @return the changes that were made
      */
-    Changes change(String topic, Function<TopicProgress, Changes> decision);
+    Changes change(String topic, Function<TopicProgress, Changes> changeFunction);
 
     record Changes(List<Cursor> put, List<Cursor> delete) {
 

@@ -14,12 +14,12 @@ import java.util.function.Function;
 public interface Deliveries {
 
     /** {@return the string under which a listener's key is stored} Does not block. */
-    String keyOf(ListenerName listener, String key);
+    String toStorageKey(ListenerName listener, String key);
 
     /**
      * Runs the callback in one transaction, which may be retried. The transactions of one listener run sequentially.
      */
-    <T> T exclusively(ListenerName listener, Function<KeyTransaction, T> steps);
+    <T> T runExclusively(ListenerName listener, Function<KeyTransaction, T> callback);
 
     /**
      * Handles a message and deletes its delivery in one transaction.

@@ -28,23 +28,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class Dispatcher {
 
-    private static final long LEASE = Poll.LEASE.toNanos();
+    private static final long LEASE_NANOS = Poll.LEASE.toNanos();
 
     /** No message is started during this final part of a lease. */
-    private static final long MARGIN = LEASE / 5;
+    private static final long LEASE_MARGIN_NANOS = LEASE_NANOS / 5;
 
-    private static final long RENEW_AFTER = LEASE / 4;
+    private static final long RENEW_AFTER_NANOS = LEASE_NANOS / 4;
 
     /**
      * A key is released after this time, so that slow messages do not delay other messages that an idle instance could
      * handle.
      */
-    private static final long TIME_SLICE = Duration.ofSeconds(1).toNanos();
+    private static final long TIME_SLICE_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** The instance prefetches as many keys as it has finished processing within this sliding window. */
-    private static final long WINDOW = Duration.ofMillis(100).toNanos();
+    private static final long PREFETCH_WINDOW_NANOS = Duration.ofMillis(100).toNanos();
 
-    private static final long RETRY_AFTER = Duration.ofMillis(250).toNanos();
+    private static final long RETRY_AFTER_NANOS = Duration.ofMillis(250).toNanos();
     private static final int MAX_PREFETCH = 128;
     private static final int MIN_PAGE_SIZE = 8;
     private static final int MAX_PAGE_SIZE = 256;
@@ -68,10 +68,10 @@ final class Dispatcher {
     private final Map<String, ClaimedKey> running = new LinkedHashMap<>();
     private final List<Release> releases = new ArrayList<>();
 
-    private @Nullable Poll polling;
+    private @Nullable Poll pollInFlight;
     private long polledAt;
-    private long notBefore = Long.MIN_VALUE;
-    private long workAt = Alarm.NEVER;
+    private long earliestPollAt = Long.MIN_VALUE;
+    private long workAvailableAt = Alarm.NEVER;
     private long releaseDeadline = Alarm.NEVER;
     private int pageSize = MIN_PAGE_SIZE;
     private boolean isStopped;
@@ -87,11 +87,11 @@ final class Dispatcher {
 
     /** Signals that there may be new messages or claimable keys. */
     void wake(long now) {
-        workAt = Math.min(workAt, now);
+        workAvailableAt = Math.min(workAvailableAt, now);
     }
 
     /**
-     * Returns the next call to start, or null if there is none. The caller must report its outcome with {@link #ended}.
+     * Returns the next call to start, or null if there is none. The caller must report its outcome with {@link #onCallEnded}.
      */
     @Nullable
     Call nextCall(long now) {
@@ -110,7 +110,7 @@ final class Dispatcher {
         return new Call(next.key, next.messages.remove(), next.attempts + 1);
     }
 
-    void ended(Call call, Outcome outcome, long now) {
+    void onCallEnded(Call call, Outcome outcome, long now) {
         ClaimedKey held = Objects.requireNonNull(running.remove(call.key()));
         long position = call.entry().position();
         if (outcome == Outcome.DONE && !held.messages.isEmpty()) {
@@ -131,67 +131,67 @@ final class Dispatcher {
 
     private void release(Release release, long now) {
         releases.add(release);
-        releaseDeadline = Math.min(releaseDeadline, isStopped ? now : now + WINDOW);
+        releaseDeadline = Math.min(releaseDeadline, isStopped ? now : now + PREFETCH_WINDOW_NANOS);
         wake(now);
     }
 
     /**
-     * Returns the next poll to send, or null if none is due. The caller must then call {@link #polled} or
-     * {@link #pollFailed}.
+     * Returns the next poll to send, or null if none is due. The caller must then call {@link #onPollCompleted} or
+     * {@link #onPollFailed}.
      */
     @Nullable
     Poll nextPoll(long now) {
         advanceWindow(now);
-        if (pollAt() > now) {
+        if (nextPollAt() > now) {
             return null;
         }
         Set<String> held = new HashSet<>(running.keySet());
         waiting.forEach(claimed -> held.add(claimed.key));
-        List<String> renew = running.values().stream()
+        List<String> keysToRenew = running.values().stream()
                 .filter(claimed -> claimed.renewAt <= now)
                 .map(claimed -> claimed.key)
                 .toList();
         int keysToClaim = keysToClaim();
-        polling = new Poll(
+        pollInFlight = new Poll(
                 owner,
                 List.copyOf(releases),
                 held,
-                renew,
+                keysToRenew,
                 keysToClaim,
                 keysToClaim == 0 ? 0 : Math.min(MAX_PAGE_SIZE, Math.max(pageSize, keysToClaim)));
         polledAt = now;
         releases.clear();
         releaseDeadline = Alarm.NEVER;
-        workAt = Alarm.NEVER;
-        return polling;
+        workAvailableAt = Alarm.NEVER;
+        return pollInFlight;
     }
 
-    void polled(Poll.Result result, long now) {
-        Poll poll = Objects.requireNonNull(polling);
-        polling = null;
+    void onPollCompleted(Poll.Result result, long now) {
+        Poll poll = Objects.requireNonNull(pollInFlight);
+        pollInFlight = null;
         running.values().stream()
-                .filter(held -> poll.renew().contains(held.key))
-                .forEach(held -> held.renewAt = polledAt + RENEW_AFTER);
+                .filter(held -> poll.keysToRenew().contains(held.key))
+                .forEach(held -> held.renewAt = polledAt + RENEW_AFTER_NANOS);
         for (Claim claim : result.claims()) {
             if (claim.messages().isEmpty()) {
                 release(Release.of(claim.key()), now);
             } else {
                 // Measure the lease from the moment just before the poll was sent
                 waiting.add(new ClaimedKey(
-                        claim, Math.min(now + TIME_SLICE, polledAt + LEASE - MARGIN), polledAt + RENEW_AFTER));
+                        claim, Math.min(now + TIME_SLICE_NANOS, polledAt + LEASE_NANOS - LEASE_MARGIN_NANOS), polledAt + RENEW_AFTER_NANOS));
             }
         }
-        pageSize = result.needsLargerPage() ? Math.min(MAX_PAGE_SIZE, poll.page() * 2) : MIN_PAGE_SIZE;
-        if (result.next() != null) {
-            workAt = Math.min(workAt, now + result.next().toNanos());
+        pageSize = result.needsLargerPage() ? Math.min(MAX_PAGE_SIZE, poll.pageSize() * 2) : MIN_PAGE_SIZE;
+        if (result.nextPollDelay() != null) {
+            workAvailableAt = Math.min(workAvailableAt, now + result.nextPollDelay().toNanos());
         }
     }
 
     /** Records that the poll has failed. Any keys that it has claimed become free again when their leases expire. */
-    void pollFailed(long now) {
-        Poll poll = Objects.requireNonNull(polling);
-        polling = null;
-        notBefore = now + RETRY_AFTER;
+    void onPollFailed(long now) {
+        Poll poll = Objects.requireNonNull(pollInFlight);
+        pollInFlight = null;
+        earliestPollAt = now + RETRY_AFTER_NANOS;
         if (isStopped) {
             releases.clear();
             releaseDeadline = Alarm.NEVER;
@@ -213,13 +213,13 @@ final class Dispatcher {
     }
 
     boolean isFinished() {
-        return isStopped && running.isEmpty() && waiting.isEmpty() && releases.isEmpty() && polling == null;
+        return isStopped && running.isEmpty() && waiting.isEmpty() && releases.isEmpty() && pollInFlight == null;
     }
 
     /** Returns the time at which {@link #nextCall} or {@link #nextPoll} next has work to do if no event occurs. */
-    long due() {
+    long nextDueAt() {
         return Math.min(
-                pollAt(),
+                nextPollAt(),
                 waiting.stream().mapToLong(held -> held.startDeadline).min().orElse(Alarm.NEVER));
     }
 
@@ -240,16 +240,16 @@ final class Dispatcher {
                 .orElse(0);
     }
 
-    private long pollAt() {
-        if (polling != null) {
+    private long nextPollAt() {
+        if (pollInFlight != null) {
             return Alarm.NEVER;
         }
         boolean needsWork = keysToClaim() > 0 && waiting.size() <= prefetchCount() / 2;
-        long at = Math.min(releaseDeadline, needsWork ? workAt : Alarm.NEVER);
+        long earliest = Math.min(releaseDeadline, needsWork ? workAvailableAt : Alarm.NEVER);
         for (ClaimedKey held : running.values()) {
-            at = Math.min(at, held.renewAt);
+            earliest = Math.min(earliest, held.renewAt);
         }
-        return Math.max(at, notBefore);
+        return Math.max(earliest, earliestPollAt);
     }
 
     private int keysToClaim() {
@@ -262,9 +262,9 @@ final class Dispatcher {
 
     private void advanceWindow(long now) {
         if (now >= windowEnd) {
-            finishedInPreviousWindow = now - WINDOW < windowEnd ? finishedInWindow : 0;
+            finishedInPreviousWindow = now - PREFETCH_WINDOW_NANOS < windowEnd ? finishedInWindow : 0;
             finishedInWindow = 0;
-            windowEnd = now + WINDOW;
+            windowEnd = now + PREFETCH_WINDOW_NANOS;
         }
     }
 

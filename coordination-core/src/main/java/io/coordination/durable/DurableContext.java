@@ -17,8 +17,8 @@ import java.util.function.Supplier;
  *
  * @param tableProblem supplies the reason why the store cannot be used, with a remedy, or an empty value if it is
  *     usable; throws an exception while the database is unavailable
- * @param handlers the executor that runs the listeners
- * @param patience how long messages that other instances have handled are retained for an unresponsive instance
+ * @param handlerExecutor the executor that runs the listeners
+ * @param instanceTimeout how long messages that other instances have handled are retained for an unresponsive instance
  * @param retention how long messages are retained on a topic without listeners
  */
 public record DurableContext(
@@ -28,8 +28,8 @@ public record DurableContext(
         Supplier<Optional<String>> tableProblem,
         Observers<MessageObserver> observers,
         DeadLetters deadLetters,
-        Executor handlers,
+        Executor handlerExecutor,
         TimeSource time,
         Scheduler scheduler,
-        Duration patience,
+        Duration instanceTimeout,
         Duration retention) {}

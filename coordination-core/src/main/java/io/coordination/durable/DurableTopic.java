@@ -32,7 +32,7 @@ final class DurableTopic {
 
     private final DurableContext context;
     private final DurableStore store;
-    private final String node;
+    private final String nodeId;
     private final LogLinks links;
     private final SerialTask sequenceTask;
     private final SerialTask deleteTask;
@@ -44,13 +44,13 @@ final class DurableTopic {
         this.name = name;
         this.context = context;
         this.store = context.store();
-        this.node = context.self().nodeId();
+        this.nodeId = context.self().nodeId();
         this.links = links;
         sequenceTask = new SerialTask(
-                "The topic \"" + name + "\"", this::sequence, executor, context.time(), context.scheduler());
+                "The topic \"" + name + "\"", this::assignPositions, executor, context.time(), context.scheduler());
         deleteTask = new SerialTask(
                 "The cleanup of the topic \"" + name + "\"",
-                this::delete,
+                this::deleteHandledMessages,
                 executor,
                 context.time(),
                 context.scheduler());
@@ -63,11 +63,11 @@ final class DurableTopic {
         }
     }
 
-    private void sequence() {
-        int count = store.log().sequence(name, PAGE_SIZE);
+    private void assignPositions() {
+        int count = store.log().assignPositions(name, PAGE_SIZE);
         if (count > 0) {
             wake();
-            links.wakeOthers(name);
+            links.notifyOtherInstances(name);
         }
         if (count == PAGE_SIZE) {
             sequenceTask.request();
@@ -78,7 +78,7 @@ final class DurableTopic {
         listeners.forEach(LogListener::wake);
     }
 
-    private void delete() {
+    private void deleteHandledMessages() {
         if (store.log().delete(name, deleteUpTo, PAGE_SIZE) == PAGE_SIZE) {
             deleteTask.request();
         }
@@ -86,20 +86,20 @@ final class DurableTopic {
 
     void register() {
         List<LogListener> currentListeners = List.copyOf(listeners);
-        List<Registration> names = currentListeners.stream()
-                .map(listener -> new Registration(listener.calls().name.name(), listener instanceof SharedListener))
+        List<Registration> registrations = currentListeners.stream()
+                .map(listener -> new Registration(listener.invoker().name.name(), listener instanceof SharedListener))
                 .toList();
         AtomicReference<Cursor> head = new AtomicReference<>();
         List<Cursor> storedCursors = store.cursors()
                 .change(name, progress -> {
                     head.set(progress.cursor(Kind.HEAD));
-                    return Retention.register(progress, node, names);
+                    return Retention.register(progress, nodeId, registrations);
                 })
                 .put();
         for (int i = 0; i < currentListeners.size(); i++) {
             currentListeners
                     .get(i)
-                    .registered(
+                    .onRegistered(
                             storedCursors.get(2 * i + 1), storedCursors.get(2 * i), Objects.requireNonNull(head.get()));
         }
         isRegistered = true;
@@ -117,7 +117,7 @@ final class DurableTopic {
                 || !isRegistered
                 || listeners.stream()
                         .anyMatch(
-                                listener -> progress.find(listener.calls().name.name(), node)
+                                listener -> progress.find(listener.invoker().name.name(), nodeId)
                                         .isEmpty())) {
             register();
             return;
@@ -137,23 +137,23 @@ final class DurableTopic {
      * not moved.
      */
     private long advanceStart(TopicProgress snapshot, long instanceTimeout) {
-        boolean isUnclaimed = snapshot.listeners().isEmpty() && snapshot.head() > snapshot.start();
+        boolean hasMessagesWithoutListener = snapshot.listeners().isEmpty() && snapshot.head() > snapshot.start();
         // An instance running release 0.2 may have listeners, which must not receive these messages again after the
         // upgrade
-        boolean isOnlyBroadcast = isUnclaimed && links.hasInstanceOfEarlierRelease();
-        long expired = isOnlyBroadcast ? snapshot.head() : isUnclaimed ? lastExpired(snapshot) : 0;
-        if (Retention.cleanUp(snapshot, instanceTimeout, expired).equals(Changes.NONE)) {
+        boolean isDeliveredByBroadcast = hasMessagesWithoutListener && links.hasInstanceOfEarlierRelease();
+        long expiredUpTo = isDeliveredByBroadcast ? snapshot.head() : hasMessagesWithoutListener ? findLastExpiredPosition(snapshot) : 0;
+        if (Retention.cleanUp(snapshot, instanceTimeout, expiredUpTo).equals(Changes.NONE)) {
             return 0;
         }
         long start = store
                 .cursors()
-                .change(name, progress -> Retention.cleanUp(progress, instanceTimeout, expired))
+                .change(name, progress -> Retention.cleanUp(progress, instanceTimeout, expiredUpTo))
                 .put()
                 .stream()
                 .mapToLong(Cursor::position)
                 .max()
                 .orElse(0);
-        if (isUnclaimed && !isOnlyBroadcast && start > 0) {
+        if (hasMessagesWithoutListener && !isDeliveredByBroadcast && start > 0) {
             log.warn(
                     "Messages of the durable topic \"{}\" are deleted unhandled, because no listener"
                             + " was registered for it within {}. Start an instance with a listener, or raise"
@@ -164,9 +164,9 @@ final class DurableTopic {
         return start;
     }
 
-    private long lastExpired(TopicProgress progress) {
+    private long findLastExpiredPosition(TopicProgress progress) {
         long since = progress.now() - TimeUnit.MICROSECONDS.convert(context.retention());
-        return Math.min(progress.head(), store.log().firstSince(name, since).orElse(Long.MAX_VALUE) - 1);
+        return Math.min(progress.head(), store.log().findFirstPositionSince(name, since).orElse(Long.MAX_VALUE) - 1);
     }
 
     /** Stops the topic's background tasks, but not its listeners. */
@@ -185,13 +185,13 @@ final class DurableTopic {
     /** Notifies the other instances that this instance has left. */
     void leave() {
         if (isRegistered && !listeners.isEmpty()) {
-            Set<String> mayReturn = listeners.stream()
-                    .map(listener -> listener.calls().subscriber)
+            Set<String> listenersToKeep = listeners.stream()
+                    .map(listener -> listener.invoker().subscriber)
                     .filter(subscriber -> subscriber.options().inbox() != null)
                     .map(Subscriber::name)
                     .collect(Collectors.toSet());
             Changes unusedChanges =
-                    store.cursors().change(name, progress -> Retention.leave(progress, node, mayReturn));
+                    store.cursors().change(name, progress -> Retention.leave(progress, nodeId, listenersToKeep));
         }
     }
 }

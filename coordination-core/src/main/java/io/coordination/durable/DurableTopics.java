@@ -40,11 +40,11 @@ public final class DurableTopics {
     /**
      * {@return a synchronizer that decorates the given one, so that subscribers of durable topics read from the log}
      */
-    public CrossInstanceSynchronizer around(CrossInstanceSynchronizer broadcast, KeptDeadLetters kept) {
+    public CrossInstanceSynchronizer around(CrossInstanceSynchronizer broadcast, KeptDeadLetters keptDeadLetters) {
         if (topics.lacksTables()) {
             return broadcast;
         }
-        kept.include(backlogs);
+        keptDeadLetters.include(backlogs);
         return new LogSynchronizer(broadcast, topics, outbox, backlogs);
     }
 

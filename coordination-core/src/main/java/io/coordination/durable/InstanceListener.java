@@ -32,14 +32,14 @@ final class InstanceListener<T> implements LogListener {
      * How often the cursor is saved. After a crash, the messages handled within this interval and the message that was
      * in progress are redelivered.
      */
-    private static final long RECORD_INTERVAL = Duration.ofMillis(100).toNanos();
+    private static final long SAVE_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
-    private final ListenerInvoker<T> calls;
+    private final ListenerInvoker<T> invoker;
     private final DurableContext context;
     private final SerialTask task;
 
     /** Null until the listener is registered. */
-    private volatile @Nullable Start start;
+    private volatile @Nullable StartPoint startPoint;
 
     private volatile long position;
     private volatile long head;
@@ -47,8 +47,8 @@ final class InstanceListener<T> implements LogListener {
     private volatile boolean isHandling;
 
     // Accessed only by the task
-    private long recorded;
-    private long recordedAt;
+    private long savedPosition;
+    private long savedAt;
     private long retryAt = Long.MIN_VALUE;
     private VectorClock clock = VectorClock.empty();
 
@@ -59,33 +59,33 @@ final class InstanceListener<T> implements LogListener {
      * @param deliveriesUpTo messages up to this position may have deliveries left from a time when the listener ran
      *     once per application
      */
-    private record Start(ProcessId sender, long position, long deliveriesUpTo) {}
+    private record StartPoint(ProcessId sender, long position, long deliveriesUpTo) {}
 
-    InstanceListener(ListenerInvoker<T> calls) {
-        this.calls = calls;
-        this.context = calls.context;
+    InstanceListener(ListenerInvoker<T> invoker) {
+        this.invoker = invoker;
+        this.context = invoker.context;
         this.task = new SerialTask(
-                "The listener \"" + calls.name.name() + "\"",
+                "The listener \"" + invoker.name.name() + "\"",
                 this::handleAll,
-                context.handlers(),
+                context.handlerExecutor(),
                 context.time(),
                 context.scheduler());
     }
 
     @Override
-    public ListenerInvoker<?> calls() {
-        return calls;
+    public ListenerInvoker<?> invoker() {
+        return invoker;
     }
 
     @Override
-    public void registered(Cursor instanceCursor, Cursor listenerCursor, Cursor headCursor) {
-        if (start == null) {
+    public void onRegistered(Cursor instanceCursor, Cursor listenerCursor, Cursor headCursor) {
+        if (startPoint == null) {
             position = instanceCursor.position();
             // The timestamp distinguishes this log from the logs of other applications, and from a log whose tables
             // were dropped
             ProcessId sender = new ProcessId(
                     "topic-" + Integer.toHexString(instanceCursor.topic().hashCode()), headCursor.seenAt());
-            start = new Start(sender, instanceCursor.position(), listenerCursor.position());
+            startPoint = new StartPoint(sender, instanceCursor.position(), listenerCursor.position());
         }
         wake();
     }
@@ -104,22 +104,22 @@ final class InstanceListener<T> implements LogListener {
     }
 
     private void handleAll() {
-        Start currentStart = start;
-        if (currentStart == null) {
+        StartPoint currentStartPoint = startPoint;
+        if (currentStartPoint == null) {
             return;
         }
-        recorded = Math.max(recorded, currentStart.position());
+        savedPosition = Math.max(savedPosition, currentStartPoint.position());
         try {
             boolean hasMore = true;
-            while (hasMore && !isWaiting()) {
-                hasMore = handlePage(currentStart);
+            while (hasMore && !shouldDefer()) {
+                hasMore = handlePage(currentStartPoint);
             }
         } finally {
-            saveCursor(currentStart);
+            saveCursor(currentStartPoint);
         }
     }
 
-    private boolean isWaiting() {
+    private boolean shouldDefer() {
         long now = context.time().nanos();
         long remaining = Math.max(retryAt, now) - now;
         if (remaining > 0) {
@@ -129,33 +129,33 @@ final class InstanceListener<T> implements LogListener {
     }
 
     /** Handles one page of the log, and returns whether more messages may remain. */
-    private boolean handlePage(Start currentStart) {
-        List<LogEntry> page = context.store().log().read(calls.name.topic(), position, failures > 0 ? 1 : PAGE_SIZE);
+    private boolean handlePage(StartPoint currentStartPoint) {
+        List<LogEntry> page = context.store().log().read(invoker.name.topic(), position, failures > 0 ? 1 : PAGE_SIZE);
         boolean hasMore = page.size() == PAGE_SIZE || (failures > 0 && !page.isEmpty());
         for (LogEntry entry : page) {
             if (entry.position() > position + 1) {
-                skipTo(entry.position() - 1, currentStart);
+                skipTo(entry.position() - 1, currentStartPoint);
             }
-            if (task.isStopped() || (accepts(entry) && !handle(entry, currentStart))) {
+            if (task.isStopped() || (accepts(entry) && !handle(entry, currentStartPoint))) {
                 return true;
             }
             position = entry.position();
             failures = 0;
-            if (context.time().nanos() - recordedAt >= RECORD_INTERVAL) {
-                saveCursor(currentStart);
+            if (context.time().nanos() - savedAt >= SAVE_INTERVAL_NANOS) {
+                saveCursor(currentStartPoint);
             }
         }
         return hasMore;
     }
 
-    private void skipTo(long last, Start currentStart) {
-        MessagesSkipped skipped = new MessagesSkipped(currentStart.sender(), position + 1, last, true);
+    private void skipTo(long last, StartPoint currentStartPoint) {
+        MessagesSkipped skipped = new MessagesSkipped(currentStartPoint.sender(), position + 1, last, true);
         log.warn(
                 "{} skips {} messages of topic {}. This instance was unresponsive for longer than"
                         + " coordination.messages.patience, and other instances have handled them.",
-                calls.name.name(),
+                invoker.name.name(),
                 last - position,
-                calls.name.topic());
+                invoker.name.topic());
         context.observers().tell(observer -> observer.skipped(skipped));
         position = last;
         failures = 0;
@@ -163,29 +163,29 @@ final class InstanceListener<T> implements LogListener {
 
     private boolean accepts(LogEntry entry) {
         String node = entry.redelivery() == null ? "" : entry.redelivery().node();
-        return calls.accepts(entry)
+        return invoker.accepts(entry)
                 && (node.isEmpty() || node.equals(context.self().nodeId()));
     }
 
     /** Returns whether the message was handled or stored as a dead letter. */
-    private boolean handle(LogEntry entry, Start currentStart) {
+    private boolean handle(LogEntry entry, StartPoint currentStartPoint) {
         int attempt = failures + 1;
-        VectorClock next = clockOf(entry.id());
+        VectorClock nextClock = computeNextClock(entry.id());
         ReceivedMessage<T> message;
         try {
-            message = calls.read(entry, next, attempt, clock.sum() == 0 ? null : ClockOrder.AFTER);
+            message = invoker.read(entry, nextClock, attempt, clock.sum() == 0 ? null : ClockOrder.AFTER);
         } catch (Throwable unreadable) {
             return moveToDeadLetters(entry, 0, unreadable);
         }
         long startNanos = context.time().nanos();
         isHandling = true;
         try {
-            call(message, entry, currentStart);
+            call(message, entry, currentStartPoint);
         } catch (Throwable failure) {
             // If the dead letter cannot be stored, the last attempt is repeated after the backoff
             retryAt = context.time().nanos()
-                    + calls.subscriber.options().pauseAfter(attempt).toNanos();
-            if (!calls.reportFailure(entry, attempt, startNanos, failure)) {
+                    + invoker.subscriber.options().pauseAfter(attempt).toNanos();
+            if (!invoker.reportFailure(entry, attempt, startNanos, failure)) {
                 return moveToDeadLetters(entry, attempt, failure);
             }
             failures = attempt;
@@ -193,52 +193,52 @@ final class InstanceListener<T> implements LogListener {
         } finally {
             isHandling = false;
         }
-        clock = next;
-        calls.reportHandled(entry, startNanos);
-        calls.deleteRedeliveredDeadLetter(entry);
+        clock = nextClock;
+        invoker.reportHandled(entry, startNanos);
+        invoker.deleteRedeliveredDeadLetter(entry);
         return true;
     }
 
-    private VectorClock clockOf(MessageId id) {
+    private VectorClock computeNextClock(MessageId id) {
         String sender = id.sender().toString();
         boolean isFull = clock.get(sender) == 0 && clock.entries().size() >= MAX_CLOCK_SENDERS;
         return (isFull ? VectorClock.empty() : clock).with(sender, Math.max(clock.get(sender), id.number()));
     }
 
-    private void call(ReceivedMessage<T> message, LogEntry entry, Start currentStart) throws Exception {
-        Inbox inbox = calls.subscriber.options().inbox();
+    private void call(ReceivedMessage<T> message, LogEntry entry, StartPoint currentStartPoint) throws Exception {
+        Inbox inbox = invoker.subscriber.options().inbox();
         if (inbox == null) {
-            calls.call(message);
+            invoker.call(message);
             return;
         }
         // This instance may already have recorded a message from release 0.2 in its inbox, under the message's own id
         boolean hasOwnId = entry.redelivery() == null && Envelope.isDurable(entry.id());
-        MessageId id = hasOwnId ? entry.id() : new MessageId(currentStart.sender(), entry.position());
-        if (!inbox.handleOnce(calls.name.name(), id, () -> calls.call(message))) {
+        MessageId id = hasOwnId ? entry.id() : new MessageId(currentStartPoint.sender(), entry.position());
+        if (!inbox.handleOnce(invoker.name.name(), id, () -> invoker.call(message))) {
             context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
         }
     }
 
     private boolean moveToDeadLetters(LogEntry entry, int attempts, Throwable cause) {
-        boolean isStored = calls.moveToDeadLetters(entry, attempts, cause, letter -> {
+        boolean isStored = invoker.moveToDeadLetters(entry, attempts, cause, letter -> {
             context.store().deadLetters().put(letter);
             return true;
         });
         retryAt = Long.MIN_VALUE;
-        calls.deleteRedeliveredDeadLetter(entry);
+        invoker.deleteRedeliveredDeadLetter(entry);
         return isStored;
     }
 
-    private void saveCursor(Start currentStart) {
-        long reached = position;
-        if (reached > recorded) {
-            if (recorded < currentStart.deliveriesUpTo()) {
-                context.store().deliveries().clear(calls.name, reached);
+    private void saveCursor(StartPoint currentStartPoint) {
+        long currentPosition = position;
+        if (currentPosition > savedPosition) {
+            if (savedPosition < currentStartPoint.deliveriesUpTo()) {
+                context.store().deliveries().clear(invoker.name, currentPosition);
             }
-            context.store().cursors().advance(calls.name, context.self().nodeId(), reached);
-            recorded = reached;
+            context.store().cursors().advance(invoker.name, context.self().nodeId(), currentPosition);
+            savedPosition = currentPosition;
         }
-        recordedAt = context.time().nanos();
+        savedAt = context.time().nanos();
     }
 
     @Override
@@ -246,7 +246,7 @@ final class InstanceListener<T> implements LogListener {
         int attempt = failures + (isHandling ? 1 : 0);
         int running = attempt > 0 ? 1 : 0;
         int waiting = (int) Math.max(0, Math.min(Integer.MAX_VALUE, head - position - running));
-        return new SubscriberProgress(calls.name.name(), calls.name.topic(), waiting, running, attempt);
+        return new SubscriberProgress(invoker.name.name(), invoker.name.topic(), waiting, running, attempt);
     }
 
     @Override
@@ -257,7 +257,7 @@ final class InstanceListener<T> implements LogListener {
     @Override
     public void resume() {
         // The next registration determines where to continue, as for a new instance
-        start = null;
+        startPoint = null;
         failures = 0;
         task.resume();
     }

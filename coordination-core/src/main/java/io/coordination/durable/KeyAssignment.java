@@ -2,7 +2,7 @@ package io.coordination.durable;
 
 import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.KeyTransaction.Snapshot;
-import io.coordination.durable.KeyTransaction.Stored;
+import io.coordination.durable.KeyTransaction.StoredKeys;
 import io.coordination.durable.Poll.Claim;
 import io.coordination.durable.Poll.Release;
 import java.time.Duration;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyAssignment {
 
-    private static final long LEASE = micros(Poll.LEASE);
+    private static final long LEASE_MICROS = toMicros(Poll.LEASE);
 
     /** A poll returns about this many stored messages, but at least one per key. */
     private static final int MAX_MESSAGES_PER_POLL = 256;
@@ -39,15 +39,15 @@ final class KeyAssignment {
     /** All known rows, with the changes applied. */
     private final Map<String, KeyRow> rows = new LinkedHashMap<>();
 
-    private final Map<String, KeyRow> changed = new LinkedHashMap<>();
-    private final Set<String> deleted = new LinkedHashSet<>();
+    private final Map<String, KeyRow> changedRows = new LinkedHashMap<>();
+    private final Set<String> deletedKeys = new LinkedHashSet<>();
 
     private KeyAssignment(Poll poll, Snapshot snapshot) {
         this.poll = poll;
         this.snapshot = snapshot;
         this.now = snapshot.now();
         snapshot.earliest().forEach(row -> rows.put(row.key(), row));
-        snapshot.named().forEach(row -> rows.put(row.key(), row));
+        snapshot.requested().forEach(row -> rows.put(row.key(), row));
     }
 
     /**
@@ -57,94 +57,94 @@ final class KeyAssignment {
      */
     static Poll.Result execute(
             Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {
-        List<String> requestedKeys = Stream.concat(poll.releases().stream().map(Release::key), poll.renew().stream())
+        List<String> requestedKeys = Stream.concat(poll.releases().stream().map(Release::key), poll.keysToRenew().stream())
                 .toList();
-        return new KeyAssignment(poll, transaction.begin(requestedKeys, poll.maxKeys() + 1, poll.page()))
+        return new KeyAssignment(poll, transaction.begin(requestedKeys, poll.maxKeys() + 1, poll.pageSize()))
                 .assign(transaction, keyExtractor);
     }
 
     private Poll.Result assign(KeyTransaction transaction, Function<LogEntry, @Nullable String> keyExtractor) {
         poll.releases().forEach(this::release);
-        poll.renew().forEach(this::renew);
-        List<KeyRow> due = due();
-        List<LogEntry> page = due.size() < poll.maxKeys() ? snapshot.messages() : List.of();
+        poll.keysToRenew().forEach(this::renew);
+        List<KeyRow> dueRows = dueRows();
+        List<LogEntry> page = dueRows.size() < poll.maxKeys() ? snapshot.messages() : List.of();
         Map<Long, String> deliveries = new LinkedHashMap<>();
-        Map<String, List<LogEntry>> byKey = new LinkedHashMap<>();
+        Map<String, List<LogEntry>> messagesByKey = new LinkedHashMap<>();
         for (LogEntry entry : page) {
             String key = keyExtractor.apply(entry);
             if (key != null) {
                 deliveries.put(entry.position(), key);
-                byKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(entry);
+                messagesByKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(entry);
             }
         }
         boolean areAllRowsKnown = snapshot.earliest().size() <= poll.maxKeys();
-        Stored stored = transaction.read(
-                areAllRowsKnown ? List.of() : List.copyOf(byKey.keySet()),
-                due.stream().map(KeyRow::key).toList(),
-                Math.max(1, Math.min(MAX_MESSAGES_PER_KEY, MAX_MESSAGES_PER_POLL / Math.max(1, due.size()))));
+        StoredKeys stored = transaction.read(
+                areAllRowsKnown ? List.of() : List.copyOf(messagesByKey.keySet()),
+                dueRows.stream().map(KeyRow::key).toList(),
+                Math.max(1, Math.min(MAX_MESSAGES_PER_KEY, MAX_MESSAGES_PER_POLL / Math.max(1, dueRows.size()))));
         List<Claim> claims = new ArrayList<>();
-        due.forEach(row -> claim(row, stored.deliveries().getOrDefault(row.key(), List.of()), claims));
+        dueRows.forEach(row -> claim(row, stored.deliveries().getOrDefault(row.key(), List.of()), claims));
         // If a key already has a row, its new messages queue behind the earlier ones
-        byKey.keySet()
-                .removeIf(key -> rows.containsKey(key) || (stored.existing().contains(key) && !deleted.contains(key)));
-        addKeys(byKey, claims);
+        messagesByKey.keySet()
+                .removeIf(key -> rows.containsKey(key) || (stored.existing().contains(key) && !deletedKeys.contains(key)));
+        addKeys(messagesByKey, claims);
         long cursor = page.isEmpty() ? 0 : page.get(page.size() - 1).position();
-        transaction.write(cursor, deliveries, List.copyOf(changed.values()), List.copyOf(deleted));
-        boolean isPageFull = !page.isEmpty() && page.size() == poll.page();
-        boolean hasMore = isPageFull || page.size() < snapshot.messages().size() || poll.page() == 0;
+        transaction.write(cursor, deliveries, List.copyOf(changedRows.values()), List.copyOf(deletedKeys));
+        boolean isPageFull = !page.isEmpty() && page.size() == poll.pageSize();
+        boolean hasMore = isPageFull || page.size() < snapshot.messages().size() || poll.pageSize() == 0;
         return new Poll.Result(
                 claims, hasMore ? Duration.ZERO : timeUntilNextPoll(), isPageFull && claims.size() < poll.maxKeys());
     }
 
     private void release(Release release) {
-        KeyRow row = ownedRow(release.key());
+        KeyRow row = findOwnedRow(release.key());
         if (row == null) {
             return;
         }
         if (row.first() == release.position()) {
             put(new KeyRow(
-                    row.key(), "", now + micros(release.pause()), release.position(), release.attempts(), row.first()));
+                    row.key(), "", now + toMicros(release.backoff()), release.position(), release.attempts(), row.first()));
         } else {
             put(row.with("", now));
         }
     }
 
     private void renew(String key) {
-        KeyRow row = ownedRow(key);
+        KeyRow row = findOwnedRow(key);
         if (row != null) {
-            put(row.with(poll.owner(), now + LEASE));
+            put(row.with(poll.owner(), now + LEASE_MICROS));
         }
     }
 
     /** Returns the row if this instance owns the key, or null if another instance has taken it over. */
-    private @Nullable KeyRow ownedRow(String key) {
+    private @Nullable KeyRow findOwnedRow(String key) {
         KeyRow row = rows.get(key);
         return row != null && row.owner().equals(poll.owner()) ? row : null;
     }
 
     /** Returns the keys to claim. Deletes the keys that have no deliveries and no lease. */
-    private List<KeyRow> due() {
-        List<KeyRow> due = rows.values().stream()
-                .filter(row -> row.dueAt() <= now && !poll.held().contains(row.key()))
+    private List<KeyRow> dueRows() {
+        List<KeyRow> dueRows = rows.values().stream()
+                .filter(row -> row.dueAt() <= now && !poll.heldKeys().contains(row.key()))
                 .sorted(Comparator.comparingLong(KeyRow::dueAt))
                 .toList();
-        for (KeyRow row : due) {
+        for (KeyRow row : dueRows) {
             if (row.first() == 0) {
                 rows.remove(row.key());
-                changed.remove(row.key());
-                deleted.add(row.key());
+                changedRows.remove(row.key());
+                deletedKeys.add(row.key());
             }
         }
-        return due.stream()
+        return dueRows.stream()
                 .filter(row -> row.first() != 0)
                 .limit(poll.maxKeys())
                 .toList();
     }
 
-    private void addKeys(Map<String, List<LogEntry>> byKey, List<Claim> claims) {
+    private void addKeys(Map<String, List<LogEntry>> messagesByKey, List<Claim> claims) {
         // Earlier keys get earlier times, so that they are claimed first
-        long dueAt = now - byKey.size();
-        for (Map.Entry<String, List<LogEntry>> keyMessages : byKey.entrySet()) {
+        long dueAt = now - messagesByKey.size();
+        for (Map.Entry<String, List<LogEntry>> keyMessages : messagesByKey.entrySet()) {
             KeyRow row = new KeyRow(
                     keyMessages.getKey(),
                     "",
@@ -152,38 +152,38 @@ final class KeyAssignment {
                     0,
                     0,
                     keyMessages.getValue().get(0).position());
-            deleted.remove(row.key());
+            deletedKeys.remove(row.key());
             put(row);
-            if (claims.size() < poll.maxKeys() && !poll.held().contains(row.key())) {
+            if (claims.size() < poll.maxKeys() && !poll.heldKeys().contains(row.key())) {
                 claim(row, keyMessages.getValue(), claims);
             }
         }
     }
 
     private void claim(KeyRow row, List<LogEntry> messages, List<Claim> claims) {
-        put(row.with(poll.owner(), now + LEASE));
+        put(row.with(poll.owner(), now + LEASE_MICROS));
         boolean hasFailed = !messages.isEmpty() && messages.get(0).position() == row.failedPosition();
         claims.add(new Claim(row.key(), messages, hasFailed ? row.attempts() : 0));
     }
 
     private void put(KeyRow row) {
         rows.put(row.key(), row);
-        changed.put(row.key(), row);
+        changedRows.put(row.key(), row);
     }
 
     private @Nullable Duration timeUntilNextPoll() {
         // Unread rows are due no earlier than the last row that was read
         List<KeyRow> earliest = snapshot.earliest();
-        Stream<KeyRow> unread = earliest.size() > poll.maxKeys() && !deleted.isEmpty()
+        Stream<KeyRow> unread = earliest.size() > poll.maxKeys() && !deletedKeys.isEmpty()
                 ? Stream.of(earliest.get(earliest.size() - 1))
                 : Stream.empty();
-        return Stream.concat(rows.values().stream().filter(row -> !poll.held().contains(row.key())), unread)
+        return Stream.concat(rows.values().stream().filter(row -> !poll.heldKeys().contains(row.key())), unread)
                 .map(row -> Duration.of(Math.max(0, row.dueAt() - now), ChronoUnit.MICROS))
                 .min(Comparator.naturalOrder())
                 .orElse(null);
     }
 
-    private static long micros(Duration duration) {
+    private static long toMicros(Duration duration) {
         return TimeUnit.MICROSECONDS.convert(duration);
     }
 }

@@ -20,7 +20,7 @@ public interface KeyTransaction {
      */
     Snapshot begin(List<String> keys, int earliest, int messages);
 
-    record Snapshot(long now, List<KeyRow> named, List<KeyRow> earliest, List<LogEntry> messages) {}
+    record Snapshot(long now, List<KeyRow> requested, List<KeyRow> earliest, List<LogEntry> messages) {}
 
     /**
      * Reads which keys exist, and the deliveries of the claimed keys.
@@ -28,14 +28,14 @@ public interface KeyTransaction {
      * @param candidateKeys the keys to check for rows
      * @param claimed the keys whose first deliveries are read
      */
-    Stored read(List<String> candidateKeys, List<String> claimed, int deliveriesPerKey);
+    StoredKeys read(List<String> candidateKeys, List<String> claimed, int deliveriesPerKey);
 
     /**
      * The result of {@link #read}.
      *
      * @param deliveries the pending deliveries by key, each list ordered by position
      */
-    record Stored(Set<String> existing, Map<String, List<LogEntry>> deliveries) {}
+    record StoredKeys(Set<String> existing, Map<String, List<LogEntry>> deliveries) {}
 
     /**
      * Writes the changes together with the commit.

@@ -36,7 +36,7 @@ final class ListenerInvoker<T> {
 
     private final Predicate<Body> foreignPayloadFilter;
     private final BiConsumer<String, Throwable> causeRecorder;
-    private final Set<RunningBody> running = ConcurrentHashMap.newKeySet();
+    private final Set<RunningBody> runningHandlers = ConcurrentHashMap.newKeySet();
 
     /**
      * @param topicTypes the payload types of all subscribers of the topic
@@ -51,7 +51,7 @@ final class ListenerInvoker<T> {
         this.name = new ListenerName(subscriber.topic(), subscriber.name());
         this.context = context;
         this.causeRecorder = causeRecorder;
-        this.foreignPayloadFilter = context.codec().otherKinds(subscriber.type(), topicTypes);
+        this.foreignPayloadFilter = context.codec().otherTypesFilter(subscriber.type(), topicTypes);
     }
 
     /**
@@ -71,19 +71,19 @@ final class ListenerInvoker<T> {
     }
 
     @SuppressWarnings("unchecked") // The codec returns the type that the subscriber declared
-    ReceivedMessage<T> read(LogEntry entry, VectorClock clock, int attempt, @Nullable ClockOrder toPrevious)
+    ReceivedMessage<T> read(LogEntry entry, VectorClock clock, int attempt, @Nullable ClockOrder orderToPrevious)
             throws Exception {
         Body body = entry.payload();
         Object payload = subscriber.type() == Body.class
                 ? body
                 : context.codec().read(body.array(), body.offset(), body.length(), subscriber.type());
-        return new ReceivedMessage<>(name.topic(), (T) payload, entry.id(), clock, attempt, toPrevious);
+        return new ReceivedMessage<>(name.topic(), (T) payload, entry.id(), clock, attempt, orderToPrevious);
     }
 
     /** Calls the handler, and interrupts it if it times out. */
     void call(ReceivedMessage<T> message) throws Exception {
         RunningBody body = new RunningBody();
-        running.add(body);
+        runningHandlers.add(body);
         Scheduled timeout = context.scheduler()
                 .at(context.time().nanos() + subscriber.options().timeout().toNanos(), body::interrupt);
         if (!(subscriber.handler() instanceof OncePerApplication)) {
@@ -95,38 +95,38 @@ final class ListenerInvoker<T> {
             RunningListener.leave();
             timeout.cancel();
             body.leave();
-            running.remove(body);
+            runningHandlers.remove(body);
         }
     }
 
     void interruptAll() {
-        running.forEach(RunningBody::interrupt);
+        runningHandlers.forEach(RunningBody::interrupt);
     }
 
     boolean isRunning() {
-        return !running.isEmpty();
+        return !runningHandlers.isEmpty();
     }
 
     /** Returns whether a handler has called {@link System#exit}, in which case it never returns. */
     boolean isExiting() {
-        return running.stream().anyMatch(RunningBody::isExiting);
+        return runningHandlers.stream().anyMatch(RunningBody::isExiting);
     }
 
     void reportHandled(LogEntry entry, long startNanos) {
-        Duration duration = since(startNanos);
+        Duration duration = elapsedSince(startNanos);
         log.debug("{} handled {} in {}", name.name(), entry.id(), duration);
         context.observers().tell(observer -> observer.handled(name.name(), entry.id(), duration));
     }
 
     /** Reports a failed attempt, and returns whether any attempts remain. */
     boolean reportFailure(LogEntry entry, int attempt, long startNanos, Throwable cause) {
-        Duration duration = since(startNanos);
+        Duration duration = elapsedSince(startNanos);
         log.warn("{} failed to handle {} (attempt {}, after {})", name.name(), entry.id(), attempt, duration, cause);
         context.observers().tell(observer -> observer.failed(name.name(), entry.id(), attempt, duration, cause));
         return attempt < subscriber.options().attempts();
     }
 
-    private Duration since(long startNanos) {
+    private Duration elapsedSince(long startNanos) {
         return Duration.ofNanos(context.time().nanos() - startNanos);
     }
 
@@ -137,10 +137,10 @@ final class ListenerInvoker<T> {
      * @return the result of {@code store}
      */
     boolean moveToDeadLetters(LogEntry entry, int attempts, Throwable cause, Predicate<StoredDeadLetter> store) {
-        String node = context.self().nodeId();
+        String nodeId = context.self().nodeId();
         // The id is the same for every attempt by this instance, so that a repeated write stores only one dead letter
         String identity = String.join(
-                "\n", name.topic(), name.name(), node, entry.id().toString(), String.valueOf(entry.position()));
+                "\n", name.topic(), name.name(), nodeId, entry.id().toString(), String.valueOf(entry.position()));
         String id = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8))
                 .toString();
         String error = cause.toString();
@@ -148,7 +148,7 @@ final class ListenerInvoker<T> {
                 id,
                 name.topic(),
                 name.name(),
-                node,
+                nodeId,
                 entry.id(),
                 entry.payload(),
                 attempts,

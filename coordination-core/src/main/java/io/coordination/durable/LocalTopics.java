@@ -29,13 +29,13 @@ final class LocalTopics {
     /** The heartbeat interval. Each heartbeat also finds work whose wake-up was lost. */
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
 
-    private static final long ANNOUNCE_INTERVAL = Duration.ofHours(1).toNanos();
+    private static final long ANNOUNCE_INTERVAL_NANOS = Duration.ofHours(1).toNanos();
 
     final DurableContext context;
     final LogLinks links;
     final Confirmations confirmations;
     final Executor executor = Workers.onDemand("coordination-durable");
-    final Map<String, DurableTopic> byName = new TreeMap<>();
+    final Map<String, DurableTopic> topicsByName = new TreeMap<>();
 
     private final SerialTask heartbeatTask;
 
@@ -61,9 +61,9 @@ final class LocalTopics {
                 "The heartbeat of durable topics", this::heartbeat, executor, context.time(), context.scheduler());
         this.healthySince = context.time().nanos();
         this.lastHeartbeatAt = healthySince;
-        topics.forEach(topic -> byName.put(topic, new DurableTopic(topic, context, links, executor)));
+        topics.forEach(topic -> topicsByName.put(topic, new DurableTopic(topic, context, links, executor)));
         if (mayHaveTables()) {
-            links.receive(topic -> Optional.ofNullable(byName.get(topic)).ifPresent(DurableTopic::wake));
+            links.registerReceiver(topic -> Optional.ofNullable(topicsByName.get(topic)).ifPresent(DurableTopic::wake));
         }
     }
 
@@ -103,25 +103,25 @@ final class LocalTopics {
         return known;
     }
 
-    boolean readsLog(String topic, String listener) {
+    boolean isLogListener(String topic, String listener) {
         return isKnownToHaveTables()
                 && allListeners()
-                        .anyMatch(candidate -> candidate.calls().name.equals(new ListenerName(topic, listener)));
+                        .anyMatch(candidate -> candidate.invoker().name.equals(new ListenerName(topic, listener)));
     }
 
     Stream<LogListener> allListeners() {
-        return byName.values().stream().flatMap(topic -> topic.listeners.stream());
+        return topicsByName.values().stream().flatMap(topic -> topic.listeners.stream());
     }
 
     void onCommit(String topic) {
-        Optional.ofNullable(byName.get(topic)).ifPresent(DurableTopic::onCommit);
+        Optional.ofNullable(topicsByName.get(topic)).ifPresent(DurableTopic::onCommit);
     }
 
     void announce() {
         long now = context.time().nanos();
         if (now >= nextAnnounceAt && hasTables()) {
             context.store().log().announce(context.self());
-            nextAnnounceAt = now + ANNOUNCE_INTERVAL;
+            nextAnnounceAt = now + ANNOUNCE_INTERVAL_NANOS;
         }
     }
 
@@ -129,7 +129,7 @@ final class LocalTopics {
     void start() {
         try {
             if (isKnownToHaveTables()) {
-                byName.values().forEach(DurableTopic::register);
+                topicsByName.values().forEach(DurableTopic::register);
             }
         } catch (RuntimeException failure) {
             log.warn(
@@ -146,7 +146,7 @@ final class LocalTopics {
                     .forEach(listener -> log.error(
                             "The listener \"{}\" receives no messages without the tables of durable"
                                     + " topics. {} Then restart this instance.",
-                            listener.calls().name.name(),
+                            listener.invoker().name.name(),
                             tableProblem));
             return;
         }
@@ -154,12 +154,12 @@ final class LocalTopics {
         Map<String, TopicProgress> progress = new HashMap<>();
         context.store()
                 .cursors()
-                .look(
+                .queryProgress(
                         context.self().nodeId(),
-                        allListeners().map(listener -> listener.calls().name).toList())
+                        allListeners().map(listener -> listener.invoker().name).toList())
                 .forEach(candidate -> progress.put(candidate.topic(), candidate));
-        long evictionTimeout = evictionTimeout();
-        byName.values().forEach(topic -> topic.check(progress.get(topic.name), evictionTimeout));
+        long evictionTimeoutMicros = evictionTimeoutMicros();
+        topicsByName.values().forEach(topic -> topic.check(progress.get(topic.name), evictionTimeoutMicros));
         announce();
     }
 
@@ -167,15 +167,15 @@ final class LocalTopics {
      * After a database outage, all instances appear to have missed their heartbeats, so none is evicted until it has
      * had time to reconnect.
      */
-    private long evictionTimeout() {
+    private long evictionTimeoutMicros() {
         long now = context.time().nanos();
-        healthySince = TimeUnit.NANOSECONDS.toMicros(now - lastHeartbeatAt) > TopicProgress.HEARTBEAT_TIMEOUT
+        healthySince = TimeUnit.NANOSECONDS.toMicros(now - lastHeartbeatAt) > TopicProgress.HEARTBEAT_TIMEOUT_MICROS
                 ? now
                 : healthySince;
         lastHeartbeatAt = now;
-        return now - healthySince < context.patience().toNanos()
+        return now - healthySince < context.instanceTimeout().toNanos()
                 ? Long.MAX_VALUE
-                : TimeUnit.MICROSECONDS.convert(context.patience());
+                : TimeUnit.MICROSECONDS.convert(context.instanceTimeout());
     }
 
     /**
@@ -197,16 +197,16 @@ final class LocalTopics {
     /** Does nothing unless this instance is paused. */
     void resume() {
         if (isPaused.getAndSet(false)) {
-            byName.values().forEach(DurableTopic::resume);
+            topicsByName.values().forEach(DurableTopic::resume);
             heartbeatTask.resume();
             start();
         }
     }
 
     private CompletableFuture<@Nullable Void> leaveAfter(CompletableFuture<?> listeners) {
-        byName.values().forEach(DurableTopic::stop);
+        topicsByName.values().forEach(DurableTopic::stop);
         return CompletableFuture.allOf(listeners, heartbeatTask.stop())
-                .thenRunAsync(() -> byName.values().forEach(this::leave), executor);
+                .thenRunAsync(() -> topicsByName.values().forEach(this::leave), executor);
     }
 
     private void leave(DurableTopic topic) {

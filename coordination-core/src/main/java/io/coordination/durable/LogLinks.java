@@ -27,13 +27,13 @@ final class LogLinks {
      * Registers the receiver of wake-ups. Must be called before the links open, because its presence signals to other
      * instances that this instance reads the log.
      */
-    void receive(Consumer<String> topics) {
+    void registerReceiver(Consumer<String> wakeUpListener) {
         if (channel != null) {
-            channel.receive(WAKE_UPS, (from, body) -> topics.accept(new String(body.bytes(), StandardCharsets.UTF_8)));
+            channel.receive(WAKE_UPS, (from, body) -> wakeUpListener.accept(new String(body.bytes(), StandardCharsets.UTF_8)));
         }
     }
 
-    void wakeOthers(String topic) {
+    void notifyOtherInstances(String topic) {
         if (channel != null) {
             Body body = Body.of(topic.getBytes(StandardCharsets.UTF_8));
             for (Member member : channel.members()) {
@@ -46,14 +46,14 @@ final class LogLinks {
 
     /** Whether any linked instance receives durable messages only through the broadcast. */
     boolean hasInstanceWithoutLog() {
-        return hasInstanceWithout(WAKE_UPS);
+        return hasInstanceWithoutReceiver(WAKE_UPS);
     }
 
     boolean hasInstanceOfEarlierRelease() {
-        return hasInstanceWithout(MESSAGES);
+        return hasInstanceWithoutReceiver(MESSAGES);
     }
 
-    private boolean hasInstanceWithout(Destination destination) {
+    private boolean hasInstanceWithoutReceiver(Destination destination) {
         Channel links = channel;
         return links != null
                 && links.members().stream()

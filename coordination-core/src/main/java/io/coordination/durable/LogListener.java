@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /** A listener of a durable topic on this instance. Thread-safe and non-blocking. */
 sealed interface LogListener permits InstanceListener, SharedListener {
 
-    ListenerInvoker<?> calls();
+    ListenerInvoker<?> invoker();
 
     /** Called when the listener has been registered, and again if other instances had evicted this instance. */
-    void registered(Cursor instanceCursor, Cursor listenerCursor, Cursor head);
+    void onRegistered(Cursor instanceCursor, Cursor listenerCursor, Cursor head);
 
     /** Called when the log has new messages. */
     void wake();

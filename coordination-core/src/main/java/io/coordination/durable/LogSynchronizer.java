@@ -8,7 +8,7 @@ import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.PublishOptions;
 import io.coordination.causal.StateTransfer;
 import io.coordination.causal.Subscriber;
-import io.coordination.durable.TopicLog.Added;
+import io.coordination.durable.TopicLog.AddedMessage;
 import io.coordination.runtime.InterruptibleThread;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -58,7 +58,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
         CompletionStage<MessageId> sent;
-        Added added;
+        AddedMessage added;
         try {
             sent = broadcast.publish(topic, payload, options);
         } finally {
@@ -78,7 +78,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     public Subscription subscribe(Subscriber<?> subscriber) {
         String name = subscriber.name();
         boolean readsLog =
-                !isStarted.get() && topics.byName.containsKey(subscriber.topic()) && subscriber.transfer() == null;
+                !isStarted.get() && topics.topicsByName.containsKey(subscriber.topic()) && subscriber.transfer() == null;
         if (!readsLog && subscriber.handler() instanceof OncePerApplication) {
             throw new IllegalArgumentException("The subscriber \"" + name
                     + "\" runs once for the application. It must subscribe to a durable topic, before"
@@ -100,9 +100,9 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
 
     private void unsubscribe(Subscriber<?> subscriber) {
         subscribers.remove(subscriber.name(), subscriber);
-        for (DurableTopic topic : topics.byName.values()) {
+        for (DurableTopic topic : topics.topicsByName.values()) {
             List<LogListener> removed = topic.listeners.stream()
-                    .filter(listener -> listener.calls().subscriber.equals(subscriber))
+                    .filter(listener -> listener.invoker().subscriber.equals(subscriber))
                     .toList();
             topic.listeners.removeAll(removed);
             removed.forEach(listener -> {
@@ -116,7 +116,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         if (isStarted.getAndSet(true) || isClosed.get()) {
             return;
         }
-        for (DurableTopic topic : topics.byName.values()) {
+        for (DurableTopic topic : topics.topicsByName.values()) {
             List<Subscriber<?>> topicSubscribers = subscribers.values().stream()
                     .filter(entry -> entry.topic().equals(topic.name))
                     .toList();
@@ -130,9 +130,9 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     }
 
     private <T> LogListener listener(Subscriber<T> subscriber, List<Type> topicTypes) {
-        ListenerInvoker<T> calls = new ListenerInvoker<>(subscriber, topicTypes, topics.context, backlogs::remember);
+        ListenerInvoker<T> invoker = new ListenerInvoker<>(subscriber, topicTypes, topics.context, backlogs::recordCause);
         if (subscriber.handler() instanceof OncePerApplication<T> handler) {
-            return new SharedListener<>(calls, handler, topics.executor);
+            return new SharedListener<>(invoker, handler, topics.executor);
         }
         if (subscriber.options().concurrency() > 1) {
             log.info(
@@ -143,7 +143,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         if (!topics.isKnownToHaveTables()) {
             BroadcastFallback.subscribe(subscriber, broadcast, topics);
         }
-        return new InstanceListener<>(calls);
+        return new InstanceListener<>(invoker);
     }
 
     @Override
@@ -182,7 +182,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     /** Waits for running handlers, but only briefly for the database, which may be unresponsive. */
     private CompletableFuture<@Nullable Void> stop(LogListener listener) {
         CompletableFuture<@Nullable Void> stopped = listener.stop().copy();
-        if (listener.calls().isExiting()) {
+        if (listener.invoker().isExiting()) {
             stopped.complete(null);
         }
         completeWhenIdle(listener, stopped, false);
@@ -190,12 +190,12 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     }
 
     private void completeWhenIdle(LogListener listener, CompletableFuture<@Nullable Void> stopped, boolean wasIdle) {
-        boolean isIdle = !listener.calls().isRunning() || listener.calls().isExiting();
+        boolean isIdle = !listener.invoker().isRunning() || listener.invoker().isExiting();
         if (isIdle && wasIdle) {
             stopped.complete(null);
         } else if (!stopped.isDone()) {
-            long at = topics.context.time().nanos() + DATABASE_SHUTDOWN_TIMEOUT.toNanos();
-            Object unused = topics.context.scheduler().at(at, () -> completeWhenIdle(listener, stopped, isIdle));
+            long nextCheckAt = topics.context.time().nanos() + DATABASE_SHUTDOWN_TIMEOUT.toNanos();
+            Object unused = topics.context.scheduler().at(nextCheckAt, () -> completeWhenIdle(listener, stopped, isIdle));
         }
     }
 
@@ -205,7 +205,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
             return;
         }
         await(stopListeners(), HANDLER_SHUTDOWN_TIMEOUT);
-        topics.allListeners().forEach(listener -> listener.calls().interruptAll());
+        topics.allListeners().forEach(listener -> listener.invoker().interruptAll());
         CompletableFuture<@Nullable Void> departure = topics.leave();
         broadcast.close();
         await(departure, DATABASE_SHUTDOWN_TIMEOUT);

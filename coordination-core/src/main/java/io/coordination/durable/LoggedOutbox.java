@@ -4,7 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.Outbox;
 import io.coordination.channel.Body;
-import io.coordination.durable.TopicLog.Added;
+import io.coordination.durable.TopicLog.AddedMessage;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ final class LoggedOutbox implements Outbox {
     private final TopicLog log;
 
     /** The message that the calling thread has just published. */
-    private final ThreadLocal<Added> added = new ThreadLocal<>();
+    private final ThreadLocal<AddedMessage> lastAdded = new ThreadLocal<>();
 
     LoggedOutbox(Outbox outbox, LocalTopics topics) {
         this.outbox = outbox;
@@ -32,8 +32,8 @@ final class LoggedOutbox implements Outbox {
         if (!topics.hasTables()) {
             return outbox.add(owner, topic, payload);
         }
-        Added message = log.add(owner, topic, payload, () -> topics.onCommit(topic));
-        added.set(message);
+        AddedMessage message = log.add(owner, topic, payload, () -> topics.onCommit(topic));
+        lastAdded.set(message);
         return message.row();
     }
 
@@ -42,9 +42,9 @@ final class LoggedOutbox implements Outbox {
      * the log.
      */
     @Nullable
-    Added takeAdded() {
-        Added message = added.get();
-        added.remove();
+    AddedMessage takeAdded() {
+        AddedMessage message = lastAdded.get();
+        lastAdded.remove();
         return message;
     }
 
@@ -62,7 +62,7 @@ final class LoggedOutbox implements Outbox {
     @Override
     public List<Row> first(ProcessId owner, int limit) {
         if (topics.hasTables()) {
-            log.adopt(owner, topics.links.hasInstanceWithoutLog() ? Set.of() : topics.byName.keySet());
+            log.adopt(owner, topics.links.hasInstanceWithoutLog() ? Set.of() : topics.topicsByName.keySet());
         }
         return outbox.first(owner, limit);
     }

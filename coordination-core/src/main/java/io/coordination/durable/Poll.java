@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * One request by an instance to release, renew and claim the keys of a listener.
  *
- * @param held the keys that the instance is working on, which must not be assigned to it again
- * @param renew the held keys whose leases are extended
+ * @param heldKeys the keys that the instance is working on, which must not be assigned to it again
+ * @param keysToRenew the held keys whose leases are extended
  * @param maxKeys the maximum number of keys to claim
- * @param page the number of new messages to group by key if too few keys are due
+ * @param pageSize the number of new messages to group by key if too few keys are due
  */
-record Poll(String owner, List<Release> releases, Set<String> held, List<String> renew, int maxKeys, int page) {
+record Poll(String owner, List<Release> releases, Set<String> heldKeys, List<String> keysToRenew, int maxKeys, int pageSize) {
 
     /** Other instances may claim a key this long after it was claimed or renewed. */
     static final Duration LEASE = Duration.ofSeconds(10);
@@ -24,7 +24,7 @@ record Poll(String owner, List<Release> releases, Set<String> held, List<String>
      * @param position the position of the failed message that must wait for its retry, or 0 if none has failed
      * @param attempts how many times that message has failed
      */
-    record Release(String key, long position, int attempts, Duration pause) {
+    record Release(String key, long position, int attempts, Duration backoff) {
 
         static Release of(String key) {
             return new Release(key, 0, 0, Duration.ZERO);
@@ -37,8 +37,8 @@ record Poll(String owner, List<Release> releases, Set<String> held, List<String>
     /**
      * The result of a poll.
      *
-     * @param next the time until another poll may find work, or null if there is no work until a new message arrives
+     * @param nextPollDelay the time until another poll may find work, or null if there is no work until a new message arrives
      * @param needsLargerPage whether the log may have more keys beyond the page that was read
      */
-    record Result(List<Claim> claims, @Nullable Duration next, boolean needsLargerPage) {}
+    record Result(List<Claim> claims, @Nullable Duration nextPollDelay, boolean needsLargerPage) {}
 }

@@ -18,7 +18,7 @@ final class Retention {
     private Retention() {}
 
     /** A listener of this instance. */
-    record Registration(String listener, boolean isOnce) {}
+    record Registration(String listener, boolean isOncePerApplication) {}
 
     /**
      * Registers the listeners of an instance. The first listeners of a topic receive the retained messages, and later
@@ -34,7 +34,7 @@ final class Retention {
             String name = registration.listener();
             long position = progress.find(name, "").map(Cursor::position).orElse(newListenerPosition);
             Cursor listener = new Cursor(
-                    registration.isOnce() ? Kind.ONCE : Kind.EACH,
+                    registration.isOncePerApplication() ? Kind.ONCE : Kind.EACH,
                     progress.topic(),
                     name,
                     "",
@@ -43,10 +43,10 @@ final class Retention {
             long instancePosition = progress.find(name, node)
                     .filter(instance -> instance.kind() == Kind.READER)
                     .map(Cursor::position)
-                    .orElse(progress.handledBy(listener));
+                    .orElse(progress.handledPosition(listener));
             cursorsToStore.add(listener);
             cursorsToStore.add(new Cursor(
-                    registration.isOnce() ? Kind.WORKER : Kind.READER,
+                    registration.isOncePerApplication() ? Kind.WORKER : Kind.READER,
                     progress.topic(),
                     name,
                     node,
@@ -59,9 +59,9 @@ final class Retention {
     /**
      * Removes the cursors of an instance that is stopping.
      *
-     * @param mayReturn the listeners whose cursors are kept, as if the instance had been killed
+     * @param listenersToKeep the listeners whose cursors are kept, as if the instance had been killed
      */
-    static Changes leave(TopicProgress progress, String node, Set<String> mayReturn) {
+    static Changes leave(TopicProgress progress, String node, Set<String> listenersToKeep) {
         Map<Boolean, List<Cursor>> nodeCursors = progress.cursors().stream()
                 .filter(cursor -> cursor.isInstance() && cursor.node().equals(node))
                 .map(cursor -> new Cursor(
@@ -70,8 +70,8 @@ final class Retention {
                         cursor.listener(),
                         node,
                         cursor.position(),
-                        progress.now() - TopicProgress.HEARTBEAT_TIMEOUT))
-                .collect(Collectors.partitioningBy(cursor -> mayReturn.contains(cursor.listener())));
+                        progress.now() - TopicProgress.HEARTBEAT_TIMEOUT_MICROS))
+                .collect(Collectors.partitioningBy(cursor -> listenersToKeep.contains(cursor.listener())));
         return new Changes(nodeCursors.getOrDefault(true, List.of()), nodeCursors.getOrDefault(false, List.of()));
     }
 
@@ -79,39 +79,39 @@ final class Retention {
      * Advances the start position of the log past the messages that all listeners and instances have handled.
      *
      * @param evictionTimeout the microseconds after which an instance without a heartbeat is evicted
-     * @param expired the position up to which messages may be deleted even though the topic has no listener
+     * @param expiredUpTo the position up to which messages may be deleted even though the topic has no listener
      */
-    static Changes cleanUp(TopicProgress progress, long evictionTimeout, long expired) {
+    static Changes cleanUp(TopicProgress progress, long evictionTimeout, long expiredUpTo) {
         List<Cursor> evicted = new ArrayList<>();
-        long handled = progress.listeners().isEmpty() ? expired : progress.head();
+        long handledUpTo = progress.listeners().isEmpty() ? expiredUpTo : progress.head();
         for (Cursor cursor : progress.cursors()) {
             if (cursor.isListener()) {
-                handled = Math.min(handled, progress.handledBy(cursor));
+                handledUpTo = Math.min(handledUpTo, progress.handledPosition(cursor));
             } else if (cursor.isInstance()
-                    && progress.now() - cursor.seenAt() - TopicProgress.HEARTBEAT_TIMEOUT > evictionTimeout) {
+                    && progress.now() - cursor.seenAt() - TopicProgress.HEARTBEAT_TIMEOUT_MICROS > evictionTimeout) {
                 evicted.add(cursor);
             } else if (cursor.kind() == Kind.READER) {
-                handled = Math.min(handled, cursor.position());
+                handledUpTo = Math.min(handledUpTo, cursor.position());
             }
         }
         return new Changes(
-                handled > progress.start() ? List.of(progress.cursor(Kind.START).at(handled)) : List.of(), evicted);
+                handledUpTo > progress.start() ? List.of(progress.cursor(Kind.START).withPosition(handledUpTo)) : List.of(), evicted);
     }
 
     /** Removes a listener. If it was the last one, its backlog is not kept for a future listener. */
     static Changes retire(TopicProgress progress, String listener) {
         requireStopped(progress, listener);
-        List<Cursor> delete = progress.cursors().stream()
+        List<Cursor> cursorsToDelete = progress.cursors().stream()
                 .filter(cursor -> (cursor.isListener() || cursor.isInstance())
                         && cursor.listener().equals(listener))
                 .toList();
-        boolean isLast = !delete.isEmpty() && delete.containsAll(progress.listeners());
-        return new Changes(isLast ? List.of(progress.cursor(Kind.START).at(progress.head())) : List.of(), delete);
+        boolean isLast = !cursorsToDelete.isEmpty() && cursorsToDelete.containsAll(progress.listeners());
+        return new Changes(isLast ? List.of(progress.cursor(Kind.START).withPosition(progress.head())) : List.of(), cursorsToDelete);
     }
 
     static void requireStopped(TopicProgress progress, String listener) {
         List<String> nodes =
-                progress.running(listener).stream().map(Cursor::node).sorted().toList();
+                progress.findRunningInstances(listener).stream().map(Cursor::node).sorted().toList();
         if (!nodes.isEmpty()) {
             throw new IllegalStateException("The listener \"" + listener + "\" of the topic \"" + progress.topic()
                     + "\" cannot be retired, because it is running on " + LogText.of(nodes.toString())

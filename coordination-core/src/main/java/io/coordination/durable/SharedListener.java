@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedListener<T> implements LogListener {
 
-    private final ListenerInvoker<T> calls;
+    private final ListenerInvoker<T> invoker;
     private final OncePerApplication<T> handler;
     private final DurableContext context;
     private final Deliveries deliveries;
-    private final Executor polls;
+    private final Executor pollExecutor;
     private final Outage pollOutage;
     private final Outage callOutage;
     private final Stepper stepper;
@@ -38,25 +38,25 @@ final class SharedListener<T> implements LogListener {
 
     private volatile boolean isRegistered;
 
-    SharedListener(ListenerInvoker<T> calls, OncePerApplication<T> handler, Executor polls) {
-        this.calls = calls;
+    SharedListener(ListenerInvoker<T> invoker, OncePerApplication<T> handler, Executor pollExecutor) {
+        this.invoker = invoker;
         this.handler = handler;
-        this.context = calls.context;
+        this.context = invoker.context;
         this.deliveries = context.store().deliveries();
-        this.polls = polls;
-        pollOutage = new Outage("The listener \"" + calls.name.name() + "\"");
-        callOutage = new Outage("The transaction of the listener \"" + calls.name.name() + "\"");
-        dispatcher = new Dispatcher(context.self().toString(), calls.subscriber.options());
-        stepper = new Stepper(context.time(), context.scheduler(), this::settle);
+        this.pollExecutor = pollExecutor;
+        pollOutage = new Outage("The listener \"" + invoker.name.name() + "\"");
+        callOutage = new Outage("The transaction of the listener \"" + invoker.name.name() + "\"");
+        dispatcher = new Dispatcher(context.self().toString(), invoker.subscriber.options());
+        stepper = new Stepper(context.time(), context.scheduler(), this::dispatchPendingWork);
     }
 
     @Override
-    public ListenerInvoker<?> calls() {
-        return calls;
+    public ListenerInvoker<?> invoker() {
+        return invoker;
     }
 
     @Override
-    public void registered(Cursor instanceCursor, Cursor listenerCursor, Cursor head) {
+    public void onRegistered(Cursor instanceCursor, Cursor listenerCursor, Cursor head) {
         isRegistered = true;
         wake();
     }
@@ -70,63 +70,63 @@ final class SharedListener<T> implements LogListener {
 
     @Override
     public void check(TopicProgress progress) {
-        String name = calls.name.name();
-        boolean hasNew = progress.find(name, "")
+        String name = invoker.name.name();
+        boolean hasNewMessages = progress.find(name, "")
                 .filter(cursor -> cursor.position() < progress.head())
                 .isPresent();
-        if (hasNew || progress.pendingOf(name).dueAt() <= progress.now()) {
+        if (hasNewMessages || progress.pendingOf(name).dueAt() <= progress.now()) {
             wake();
         }
     }
 
     /** Runs at the end of each step. Returns the time at which the next step is due. */
-    private long settle(long now) {
+    private long dispatchPendingWork(long now) {
         for (Call call = dispatcher.nextCall(now); call != null; call = dispatcher.nextCall(now)) {
             Call next = call;
-            start(context.handlers(), () -> run(next), at -> dispatcher.ended(next, Outcome.UNAVAILABLE, at));
+            submit(context.handlerExecutor(), () -> run(next), rejectedAt -> dispatcher.onCallEnded(next, Outcome.UNAVAILABLE, rejectedAt));
         }
         Poll poll = dispatcher.nextPoll(now);
         if (poll != null) {
-            start(polls, () -> send(poll), dispatcher::pollFailed);
+            submit(pollExecutor, () -> executePoll(poll), dispatcher::onPollFailed);
         }
         if (dispatcher.isFinished()) {
             CompletableFuture<@Nullable Void> completion = finished;
             stepper.afterwards(() -> completion.complete(null));
         }
-        return dispatcher.due();
+        return dispatcher.nextDueAt();
     }
 
-    private void start(Executor executor, Runnable task, LongConsumer onRejected) {
+    private void submit(Executor executor, Runnable task, LongConsumer onRejected) {
         stepper.afterwards(() -> {
             try {
                 executor.execute(task);
             } catch (RuntimeException | Error rejected) {
-                callOutage.failed(rejected, context.time().nanos());
+                callOutage.onFailure(rejected, context.time().nanos());
                 stepper.act(onRejected);
             }
         });
     }
 
-    private void send(Poll poll) {
+    private void executePoll(Poll poll) {
         Poll.Result result;
         try {
-            result = deliveries.exclusively(
-                    calls.name, transaction -> KeyAssignment.execute(poll, transaction, this::keyOf));
-            pollOutage.succeeded();
+            result = deliveries.runExclusively(
+                    invoker.name, transaction -> KeyAssignment.execute(poll, transaction, this::resolveKey));
+            pollOutage.onSuccess();
         } catch (RuntimeException | Error failure) {
-            pollOutage.failed(failure, context.time().nanos());
-            stepper.act(dispatcher::pollFailed);
+            pollOutage.onFailure(failure, context.time().nanos());
+            stepper.act(dispatcher::onPollFailed);
             return;
         }
-        stepper.act(now -> dispatcher.polled(result, now));
+        stepper.act(now -> dispatcher.onPollCompleted(result, now));
     }
 
     /**
      * Returns the stored key of a message, or null if the message is not for this listener. A message without a key is
      * assigned a unique key.
      */
-    private @Nullable String keyOf(LogEntry entry) {
-        if (!calls.accepts(entry)) {
+    private @Nullable String resolveKey(LogEntry entry) {
+        if (!invoker.accepts(entry)) {
             return null;
         }
         String key;
@@ -136,29 +136,29 @@ final class SharedListener<T> implements LogListener {
             // Handling will fail in the same way, and turn the message into a dead letter
             key = null;
         }
-        return deliveries.keyOf(calls.name, key == null ? "#" + entry.position() : "=" + key);
+        return deliveries.toStorageKey(invoker.name, key == null ? "#" + entry.position() : "=" + key);
     }
 
     private ReceivedMessage<T> read(LogEntry entry, int attempt) throws Exception {
         MessageId id = entry.id();
-        return calls.read(entry, VectorClock.empty().with(id.sender().toString(), id.number()), attempt, null);
+        return invoker.read(entry, VectorClock.empty().with(id.sender().toString(), id.number()), attempt, null);
     }
 
     private void run(Call call) {
-        Outcome outcome = outcomeOf(call);
-        stepper.act(now -> dispatcher.ended(call, outcome, now));
+        Outcome outcome = executeCall(call);
+        stepper.act(now -> dispatcher.onCallEnded(call, outcome, now));
     }
 
-    private Outcome outcomeOf(Call call) {
+    private Outcome executeCall(Call call) {
         try {
             Outcome outcome = handle(call.entry(), call.attempt());
-            callOutage.succeeded();
+            callOutage.onSuccess();
             if (outcome == Outcome.DONE) {
-                calls.deleteRedeliveredDeadLetter(call.entry());
+                invoker.deleteRedeliveredDeadLetter(call.entry());
             }
             return outcome;
         } catch (Throwable unavailable) {
-            callOutage.failed(unavailable, context.time().nanos());
+            callOutage.onFailure(unavailable, context.time().nanos());
             return Outcome.UNAVAILABLE;
         }
     }
@@ -179,9 +179,9 @@ final class SharedListener<T> implements LogListener {
         AtomicBoolean wasCalled = new AtomicBoolean();
         try {
             boolean wasClaimed = deliveries.handle(
-                    calls.name, entry.position(), calls.subscriber.options().timeout(), () -> {
+                    invoker.name, entry.position(), invoker.subscriber.options().timeout(), () -> {
                         wasCalled.set(true);
-                        calls.call(message);
+                        invoker.call(message);
                     });
             if (!wasClaimed) {
                 context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
@@ -191,17 +191,17 @@ final class SharedListener<T> implements LogListener {
             if (!wasCalled.get()) {
                 throw failure;
             }
-            return calls.reportFailure(entry, attempt, startNanos, failure)
+            return invoker.reportFailure(entry, attempt, startNanos, failure)
                     ? Outcome.FAILED
                     : moveToDeadLetters(entry, attempt, failure);
         }
-        calls.reportHandled(entry, startNanos);
+        invoker.reportHandled(entry, startNanos);
         return Outcome.DONE;
     }
 
     private Outcome moveToDeadLetters(LogEntry entry, int attempts, Throwable cause) {
         DeadLetterStore store = context.store().deadLetters();
-        return calls.moveToDeadLetters(
+        return invoker.moveToDeadLetters(
                         entry, attempts, cause, letter -> store.replaceDelivery(entry.position(), letter))
                 ? Outcome.DONE
                 : Outcome.LOST;
@@ -210,8 +210,8 @@ final class SharedListener<T> implements LogListener {
     @Override
     public SubscriberProgress progress() {
         return stepper.take(now -> new SubscriberProgress(
-                calls.name.name(),
-                calls.name.topic(),
+                invoker.name.name(),
+                invoker.name.topic(),
                 dispatcher.waiting(),
                 dispatcher.running(),
                 dispatcher.highestAttempt()));

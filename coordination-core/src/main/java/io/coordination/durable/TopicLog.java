@@ -23,9 +23,9 @@ public interface TopicLog {
      *
      * @param onCommit runs after the commit, and must not block
      */
-    Added add(ProcessId owner, String topic, Body payload, Runnable onCommit);
+    AddedMessage add(ProcessId owner, String topic, Body payload, Runnable onCommit);
 
-    record Added(Outbox.Row row, MessageId id) {}
+    record AddedMessage(Outbox.Row row, MessageId id) {}
 
     /** Records that a process writes all its durable messages to this log. The record is kept for a day. */
     void announce(ProcessId writer);
@@ -53,7 +53,7 @@ public interface TopicLog {
      *
      * @return the number of messages that were assigned a position
      */
-    int sequence(String topic, int maximum);
+    int assignPositions(String topic, int maximum);
 
     /** {@return the first messages after a position} */
     List<LogEntry> read(String topic, long after, int maximum);
@@ -62,10 +62,10 @@ public interface TopicLog {
      * {@return the positions of messages by key, with 0 for a message that has no position yet} Deleted messages are
      * omitted.
      */
-    Map<String, Long> positions(List<String> keys);
+    Map<String, Long> findPositions(List<String> keys);
 
     /** {@return the position of the first message committed at or after the given time} */
-    OptionalLong firstSince(String topic, long time);
+    OptionalLong findFirstPositionSince(String topic, long time);
 
     /**
      * Deletes messages up to the given position.

@@ -19,10 +19,10 @@ public record TopicProgress(
         List<Cursor> cursors,
         boolean hasUnsequenced,
         long first,
-        Map<String, Pending> pending) {
+        Map<String, PendingWork> pending) {
 
     /** An instance without a heartbeat for this long does not count as running. */
-    static final long HEARTBEAT_TIMEOUT = TimeUnit.SECONDS.toMicros(5);
+    static final long HEARTBEAT_TIMEOUT_MICROS = TimeUnit.SECONDS.toMicros(5);
 
     /**
      * The unfinished work of a listener. Each value is {@link Long#MAX_VALUE} if there is none.
@@ -30,9 +30,9 @@ public record TopicProgress(
      * @param first the lowest position with a delivery
      * @param dueAt when the first key may be claimed
      */
-    public record Pending(long first, long dueAt) {
+    public record PendingWork(long first, long dueAt) {
 
-        static final Pending NOTHING = new Pending(Long.MAX_VALUE, Long.MAX_VALUE);
+        static final PendingWork NONE = new PendingWork(Long.MAX_VALUE, Long.MAX_VALUE);
     }
 
     public TopicProgress {
@@ -72,28 +72,28 @@ public record TopicProgress(
     }
 
     /** Returns the cursors of the running instances that have the listener. */
-    List<Cursor> running(String listener) {
+    List<Cursor> findRunningInstances(String listener) {
         return cursors.stream()
                 .filter(cursor -> cursor.isInstance() && cursor.listener().equals(listener))
-                .filter(cursor -> now - cursor.seenAt() < HEARTBEAT_TIMEOUT)
+                .filter(cursor -> now - cursor.seenAt() < HEARTBEAT_TIMEOUT_MICROS)
                 .toList();
     }
 
-    Pending pendingOf(String listener) {
-        return pending.getOrDefault(listener, Pending.NOTHING);
+    PendingWork pendingOf(String listener) {
+        return pending.getOrDefault(listener, PendingWork.NONE);
     }
 
     /** Returns the position up to which every message has been handled for this listener by at least one instance. */
-    long handledBy(Cursor listener) {
+    long handledPosition(Cursor listener) {
         return Math.min(listener.position(), pendingOf(listener.listener()).first() - 1);
     }
 
     /** Returns the position up to which all running instances have handled every message. */
-    long handledByRunning() {
+    long positionHandledByAllInstances() {
         long handled = head();
         for (Cursor listener : listeners()) {
-            for (Cursor instance : running(listener.listener())) {
-                handled = Math.min(handled, instance.kind() == Kind.READER ? instance.position() : handledBy(listener));
+            for (Cursor instance : findRunningInstances(listener.listener())) {
+                handled = Math.min(handled, instance.kind() == Kind.READER ? instance.position() : handledPosition(listener));
             }
         }
         return handled;

@@ -23,14 +23,14 @@ final class Ballot {
      * vector clock is strictly ahead of another's has the larger message count, so the order is total and respects
      * causality.
      */
-    private static final Comparator<Candidate> ORDER = Comparator.comparingInt(Candidate::priority)
+    private static final Comparator<Candidate> CANDIDATE_ORDER = Comparator.comparingInt(Candidate::priority)
             .reversed()
             .thenComparing(Comparator.comparingLong(Candidate::knowledge).reversed())
             .thenComparing(Candidate::process);
 
     private final String group;
     private final GroupView view;
-    private final ElectionEffects outlet;
+    private final ElectionEffects effects;
     private final Map<ProcessId, CallResponse> responses = new TreeMap<>();
     private long number;
 
@@ -40,10 +40,10 @@ final class Ballot {
     /** When this process acquired the lock, or {@link Alarm#NEVER} if it does not hold it. */
     private long lockedAt = Alarm.NEVER;
 
-    Ballot(String group, GroupView view, ElectionEffects outlet) {
+    Ballot(String group, GroupView view, ElectionEffects effects) {
         this.group = group;
         this.view = view;
-        this.outlet = outlet;
+        this.effects = effects;
     }
 
     void markLocked(long now) {
@@ -58,8 +58,8 @@ final class Ballot {
         number = electionNumber;
         deadline = closesAt;
         responses.clear();
-        responses.put(self, outlet.createAnswer(electionNumber, localPriority));
-        view.sendAll(new Call(electionNumber));
+        responses.put(self, effects.createResponse(electionNumber, localPriority));
+        view.broadcast(new Call(electionNumber));
     }
 
     void add(ProcessId from, CallResponse response) {
@@ -92,11 +92,11 @@ final class Ballot {
             Integer priority = response.priority();
             if (priority != null) {
                 Instant startedAt = Instant.ofEpochMilli(response.startedAt());
-                long knowledge = knowledge(response.clock(), clocks);
-                candidates.add(new Candidate(process, priority, knowledge, startedAt, response.load()));
+                long seenMessageCount = seenMessageCount(response.clock(), clocks);
+                candidates.add(new Candidate(process, priority, seenMessageCount, startedAt, response.load()));
             }
         });
-        candidates.sort(ORDER);
+        candidates.sort(CANDIDATE_ORDER);
         return List.copyOf(candidates.subList(0, Math.min(candidates.size(), ElectionResult.MOST_CANDIDATES)));
     }
 
@@ -104,13 +104,13 @@ final class Ballot {
     void abandon() {
         deadline = Alarm.NEVER;
         lockedAt = Alarm.NEVER;
-        outlet.giveUpLock();
+        effects.abandonLock();
     }
 
     void reportOutcome(ElectionOutcome outcome, long now) {
         if (isLocked()) {
             Duration duration = Duration.ofNanos(now - lockedAt);
-            outlet.notifyObservers(observer -> observer.ended(group, outcome, duration));
+            effects.notifyObservers(observer -> observer.ended(group, outcome, duration));
         }
     }
 
@@ -118,7 +118,7 @@ final class Ballot {
      * Returns the number of messages that a candidate has seen. Counts only processes that appear in all clocks,
      * because some candidates may have removed a departed process from their clock.
      */
-    private static long knowledge(VectorClock clock, List<SortedMap<String, Long>> allClocks) {
+    private static long seenMessageCount(VectorClock clock, List<SortedMap<String, Long>> allClocks) {
         return clock.entries().entrySet().stream()
                 .filter(entry -> allClocks.stream().allMatch(other -> other.containsKey(entry.getKey())))
                 .mapToLong(Map.Entry::getValue)

@@ -40,11 +40,11 @@ final class Election {
     private final String group;
     private final GroupSettings settings;
     private final ProcessId self;
-    private final ElectionEffects outlet;
+    private final ElectionEffects effects;
     final GroupView view;
     private final ElectionBackoff backoff;
     final Ballot ballot;
-    private final long window;
+    private final long windowNanos;
 
     Phase phase = Phase.FOLLOWER;
     private boolean mayLead;
@@ -57,18 +57,18 @@ final class Election {
     private @Nullable ProcessId successor;
 
     /** While this process is stepping down, the ranked candidates of the election that it ran to find a successor. */
-    private List<Candidate> elected = List.of();
+    private List<Candidate> pendingCandidates = List.of();
 
-    Election(String group, GroupSettings settings, ProcessId self, ElectionEffects outlet) {
+    Election(String group, GroupSettings settings, ProcessId self, ElectionEffects effects) {
         this.group = group;
         this.settings = settings;
         this.self = self;
-        this.outlet = outlet;
+        this.effects = effects;
         mayLead = settings.mayLead();
-        window = settings.window().toNanos();
-        view = new GroupView(group, self, settings, outlet);
+        windowNanos = settings.window().toNanos();
+        view = new GroupView(group, self, settings, effects);
         backoff = new ElectionBackoff(settings, view);
-        ballot = new Ballot(group, view, outlet);
+        ballot = new Ballot(group, view, effects);
     }
 
     // ---- time
@@ -90,7 +90,7 @@ final class Election {
     }
 
     long nextDeadline() {
-        long nextDeadline = Math.min(view.due(), ballot.deadline());
+        long nextDeadline = Math.min(view.nextDeadline(), ballot.deadline());
         nextDeadline = isLeaderMissing() ? Math.min(nextDeadline, backoff.endsAt()) : nextDeadline;
         return phase == Phase.DECIDED ? Math.min(nextDeadline, backoff.reservedUntil()) : nextDeadline;
     }
@@ -98,15 +98,15 @@ final class Election {
     void tick() {
         view.tick(now);
         if (isLeaderMissing() && backoff.endsAt() <= now) {
-            begin();
+            startElection();
         } else if (ballot.isOpen()) {
             countResponses();
         } else if (phase == Phase.DECIDED && backoff.reservedUntil() <= now) {
             failElection(ElectionOutcome.NOT_TAKEN, backoff.winner() + " did not acquire the lease in time");
         } else if (phase == Phase.LEADER) {
-            ProcessId better = view.preferredSuccessor(now);
-            if (better != null) {
-                stepDown(better, better + " has a higher priority");
+            ProcessId preferredSuccessor = view.preferredSuccessor(now);
+            if (preferredSuccessor != null) {
+                stepDown(preferredSuccessor, preferredSuccessor + " has a higher priority");
             }
         }
         view.sendHeartbeatIfDue(candidacyPriority(), now);
@@ -136,14 +136,14 @@ final class Election {
 
     // ---- running an election
 
-    private void begin() {
+    private void startElection() {
         backoff.reserve(null, now);
         if (view.isAlone()) {
             backoff.reserve(self, now);
             acquireLease("there is no leader and no link");
         } else {
             transitionTo(Phase.CANDIDATE, "there is no leader");
-            outlet.acquireLock();
+            effects.acquireLock();
         }
     }
 
@@ -152,13 +152,13 @@ final class Election {
         if (phase == Phase.CANDIDATE) {
             ballot.markLocked(now);
             transitionTo(Phase.VOTING, "it holds the lock of election " + token);
-            vote(token);
+            openBallot(token);
         }
     }
 
-    private void vote(long electionNumber) {
+    private void openBallot(long electionNumber) {
         number = Math.max(number, electionNumber);
-        ballot.open(electionNumber, self, candidacyPriority(), now + window);
+        ballot.open(electionNumber, self, candidacyPriority(), now + windowNanos);
         countResponses();
     }
 
@@ -178,17 +178,17 @@ final class Election {
         List<Candidate> candidates = ballot.close();
         if (phase == Phase.STEPPING_DOWN) {
             // Announce the result only once the lease is free, because the winner could not acquire it earlier
-            elected = candidates;
+            pendingCandidates = candidates;
         } else if (candidates.isEmpty()) {
             failElection(ElectionOutcome.NO_CANDIDATE, "no instance is willing to lead");
         } else {
-            decided(self, new Decided(number, candidates, 0));
+            onDecided(self, new Decided(number, candidates, 0));
         }
     }
 
     private void acquireLease(String reason) {
         transitionTo(Phase.DECIDED, reason);
-        outlet.acquireLease(Duration.ofNanos(backoff.reservedUntil() - now));
+        effects.acquireLease(Duration.ofNanos(backoff.reservedUntil() - now));
     }
 
     /** Returns whether this process is now the leader. */
@@ -198,7 +198,7 @@ final class Election {
         }
         ballot.reportOutcome(ElectionOutcome.ELECTED, now);
         backoff.reset();
-        view.lead(term, now);
+        view.becomeLeader(term, now);
         transitionTo(Phase.LEADER, "it holds the lease, with term " + term);
         ballot.abandon();
         return true;
@@ -220,7 +220,7 @@ final class Election {
 
     private void abandon(String reason) {
         if (backoff.isReservedFor(self)) {
-            view.sendAll(new Declined(number));
+            view.broadcast(new Declined(number));
         }
         withdraw();
         transitionTo(Phase.FOLLOWER, reason);
@@ -229,7 +229,7 @@ final class Election {
 
     private void withdraw() {
         if (isAcquiringLease()) {
-            outlet.giveUpLease();
+            effects.abandonLease();
         }
         ballot.abandon();
         backoff.reserve(null, now);
@@ -247,9 +247,9 @@ final class Election {
             transitionTo(Phase.STEPPING_DOWN, reason);
             if (next == null && !view.linked().isEmpty()) {
                 // No lock is needed, because only the leader can start this election
-                vote(number + 1);
+                openBallot(number + 1);
             }
-            outlet.stop();
+            effects.stopLeaderWork();
         }
     }
 
@@ -259,14 +259,14 @@ final class Election {
             return;
         }
         long term = view.term();
-        List<Candidate> candidates = elected;
+        List<Candidate> candidates = pendingCandidates;
         ProcessId next = successor;
         endTerm("it has stepped down");
         backoff.startCooldown(now);
         if (!candidates.isEmpty()) {
-            decided(self, new Decided(number, candidates, term));
+            onDecided(self, new Decided(number, candidates, term));
         } else {
-            view.sendAll(new Resigned(term, next));
+            view.broadcast(new Resigned(term, next));
             backoff.reserve(next, now);
         }
     }
@@ -276,8 +276,8 @@ final class Election {
         if (hasLease()) {
             long term = view.term();
             endTerm("the lease was lost");
-            view.sendAll(new Resigned(term, null));
-            backoff.endAt(view.isAlone() ? now : now + window);
+            view.broadcast(new Resigned(term, null));
+            backoff.endAt(view.isAlone() ? now : now + windowNanos);
         } else if (isAcquiringLease()) {
             failElection(ElectionOutcome.NOT_TAKEN, "the lease was not acquired");
         }
@@ -286,8 +286,8 @@ final class Election {
     private void endTerm(String reason) {
         ballot.abandon();
         successor = null;
-        elected = List.of();
-        view.ended(view.term(), now);
+        pendingCandidates = List.of();
+        view.recordTermEnd(view.term(), now);
         transitionTo(Phase.FOLLOWER, reason);
     }
 
@@ -308,11 +308,11 @@ final class Election {
 
     // ---- other processes
 
-    void linked(ProcessId process) {
+    void onLinked(ProcessId process) {
         view.link(process, candidacyPriority(), now);
     }
 
-    void unlinked(ProcessId process) {
+    void onUnlinked(ProcessId process) {
         if (view.unlink(process, candidacyPriority(), now)) {
             backoff.notBefore(now);
         }
@@ -321,20 +321,20 @@ final class Election {
         }
     }
 
-    void received(ProcessId from, ElectionMessage message) {
+    void onMessage(ProcessId from, ElectionMessage message) {
         if (message instanceof Call call && call.number() >= number) {
             onCall(from, call);
-        } else if (message instanceof CallResponse answer) {
-            ballot.add(from, answer);
+        } else if (message instanceof CallResponse response) {
+            ballot.add(from, response);
             countResponses();
         } else if (message instanceof Decided decided && decided.number() >= number) {
-            decided(from, decided);
+            onDecided(from, decided);
         } else if (message instanceof Declined declined && declined.number() == number && backoff.isReservedFor(from)) {
             onLeaseNotAcquired(from + " declined the lease");
         } else if (message instanceof LeaderReport status) {
             onStatus(from, status);
         } else if (message instanceof Resigned resigned && resigned.term() >= view.term()) {
-            resigned(from, resigned);
+            onResigned(from, resigned);
         }
     }
 
@@ -344,27 +344,27 @@ final class Election {
             ballot.abandon();
             transitionTo(Phase.FOLLOWER, sender + " is holding election " + number);
         }
-        backoff.notBefore(now + 2 * window);
+        backoff.notBefore(now + 2 * windowNanos);
         if (view.leader() != null) {
             view.sendStatus(sender, candidacyPriority(), now);
         }
-        outlet.send(sender, outlet.createAnswer(number, candidacyPriority()));
+        effects.send(sender, effects.createResponse(number, candidacyPriority()));
     }
 
-    private void decided(ProcessId sender, Decided decided) {
+    private void onDecided(ProcessId sender, Decided decided) {
         number = decided.number();
         ElectionResult result = new ElectionResult(number, sender, decided.winner(), decided.candidates());
-        view.decided(result);
+        view.recordResult(result);
         if (hasLease()) {
             return;
         }
         if (sender.equals(self)) {
-            view.sendAll(decided);
+            view.broadcast(decided);
         } else {
             withdraw();
         }
-        if (decided.ending() > 0) {
-            view.ended(decided.ending(), now);
+        if (decided.endedTerm() > 0) {
+            view.recordTermEnd(decided.endedTerm(), now);
         }
         backoff.reserve(decided.winner(), now);
         String reason = " has won election " + number + ": " + result.reason();
@@ -375,8 +375,8 @@ final class Election {
         }
     }
 
-    private void resigned(ProcessId from, Resigned resigned) {
-        view.ended(resigned.term(), now);
+    private void onResigned(ProcessId from, Resigned resigned) {
+        view.recordTermEnd(resigned.term(), now);
         ProcessId next = resigned.next();
         if (phase == Phase.FOLLOWER && next == null) {
             backoff.endAt(now);
@@ -391,7 +391,7 @@ final class Election {
     private void onStatus(ProcessId from, LeaderReport status) {
         if (hasLease() && status.leader() != null && status.term() > view.term()) {
             // A later lease exists, so this lease must have ended
-            outlet.giveUpLease();
+            effects.abandonLease();
             onLeaseLost();
         }
         if (!view.update(from, status, candidacyPriority(), now)) {
@@ -411,7 +411,7 @@ final class Election {
         Phase previous = phase;
         phase = next;
         if (previous != next) {
-            outlet.notifyObservers(observer -> observer.phase(group, previous, next, reason));
+            effects.notifyObservers(observer -> observer.phase(group, previous, next, reason));
         }
     }
 }

@@ -15,48 +15,48 @@ final class ElectionBackoff {
      * The delay before the first election. At startup, another process may already be the leader, and links take a
      * moment to open.
      */
-    private static final long STARTUP_DELAY = Duration.ofSeconds(1).toNanos();
+    private static final long STARTUP_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final int MAX_DOUBLINGS = 10;
 
     /** The offset between elections that several processes start for the same reason. */
-    private static final long STAGGER = Duration.ofMillis(20).toNanos();
+    private static final long STAGGER_NANOS = Duration.ofMillis(20).toNanos();
 
     private final GroupView view;
-    private final long window;
-    private final long lease;
+    private final long windowNanos;
+    private final long leaseNanos;
     private @Nullable ProcessId winner;
-    private long winnerUntil;
+    private long reservationDeadline;
     private long notBefore = Alarm.NEVER;
     private long cooldownUntil = Long.MIN_VALUE;
     private int failures;
 
     ElectionBackoff(GroupSettings settings, GroupView view) {
         this.view = view;
-        this.window = settings.window().toNanos();
-        this.lease = settings.lease().toNanos();
+        this.windowNanos = settings.window().toNanos();
+        this.leaseNanos = settings.lease().toNanos();
     }
 
     long endsAt() {
         long end = Math.max(notBefore, cooldownUntil);
-        return winner != null ? Math.max(end, winnerUntil) : end;
+        return winner != null ? Math.max(end, reservationDeadline) : end;
     }
 
     void start(boolean alone, long now) {
-        notBefore = alone ? now : now + STARTUP_DELAY;
+        notBefore = alone ? now : now + STARTUP_DELAY_NANOS;
     }
 
     void endAt(long at) {
-        notBefore = at + STAGGER * view.candidatesBeforeSelf();
+        notBefore = at + STAGGER_NANOS * view.countCandidatesBeforeSelf();
     }
 
     void notBefore(long at) {
-        notBefore = Math.max(notBefore, at + STAGGER * view.candidatesBeforeSelf());
+        notBefore = Math.max(notBefore, at + STAGGER_NANOS * view.countCandidatesBeforeSelf());
     }
 
     /** Records a failed election. The delay doubles each time, up to the lease duration. */
     void recordFailure(long now) {
-        endAt(now + Math.min(lease, window << Math.min(failures++, MAX_DOUBLINGS)));
+        endAt(now + Math.min(leaseNanos, windowNanos << Math.min(failures++, MAX_DOUBLINGS)));
     }
 
     void reset() {
@@ -70,7 +70,7 @@ final class ElectionBackoff {
      */
     void reserve(@Nullable ProcessId process, long now) {
         winner = process;
-        winnerUntil = now + lease + lease / 2 + window;
+        reservationDeadline = now + leaseNanos + leaseNanos / 2 + windowNanos;
     }
 
     /** Returns the process that is expected to acquire the lease, or null if there is none. */
@@ -84,7 +84,7 @@ final class ElectionBackoff {
     }
 
     long reservedUntil() {
-        return winnerUntil;
+        return reservationDeadline;
     }
 
     /**
@@ -92,7 +92,7 @@ final class ElectionBackoff {
      * duration.
      */
     void startCooldown(long now) {
-        cooldownUntil = now + lease;
+        cooldownUntil = now + leaseNanos;
     }
 
     boolean isCoolingDown(long now) {

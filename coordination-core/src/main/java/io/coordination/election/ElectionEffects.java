@@ -13,26 +13,26 @@ interface ElectionEffects {
 
     /**
      * Requests the election lock. Followed by {@link Election#onLockAcquired} or {@link Election#onLockLost}, unless
-     * {@link #giveUpLock} is called first.
+     * {@link #abandonLock} is called first.
      */
     void acquireLock();
 
     /** Releases the lock, or cancels the wait for it. */
-    void giveUpLock();
+    void abandonLock();
 
     /**
      * Requests the leader lease. Followed by {@link Election#onLeaseAcquired} or {@link Election#onLeaseLost}, unless
-     * {@link #giveUpLease} is called first.
+     * {@link #abandonLease} is called first.
      */
     void acquireLease(Duration waitAtMost);
 
     /** Releases the lease, or cancels the wait for it. Work running under the lease is interrupted. */
-    void giveUpLease();
+    void abandonLease();
 
     /** Ends the work of this leader, then releases the lease; followed by {@link Election#onLeaseReleased}. */
-    void stop();
+    void stopLeaderWork();
 
-    CallResponse createAnswer(long number, @Nullable Integer priority);
+    CallResponse createResponse(long number, @Nullable Integer priority);
 
     void notifyObservers(Consumer<ElectionObserver> event);
 }

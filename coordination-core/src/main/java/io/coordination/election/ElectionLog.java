@@ -35,15 +35,15 @@ final class ElectionLog implements ElectionObserver {
     }
 
     @Override
-    public void notStopped(String group, Leader leader, int bodies, int listeners) {
+    public void notStopped(String group, Leader leader, int runningCalls, int runningListeners) {
         log.error(
                 "{} is giving up the leadership of {} although {} calls and {} listeners have not"
                         + " ended in time. They may keep writing concurrently with the next leader; term {}"
                         + " fences their writes. Make them stop when they are interrupted.",
                 leader.process(),
                 group,
-                bodies,
-                listeners,
+                runningCalls,
+                runningListeners,
                 leader.term());
     }
 }

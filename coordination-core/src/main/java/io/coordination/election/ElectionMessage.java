@@ -25,7 +25,7 @@ sealed interface ElectionMessage {
      * The result of the election with this number, with the winner first. {@code endedTerm} is the term that the sender
      * has given up, or 0 if there is none.
      */
-    record Decided(long number, List<Candidate> candidates, long ending) implements ElectionMessage {
+    record Decided(long number, List<Candidate> candidates, long endedTerm) implements ElectionMessage {
 
         ProcessId winner() {
             return candidates.get(0).process();
@@ -42,16 +42,16 @@ sealed interface ElectionMessage {
      * The leader known to the sender, and whether the sender itself is willing to lead.
      *
      * @param priority null if the sender is not willing to lead
-     * @param seesLeader whether the sender is the leader or is linked to it
+     * @param canReachLeader whether the sender is the leader or is linked to it
      * @param term the term of the latest known leader, or 0 if there was none
-     * @param age the age of the information about the leader, in milliseconds
+     * @param ageMillis the age of the information about the leader, in milliseconds
      */
     record LeaderReport(
             @Nullable Integer priority,
-            boolean seesLeader,
+            boolean canReachLeader,
             @Nullable ProcessId leader,
             long term,
-            long age) implements ElectionMessage {}
+            long ageMillis) implements ElectionMessage {}
 
     /** The sender has given up its term. If {@code next} is set, that process takes over without an election. */
     record Resigned(long term, @Nullable ProcessId next) implements ElectionMessage {}

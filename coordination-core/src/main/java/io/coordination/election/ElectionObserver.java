@@ -26,5 +26,5 @@ public interface ElectionObserver {
      * Called when a leader's work did not stop in time. The given numbers of calls and listeners keep running
      * concurrently with the next leader. The term serves as the fencing token for their writes.
      */
-    default void notStopped(String group, Leader leader, int bodies, int listeners) {}
+    default void notStopped(String group, Leader leader, int runningCalls, int runningListeners) {}
 }

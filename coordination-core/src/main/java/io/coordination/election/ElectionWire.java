@@ -35,26 +35,26 @@ final class ElectionWire {
         ElectionMessage message = envelope.message();
         if (message instanceof Call call) {
             writer.kind(0, call.number());
-        } else if (message instanceof CallResponse answer) {
-            writer.kind(1, answer.number());
-            writer.priority(answer.priority());
-            writer.bytes(answer.clock().toBytes());
-            writer.signed(answer.startedAt());
-            writer.signed(answer.load());
+        } else if (message instanceof CallResponse response) {
+            writer.kind(1, response.number());
+            writer.priority(response.priority());
+            writer.bytes(response.clock().toBytes());
+            writer.signed(response.startedAt());
+            writer.signed(response.load());
         } else if (message instanceof Decided decided) {
             writer.kind(2, decided.number());
             writer.number(decided.candidates().size(), ElectionResult.MOST_CANDIDATES);
             decided.candidates().forEach(writer::candidate);
-            writer.number(decided.ending(), MAX_NUMBER);
+            writer.number(decided.endedTerm(), MAX_NUMBER);
         } else if (message instanceof Declined declined) {
             writer.kind(3, declined.number());
-        } else if (message instanceof LeaderReport standing) {
+        } else if (message instanceof LeaderReport report) {
             writer.octet(4);
-            writer.priority(standing.priority());
-            writer.octet(standing.seesLeader() ? 1 : 0);
-            writer.process(standing.leader());
-            writer.number(standing.term(), MAX_NUMBER);
-            writer.number(standing.age(), MAX_NUMBER);
+            writer.priority(report.priority());
+            writer.octet(report.canReachLeader() ? 1 : 0);
+            writer.process(report.leader());
+            writer.number(report.term(), MAX_NUMBER);
+            writer.number(report.ageMillis(), MAX_NUMBER);
         } else if (message instanceof Resigned resigned) {
             writer.kind(5, resigned.term());
             writer.process(resigned.next());
@@ -122,17 +122,17 @@ final class ElectionWire {
 
         ElectionMessage message() throws MalformedMessageException {
             return switch (choice(5)) {
-                case 0 -> new Call(positive());
-                case 1 -> new CallResponse(positive(), priority(), clock(), signed(), load());
-                case 2 -> new Decided(positive(), candidates(), number(MAX_NUMBER));
+                case 0 -> new Call(readPositive());
+                case 1 -> new CallResponse(readPositive(), priority(), clock(), signed(), load());
+                case 2 -> new Decided(readPositive(), candidates(), number(MAX_NUMBER));
                 case 3 -> new Declined(number(MAX_NUMBER));
                 case 4 ->
                     new LeaderReport(priority(), choice(1) == 1, process(), number(MAX_NUMBER), number(MAX_NUMBER));
-                default -> new Resigned(positive(), process());
+                default -> new Resigned(readPositive(), process());
             };
         }
 
-        long positive() throws MalformedMessageException {
+        long readPositive() throws MalformedMessageException {
             long value = number(MAX_NUMBER);
             if (value == 0) {
                 throw malformed("terms and election numbers must be at least 1");
@@ -152,7 +152,7 @@ final class ElectionWire {
                     throw malformed("a candidate has no process id");
                 }
                 candidates.add(new Candidate(
-                        process, inRange(signed()), number(MAX_NUMBER), Instant.ofEpochMilli(signed()), load()));
+                        process, requireValidPriority(signed()), number(MAX_NUMBER), Instant.ofEpochMilli(signed()), load()));
             }
             return candidates;
         }
@@ -164,10 +164,10 @@ final class ElectionWire {
 
         @Nullable
         Integer priority() throws MalformedMessageException {
-            return choice(1) == 0 ? null : inRange(signed());
+            return choice(1) == 0 ? null : requireValidPriority(signed());
         }
 
-        private int inRange(long priority) throws MalformedMessageException {
+        private int requireValidPriority(long priority) throws MalformedMessageException {
             if (Math.abs(priority) > GroupSettings.HIGHEST_PRIORITY || priority == Long.MIN_VALUE) {
                 throw malformed("the priority " + priority + " is out of range");
             }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupMember implements ElectionEffects {
 
-    static final Destination ELECTION = new Destination("election");
+    static final Destination ELECTION_DESTINATION = new Destination("election");
 
     /**
      * The lease of the election lock. If a process crashes while running an election, the next election is delayed by
@@ -105,18 +105,18 @@ final class GroupMember implements ElectionEffects {
         }
         LeaderTerm stoppingTerm = term;
         if (stopDeadline != Alarm.NEVER && stoppingTerm != null) {
-            boolean isLate = stopDeadline <= now;
-            if (isLate && !stoppingTerm.isIdle()) {
-                Leader lateLeader = new Leader(participant.self(), stoppingTerm.term());
-                int bodies = stoppingTerm.bodies.size();
-                int listenerCount = stoppingTerm.listeners.size();
-                notifyObservers(observer -> observer.notStopped(group, lateLeader, bodies, listenerCount));
+            boolean isTimedOut = stopDeadline <= now;
+            if (isTimedOut && !stoppingTerm.isIdle()) {
+                Leader timedOutLeader = new Leader(participant.self(), stoppingTerm.term());
+                int runningCalls = stoppingTerm.runningWork.size();
+                int listenerCount = stoppingTerm.pendingListeners.size();
+                notifyObservers(observer -> observer.notStopped(group, timedOutLeader, runningCalls, listenerCount));
             }
-            if (isLate || stoppingTerm.isIdle() && !election.ballot.isOpen()) {
+            if (isTimedOut || stoppingTerm.isIdle() && !election.ballot.isOpen()) {
                 LeaderTerm ended = endTerm();
                 releaseLease();
                 election.at(now).onLeaseReleased();
-                complete(ended);
+                completeTerm(ended);
             }
         }
         return Math.min(Math.min(election.nextDeadline(), nextLeaderPollAt), stopDeadline);
@@ -130,7 +130,7 @@ final class GroupMember implements ElectionEffects {
         if (election.phase == Phase.DECIDED) {
             stepper.afterwards(() -> participant
                     .locks()
-                    .status(leaderLease())
+                    .status(leaderResource())
                     .map(LockStatus::elsewhere)
                     .ifPresent(leader -> stepper.act(now -> {
                         long storeTerm = leader.token().value();
@@ -146,8 +146,8 @@ final class GroupMember implements ElectionEffects {
     // ---- the leader's work
 
     /** Registers work with the term. Returns false if the term has already ended. */
-    boolean enter(LeaderTerm leaderTerm, LeaderWork body) {
-        return term == leaderTerm && leaderTerm.isHeld() && leaderTerm.bodies.add(body);
+    boolean tryEnter(LeaderTerm leaderTerm, LeaderWork work) {
+        return term == leaderTerm && leaderTerm.isHeld() && leaderTerm.runningWork.add(work);
     }
 
     void notifyCurrentState(LeadershipListeners.Registration listener, long now) {
@@ -159,9 +159,9 @@ final class GroupMember implements ElectionEffects {
         }
     }
 
-    CompletableFuture<@Nullable Void> end() {
+    CompletableFuture<@Nullable Void> termEndFuture() {
         LeaderTerm currentTerm = term;
-        return currentTerm == null ? CompletableFuture.completedFuture(null) : currentTerm.end.copy();
+        return currentTerm == null ? CompletableFuture.completedFuture(null) : currentTerm.endFuture.copy();
     }
 
     private void onLeaseAcquired(Lease acquired, long now) {
@@ -185,7 +185,7 @@ final class GroupMember implements ElectionEffects {
         LeaderTerm ended = endTerm();
         revoke(ended);
         election.at(now).onLeaseLost();
-        complete(ended);
+        completeTerm(ended);
     }
 
     /**
@@ -194,11 +194,11 @@ final class GroupMember implements ElectionEffects {
     private void revoke(@Nullable LeaderTerm endingTerm) {
         if (endingTerm != null && !endingTerm.isEnded) {
             endingTerm.isEnded = true;
-            endingTerm.bodies.forEach(body -> stepper.afterwards(body.stop));
+            endingTerm.runningWork.forEach(work -> stepper.afterwards(work.stopAction));
             List<LeadershipListeners.Registration> registrations = List.copyOf(listeners.registrations());
-            endingTerm.listeners.addAll(registrations);
+            endingTerm.pendingListeners.addAll(registrations);
             for (LeadershipListeners.Registration registration : registrations) {
-                Runnable onReturn = () -> stepper.act(now -> endingTerm.listeners.remove(registration));
+                Runnable onReturn = () -> stepper.act(now -> endingTerm.pendingListeners.remove(registration));
                 stepper.afterwards(() -> registration.enqueue(listener -> listener.revoked(endingTerm), onReturn));
             }
         }
@@ -211,9 +211,9 @@ final class GroupMember implements ElectionEffects {
         return ended;
     }
 
-    private void complete(@Nullable LeaderTerm ended) {
+    private void completeTerm(@Nullable LeaderTerm ended) {
         if (ended != null) {
-            stepper.afterwards(() -> listeners.execute(() -> ended.end.complete(null)));
+            stepper.afterwards(() -> listeners.execute(() -> ended.endFuture.complete(null)));
         }
     }
 
@@ -224,7 +224,7 @@ final class GroupMember implements ElectionEffects {
         Channel channel = participant.channel();
         if (channel != null) {
             ElectionWire.Envelope envelope = new ElectionWire.Envelope(group, message);
-            stepper.afterwards(() -> channel.send(to.nodeId(), Lane.CONTROL, ELECTION, ElectionWire.write(envelope)));
+            stepper.afterwards(() -> channel.send(to.nodeId(), Lane.CONTROL, ELECTION_DESTINATION, ElectionWire.write(envelope)));
         }
     }
 
@@ -234,14 +234,14 @@ final class GroupMember implements ElectionEffects {
         lock.acquire(
                 participant.locks(),
                 Resource.of("election", group),
-                options(LOCK_LEASE.plus(settings.window()), settings.window().multipliedBy(2)),
+                createLockOptions(LOCK_LEASE.plus(settings.window()), settings.window().multipliedBy(2)),
                 (acquired, now) ->
                         election.at(now).onLockAcquired(acquired.token().value()),
                 now -> election.at(now).onLockLost());
     }
 
     @Override
-    public void giveUpLock() {
+    public void abandonLock() {
         if (lock != null) {
             lock.abandon();
             lock = null;
@@ -254,17 +254,17 @@ final class GroupMember implements ElectionEffects {
         lease = new RequestedLease(stepper);
         lease.acquire(
                 participant.locks(),
-                leaderLease(),
-                options(settings.lease(), waitAtMost),
+                leaderResource(),
+                createLockOptions(settings.lease(), waitAtMost),
                 this::onLeaseAcquired,
                 this::onLeaseLost);
     }
 
-    private Resource leaderLease() {
+    private Resource leaderResource() {
         return Resource.of("leader", group);
     }
 
-    private static LockOptions options(Duration lease, Duration waitAtMost) {
+    private static LockOptions createLockOptions(Duration lease, Duration waitAtMost) {
         return LockOptions.defaults()
                 .withLease(lease)
                 .withWaitAtMost(waitAtMost)
@@ -274,11 +274,11 @@ final class GroupMember implements ElectionEffects {
     }
 
     @Override
-    public void giveUpLease() {
+    public void abandonLease() {
         LeaderTerm ended = endTerm();
         releaseLease();
         revoke(ended);
-        complete(ended);
+        completeTerm(ended);
     }
 
     private void releaseLease() {
@@ -289,13 +289,13 @@ final class GroupMember implements ElectionEffects {
     }
 
     @Override
-    public void stop() {
+    public void stopLeaderWork() {
         stopDeadline = participant.time().nanos() + settings.stopWithin().toNanos();
         revoke(term);
     }
 
     @Override
-    public CallResponse createAnswer(long number, @Nullable Integer priority) {
+    public CallResponse createResponse(long number, @Nullable Integer priority) {
         return new CallResponse(
                 number,
                 priority,

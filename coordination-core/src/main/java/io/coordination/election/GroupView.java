@@ -56,7 +56,7 @@ final class GroupView {
      * A linked process. A null priority means that it is not a candidate. {@code since} is the time at which it first
      * announced its current priority.
      */
-    private record LinkedProcess(@Nullable Integer priority, boolean seesLeader, long since) {}
+    private record LinkedProcess(@Nullable Integer priority, boolean canReachLeader, long since) {}
 
     GroupView(String group, ProcessId self, GroupSettings settings, ElectionEffects effects) {
         this.group = group;
@@ -89,7 +89,7 @@ final class GroupView {
                 group, phase, settings, reportedLeader, Duration.ofNanos(now - reportedSince), lastResult);
     }
 
-    void decided(ElectionResult result) {
+    void recordResult(ElectionResult result) {
         lastResult = result;
         effects.notifyObservers(observer -> observer.decided(group, result));
     }
@@ -98,19 +98,19 @@ final class GroupView {
      * Records that a process was the leader at the given time. Returns whether this is new information about a leader
      * that is still alive.
      */
-    boolean update(ProcessId currentLeader, long leaderTerm, long at, long now) {
-        if (leaderTerm < term || leaderTerm == term && (leader == null || at <= Math.max(lastSeenAt, lostAt))) {
+    boolean update(ProcessId currentLeader, long leaderTerm, long seenAt, long now) {
+        if (leaderTerm < term || leaderTerm == term && (leader == null || seenAt <= Math.max(lastSeenAt, lostAt))) {
             return false;
         }
         leader = currentLeader;
         term = leaderTerm;
-        lastSeenAt = at;
+        lastSeenAt = seenAt;
         reportLeader(now);
         return leader() != null;
     }
 
     /** Records that this process is the leader until {@link #recordTermEnd} is called. */
-    void lead(long leaderTerm, long now) {
+    void becomeLeader(long leaderTerm, long now) {
         leader = self;
         term = leaderTerm;
         lastSeenAt = now;
@@ -119,7 +119,7 @@ final class GroupView {
     }
 
     /** Records that the given term and all earlier terms have ended. */
-    void ended(long leaderTerm, long now) {
+    void recordTermEnd(long leaderTerm, long now) {
         if (leaderTerm >= term) {
             term = leaderTerm;
             leader = null;
@@ -127,7 +127,7 @@ final class GroupView {
         reportLeader(now);
     }
 
-    long due() {
+    long nextDeadline() {
         return Math.min(nextHeartbeatAt, leaderExpiresAt());
     }
 
@@ -198,20 +198,20 @@ final class GroupView {
     boolean update(ProcessId from, LeaderReport report, @Nullable Integer localPriority, long now) {
         linked.computeIfPresent(from, (key, previous) -> {
             long since = Objects.equals(previous.priority, report.priority()) ? previous.since : now;
-            return new LinkedProcess(report.priority(), report.seesLeader(), since);
+            return new LinkedProcess(report.priority(), report.canReachLeader(), since);
         });
         ProcessId currentLeader = report.leader();
-        long at = now - Math.min(report.age(), MAX_AGE_MILLIS) * NANOS_PER_MILLI;
+        long seenAt = now - Math.min(report.ageMillis(), MAX_AGE_MILLIS) * NANOS_PER_MILLI;
         if (currentLeader == null
                 || currentLeader.equals(self)
                 || self.equals(leader())
-                || !update(currentLeader, report.term(), at, now)) {
+                || !update(currentLeader, report.term(), seenAt, now)) {
             return false;
         }
         if (from.equals(currentLeader)) {
             // Relay the report to processes that have no link to the leader
-            linked.forEach((other, known) -> {
-                if (!known.seesLeader && !other.equals(from)) {
+            linked.forEach((other, linkedProcess) -> {
+                if (!linkedProcess.canReachLeader && !other.equals(from)) {
                     sendStatus(other, localPriority, now);
                 }
             });
@@ -222,7 +222,7 @@ final class GroupView {
     /**
      * Returns the number of candidates that sort before this process, which is used to stagger the start of elections.
      */
-    long candidatesBeforeSelf() {
+    long countCandidatesBeforeSelf() {
         return linked.headMap(self).values().stream()
                 .filter(entry -> entry.priority != null)
                 .count();
@@ -261,7 +261,7 @@ final class GroupView {
                 .orElse(null);
     }
 
-    void sendAll(ElectionMessage message) {
+    void broadcast(ElectionMessage message) {
         linked.keySet().forEach(process -> effects.send(process, message));
     }
 
@@ -272,9 +272,9 @@ final class GroupView {
      */
     void sendStatus(ProcessId to, @Nullable Integer localPriority, long now) {
         ProcessId currentLeader = leader();
-        boolean seesLeader = currentLeader != null && (currentLeader.equals(self) || linked.containsKey(currentLeader));
+        boolean canReachLeader = currentLeader != null && (currentLeader.equals(self) || linked.containsKey(currentLeader));
         long age = self.equals(leader) ? 0 : (now - lastSeenAt) / NANOS_PER_MILLI;
-        effects.send(to, new LeaderReport(localPriority, seesLeader, currentLeader, term, age));
+        effects.send(to, new LeaderReport(localPriority, canReachLeader, currentLeader, term, age));
     }
 
     void broadcastStatus(@Nullable Integer localPriority, long now) {

@@ -18,12 +18,12 @@ final class LeaderTerm implements Leadership {
      * The calls that are still running. Like {@link #pendingListeners}, accessed only within a step of the state
      * machine.
      */
-    final Set<LeaderWork> bodies = new HashSet<>();
+    final Set<LeaderWork> runningWork = new HashSet<>();
 
     /** The listeners that were notified of the end of the term and have not returned yet. */
-    final Set<LeadershipListeners.Registration> listeners = new HashSet<>();
+    final Set<LeadershipListeners.Registration> pendingListeners = new HashSet<>();
 
-    final CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
+    final CompletableFuture<@Nullable Void> endFuture = new CompletableFuture<>();
 
     volatile boolean isEnded;
 
@@ -67,8 +67,8 @@ final class LeaderTerm implements Leadership {
      * finished.
      */
     boolean isIdle() {
-        return bodies.stream().allMatch(body -> body.isExiting.getAsBoolean())
-                && listeners.stream().allMatch(LeadershipListeners.Registration::isExiting);
+        return runningWork.stream().allMatch(work -> work.isExiting.getAsBoolean())
+                && pendingListeners.stream().allMatch(LeadershipListeners.Registration::isExiting);
     }
 
     @Override

@@ -6,13 +6,13 @@ import java.util.function.BooleanSupplier;
 final class LeaderWork {
 
     /** Signals the call to stop. */
-    final Runnable stop;
+    final Runnable stopAction;
 
     /** Whether the call is blocked in {@link System#exit} and will therefore never return. */
     final BooleanSupplier isExiting;
 
-    LeaderWork(Runnable stop, BooleanSupplier isExiting) {
-        this.stop = stop;
+    LeaderWork(Runnable stopAction, BooleanSupplier isExiting) {
+        this.stopAction = stopAction;
         this.isExiting = isExiting;
     }
 }

@@ -59,7 +59,7 @@ final class LeadershipListeners implements ElectionObserver {
         private final AtomicInteger pendingEvents = new AtomicInteger();
 
         /** The listener call in progress, or null if there is none. */
-        private volatile @Nullable RunningBody running;
+        private volatile @Nullable RunningBody runningCall;
 
         Registration(LeadershipListener listener) {
             this.listener = listener;
@@ -67,7 +67,7 @@ final class LeadershipListeners implements ElectionObserver {
 
         /** Whether the listener has called {@link System#exit} and will therefore never return. */
         boolean isExiting() {
-            RunningBody call = running;
+            RunningBody call = runningCall;
             return call != null && call.isExiting();
         }
 
@@ -85,7 +85,7 @@ final class LeadershipListeners implements ElectionObserver {
             }
             events.add(() -> {
                 pendingEvents.decrementAndGet();
-                running = new RunningBody();
+                runningCall = new RunningBody();
                 try {
                     notification.accept(listener);
                 } catch (Throwable failure) {
@@ -94,7 +94,7 @@ final class LeadershipListeners implements ElectionObserver {
                             listener,
                             failure);
                 }
-                running = null;
+                runningCall = null;
                 onDone.run();
             });
             execute(events::run);

@@ -52,7 +52,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
             Executor callbacks,
             List<ElectionObserver> customObservers) {
         channel = participant.channel();
-        stepper = new Stepper(participant.time(), sharedScheduler, this::settle);
+        stepper = new Stepper(participant.time(), sharedScheduler, this::tickGroups);
         listeners = new LeadershipListeners(callbacks);
         List<ElectionObserver> allObservers = new ArrayList<>(customObservers);
         allObservers.add(listeners);
@@ -64,40 +64,40 @@ final class LeaseCoordinator implements InstanceCoordinator {
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
         if (channel != null) {
-            channel.receive(GroupMember.ELECTION, this::received);
-            Channel.Subscription unused = channel.watch(change -> linksChanged(change.unlinked(), change.linked()));
+            channel.receive(GroupMember.ELECTION_DESTINATION, this::onMessage);
+            Channel.Subscription unused = channel.watch(change -> onLinksChanged(change.unlinked(), change.linked()));
         }
     }
 
-    private long settle(long now) {
-        long due = Alarm.NEVER;
+    private long tickGroups(long now) {
+        long nextDeadline = Alarm.NEVER;
         for (GroupMember group : groups.values()) {
-            due = isStarted ? Math.min(due, group.tick(now)) : due;
+            nextDeadline = isStarted ? Math.min(nextDeadline, group.tick(now)) : nextDeadline;
         }
-        return due;
+        return nextDeadline;
     }
 
-    private GroupMember find(String group) {
-        GroupMember found = groups.get(Objects.requireNonNull(group, "group"));
-        if (found == null) {
+    private GroupMember requireGroup(String group) {
+        GroupMember member = groups.get(Objects.requireNonNull(group, "group"));
+        if (member == null) {
             throw new IllegalArgumentException("This instance does not belong to a group named \"" + group + "\""
                     + (groups.isEmpty() ? "" : "; its groups are " + groups.keySet())
                     + ". Add the group, for example with coordination.election.groups." + group
                     + ".priority=0, or correct the name.");
         }
-        return found;
+        return member;
     }
 
     // ---- Leadership
 
     @Override
     public Optional<Leadership> leadership(String group) {
-        return Optional.<Leadership>ofNullable(find(group).term()).filter(Leadership::isHeld);
+        return Optional.<Leadership>ofNullable(requireGroup(group).term()).filter(Leadership::isHeld);
     }
 
     @Override
     public GroupStatus status(String group) {
-        return stepper.take(find(group)::status);
+        return stepper.take(requireGroup(group)::status);
     }
 
     @Override
@@ -117,7 +117,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
             return body.run(term);
         } finally {
             running.leave();
-            stepper.act(now -> term.bodies.remove(work));
+            stepper.act(now -> term.runningWork.remove(work));
         }
     }
 
@@ -125,14 +125,14 @@ final class LeaseCoordinator implements InstanceCoordinator {
     public Leadership leadUntil(String group, CompletionStage<?> end, Runnable stop) {
         LeaderWork work = new LeaderWork(stop, () -> false);
         LeaderTerm term = enter(group, work);
-        Object unused = end.whenComplete((value, failure) -> stepper.act(now -> term.bodies.remove(work)));
+        Object unused = end.whenComplete((value, failure) -> stepper.act(now -> term.runningWork.remove(work)));
         return term;
     }
 
     private LeaderTerm enter(String group, LeaderWork work) {
-        GroupMember member = find(group);
+        GroupMember member = requireGroup(group);
         LeaderTerm term = member.term();
-        if (term == null || !stepper.take(now -> member.enter(term, work))) {
+        if (term == null || !stepper.take(now -> member.tryEnter(term, work))) {
             Leader leader = status(group).leader();
             throw new NotLeaderException(
                     group,
@@ -144,16 +144,16 @@ final class LeaseCoordinator implements InstanceCoordinator {
 
     @Override
     public CompletionStage<@Nullable Void> stepDown(String group) {
-        GroupMember member = find(group);
+        GroupMember member = requireGroup(group);
         return stepper.take(now -> {
             member.at(now).stepDown(null, "it was asked to step down");
-            return member.end();
+            return member.termEndFuture();
         });
     }
 
     @Override
     public CompletionStage<@Nullable Void> handOver(String group, String node) {
-        GroupMember member = find(group);
+        GroupMember member = requireGroup(group);
         return stepper.take(now -> {
             if (member.at(now).phase != Phase.LEADER) {
                 throw new NotLeaderException(
@@ -165,7 +165,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
                         + "\": it is not linked to this instance, or is not a candidate.");
             }
             member.at(now).stepDown(successor, "it was asked to hand over to " + successor);
-            return member.end();
+            return member.termEndFuture();
         });
     }
 
@@ -196,7 +196,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
                         .map(Member::linked)
                         .filter(Objects::nonNull)
                         .forEach(process ->
-                                groups.values().forEach(member -> member.at(now).linked(process)));
+                                groups.values().forEach(member -> member.at(now).onLinked(process)));
             }
         });
     }
@@ -214,7 +214,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
                 .map(member -> {
                     member.at(now).leave();
                     member.at(now).stepDown(null, reason);
-                    return member.end();
+                    return member.termEndFuture();
                 })
                 .toArray(CompletableFuture<?>[]::new));
     }
@@ -244,25 +244,25 @@ final class LeaseCoordinator implements InstanceCoordinator {
 
     // ---- Channel events
 
-    void received(ProcessId from, Body body) throws MalformedMessageException {
+    void onMessage(ProcessId from, Body body) throws MalformedMessageException {
         ElectionWire.Envelope envelope = ElectionWire.read(from, body);
         GroupMember member = groups.get(envelope.group());
         if (member != null) {
             stepper.act(now -> {
                 if (isStarted) {
-                    member.at(now).received(from, envelope.message());
+                    member.at(now).onMessage(from, envelope.message());
                 }
             });
         }
     }
 
-    void linksChanged(@Nullable ProcessId unlinked, @Nullable ProcessId linked) {
+    void onLinksChanged(@Nullable ProcessId unlinked, @Nullable ProcessId linked) {
         stepper.act(now -> groups.values().forEach(member -> {
             if (isStarted && unlinked != null) {
-                member.at(now).unlinked(unlinked);
+                member.at(now).onUnlinked(unlinked);
             }
             if (isStarted && linked != null) {
-                member.at(now).linked(linked);
+                member.at(now).onLinked(linked);
             }
         }));
     }

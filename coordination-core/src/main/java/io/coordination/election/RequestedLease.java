@@ -40,18 +40,18 @@ final class RequestedLease {
             LongConsumer onLost) {
         stepper.afterwards(() -> {
             request = locks.acquireAsync(resource, options);
-            Object unused = request.whenComplete((lease, failure) -> unlessAbandoned(now -> {
+            Object unused = request.whenComplete((lease, failure) -> runUnlessAbandoned(now -> {
                 if (lease == null) {
                     onLost.accept(now);
                 } else {
-                    stepper.afterwards(() -> lease.onLost(loss -> unlessAbandoned(onLost)));
+                    stepper.afterwards(() -> lease.onLost(loss -> runUnlessAbandoned(onLost)));
                     onAcquired.accept(lease, now);
                 }
             }));
         });
     }
 
-    private void unlessAbandoned(LongConsumer step) {
+    private void runUnlessAbandoned(LongConsumer step) {
         stepper.act(now -> {
             if (!isAbandoned) {
                 step.accept(now);

@@ -11,12 +11,12 @@ final class Backoff {
 
     private static final long INITIAL_PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 
-    private final long maxPause;
-    private int refusals;
+    private final long maxPauseNanos;
+    private int pauseCount;
     private long endsAt;
 
-    Backoff(long maxPause) {
-        this.maxPause = maxPause;
+    Backoff(long maxPauseNanos) {
+        this.maxPauseNanos = maxPauseNanos;
     }
 
     /** Returns the end of the pause on the monotonic clock. */
@@ -25,18 +25,18 @@ final class Backoff {
     }
 
     /** Starts a pause that is twice as long as the previous one. */
-    void pause(Instant nextTick, Now now) {
+    void pause(Instant nextTick, ClockReading now) {
         pauseUntil(nextTick, now);
-        endsAt = Math.min(endsAt, now.nanos() + Math.min(maxPause, INITIAL_PAUSE_NANOS << Math.min(refusals++, 16)));
+        endsAt = Math.min(endsAt, now.nanos() + Math.min(maxPauseNanos, INITIAL_PAUSE_NANOS << Math.min(pauseCount++, 16)));
     }
 
-    void pauseUntil(Instant nextTick, Now now) {
-        Instant end = Now.earlier(nextTick, now.time().plus(Schedule.LONGEST));
+    void pauseUntil(Instant nextTick, ClockReading now) {
+        Instant end = ClockReading.earlier(nextTick, now.time().plus(Schedule.MAX_INTERVAL));
         endsAt = now.nanos() + Duration.between(now.time(), end).toNanos();
     }
 
     void reset() {
-        refusals = 0;
+        pauseCount = 0;
         endsAt = 0;
     }
 }

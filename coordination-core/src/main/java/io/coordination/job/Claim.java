@@ -35,8 +35,8 @@ record Claim(
         return other != null && owner.equals(other.owner) && number == other.number;
     }
 
-    JobRun run(Instant until, JobRun.Outcome outcome, @Nullable String failure) {
+    JobRun toJobRun(Instant until, JobRun.Outcome outcome, @Nullable String failure) {
         return new JobRun(
-                tick, instance, startedAt, Duration.between(startedAt, Now.later(startedAt, until)), outcome, failure);
+                tick, instance, startedAt, Duration.between(startedAt, ClockReading.later(startedAt, until)), outcome, failure);
     }
 }

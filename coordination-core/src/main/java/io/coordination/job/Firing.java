@@ -34,7 +34,7 @@ public final class Firing {
      * was ended. The check is needed because the call may have waited a long time for a thread.
      */
     public boolean endIfAlreadyClaimed() {
-        if (worker.locked(now -> !worker.isStopped() && job.isDue(now))) {
+        if (worker.withLock(now -> !worker.isStopped() && job.isDue(now))) {
             return false;
         }
         isEnded = true;
@@ -46,20 +46,20 @@ public final class Firing {
      * Claims the oldest due tick with one call to the store. Returns null if another instance claimed it first, or if
      * the job has to wait for the store.
      */
-    public @Nullable JobTick begin(Hold hold) {
-        Change change = worker.locked(now -> job.claim(hold, now));
+    public @Nullable JobTick begin(HoldLimits hold) {
+        Change change = worker.withLock(now -> job.claim(hold, now));
         if (change == null) {
             worker.update(now -> {});
         } else {
-            write(change);
+            writeClaim(change);
         }
         isEnded = tick == null;
         return tick;
     }
 
-    private void write(Change change) {
+    private void writeClaim(Change change) {
         try {
-            if (!worker.locked(now -> job.isStoreUnavailable())) {
+            if (!worker.withLock(now -> job.isStoreUnavailable())) {
                 isClaimed = !worker.store().replace(List.of(change)).isEmpty();
                 worker.update(now -> onClaimResponse(change, now));
                 return;
@@ -70,13 +70,13 @@ public final class Firing {
         worker.update(now -> tick = job.onClaimFailure(now));
     }
 
-    private void onClaimResponse(Change change, Now now) {
+    private void onClaimResponse(Change change, ClockReading now) {
         tick = job.onClaimResponse(change, isClaimed, now);
         if (!isClaimed) {
             // Re-read the rows once, so that the calls queued behind this one do not make claims that would also fail
             worker.jobs.values().stream()
                     .filter(JobStateMachine::isDispatched)
-                    .forEach(waiting -> waiting.refresh(now));
+                    .forEach(queuedJob -> queuedJob.refresh(now));
         }
     }
 
@@ -92,7 +92,7 @@ public final class Firing {
      * Ends the call. Subsequent invocations have no effect. The result completes when the outcome has been stored, or
      * when storing it has failed, in which case it is retried.
      */
-    public CompletableFuture<@Nullable Void> end(Ending ending) {
+    public CompletableFuture<@Nullable Void> end(JobCallResult result) {
         if (isEnded) {
             return CompletableFuture.completedFuture(null);
         }
@@ -100,23 +100,23 @@ public final class Firing {
         String warning = worker.store().warning();
         worker.update(now -> {
             if (tick == null) {
-                job.decline(ending, now);
-            } else if (ending instanceof Ending.Ran ran) {
-                job.ran(outcome(ran), ran.failure(), now);
-            } else if (ending instanceof Ending.Aborted aborted) {
-                job.ran(Outcome.CRASHED, aborted.failure(), now);
+                job.decline(result, now);
+            } else if (result instanceof JobCallResult.Ran ran) {
+                job.onRunFinished(outcome(ran), ran.failure(), now);
+            } else if (result instanceof JobCallResult.Aborted aborted) {
+                job.onRunFinished(Outcome.CRASHED, aborted.failure(), now);
             } else {
-                job.refused(ending, warning, now);
+                job.onLockNotAcquired(result, warning, now);
             }
         });
-        return worker.locked(now -> worker.whenEndStored(job));
+        return worker.withLock(now -> worker.whenEndStored(job));
     }
 
     /**
      * Determines the outcome of a run. A failure during shutdown counts as a crash, because a shutdown interrupts jobs
      * and closes their resources.
      */
-    private Outcome outcome(Ending.Ran ran) {
+    private Outcome outcome(JobCallResult.Ran ran) {
         if (ran.failure() == null) {
             return Outcome.SUCCEEDED;
         }

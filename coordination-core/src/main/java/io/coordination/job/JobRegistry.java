@@ -34,31 +34,31 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
     private final JobWorker worker;
-    private final Supplier<JobStore> stores;
+    private final Supplier<JobStore> storeSupplier;
     private final String instance;
-    private final Supplier<String> owners;
-    private final ThreadLocal<JobTick> current = new ThreadLocal<>();
+    private final Supplier<String> ownerIdGenerator;
+    private final ThreadLocal<JobTick> currentTick = new ThreadLocal<>();
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
 
     /**
      * Creates a registry. It uses neither the store nor a thread until the first job is added.
      *
-     * @param stores called when the first job is added
+     * @param storeSupplier called when the first job is added
      * @param instance the node id to record in the history
-     * @param owners generates unique random ASCII strings
+     * @param ownerIdGenerator generates unique random ASCII strings
      * @param executor runs the store calls, one at a time
      */
     public JobRegistry(
-            Supplier<JobStore> stores,
+            Supplier<JobStore> storeSupplier,
             String instance,
-            Supplier<String> owners,
+            Supplier<String> ownerIdGenerator,
             Executor executor,
             TimeSource time,
             Scheduler scheduler) {
         this.worker = new JobWorker(executor, time, scheduler);
-        this.stores = stores;
+        this.storeSupplier = storeSupplier;
         this.instance = instance;
-        this.owners = owners;
+        this.ownerIdGenerator = ownerIdGenerator;
     }
 
     /**
@@ -68,14 +68,14 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
      */
     public Registration add(
             String job, JobSettings settings, Schedule schedule, Duration initialDelay, Consumer<Firing> dispatcher) {
-        worker.open(stores);
-        Registration registration = worker.locked(now -> {
-            JobStateMachine watch = worker.jobs.computeIfAbsent(
-                    job, name -> new JobStateMachine(name, settings, owners.get(), instance));
+        worker.open(storeSupplier);
+        Registration registration = worker.withLock(now -> {
+            JobStateMachine stateMachine = worker.jobs.computeIfAbsent(
+                    job, name -> new JobStateMachine(name, settings, ownerIdGenerator.get(), instance));
             Timetable.Entry entry =
-                    watch.timetable.add(schedule, now.nanos() + initialDelay.toNanos(), () -> fire(watch, dispatcher));
-            watch.refresh(now);
-            return () -> worker.update(later -> watch.timetable.remove(entry));
+                    stateMachine.timetable.add(schedule, now.nanos() + initialDelay.toNanos(), () -> fire(stateMachine, dispatcher));
+            stateMachine.refresh(now);
+            return () -> worker.update(cancelTime -> stateMachine.timetable.remove(entry));
         });
         worker.update(now -> {});
         listeners.forEach(listener -> listener.accept(job));
@@ -89,7 +89,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
         } catch (RuntimeException rejected) {
             log.atLevel(worker.isStopped() ? Level.DEBUG : Level.WARN)
                     .log("The scheduler rejected the job {}, which will be retried: {}", job.name, rejected.toString());
-            Object unused = firing.end(Ending.NotRun.DECLINED);
+            Object unused = firing.end(JobCallResult.NotRun.DECLINED);
         }
     }
 
@@ -98,15 +98,15 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
      * set its clock to a different date.
      */
     public void shiftClock(Duration shift) {
-        worker.update(now -> worker.clock.shiftBy(shift));
+        worker.update(now -> worker.clock.setShift(shift));
     }
 
     /** Sets the {@linkplain #currentTick() tick} of the calling thread, or removes it if the argument is null. */
     public void setCurrentTick(@Nullable JobTick tick) {
         if (tick == null) {
-            current.remove();
+            currentTick.remove();
         } else {
-            current.set(tick);
+            currentTick.set(tick);
         }
     }
 
@@ -133,29 +133,29 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
      * failed.
      */
     public CompletableFuture<@Nullable Void> flush() {
-        return CompletableFuture.allOf(worker.locked(
+        return CompletableFuture.allOf(worker.withLock(
                 now -> worker.jobs.values().stream().map(worker::whenEndStored).toArray(CompletableFuture<?>[]::new)));
     }
 
     @Override
     public Optional<JobTick> currentTick() {
-        return Optional.ofNullable(current.get());
+        return Optional.ofNullable(currentTick.get());
     }
 
     @Override
     public List<String> names() {
-        return worker.locked(now -> worker.jobs.keySet().stream()
+        return worker.withLock(now -> worker.jobs.keySet().stream()
                 .filter(job -> find(job).isPresent())
                 .toList());
     }
 
     private Optional<JobStateMachine> find(String job) {
-        return Optional.ofNullable(worker.jobs.get(job)).filter(watch -> !watch.timetable.isEmpty());
+        return Optional.ofNullable(worker.jobs.get(job)).filter(stateMachine -> !stateMachine.timetable.isEmpty());
     }
 
     @Override
     public Optional<JobStatus> status(String job) {
-        return worker.locked(now -> find(job).map(watch -> watch.status(watch.state(), now)));
+        return worker.withLock(now -> find(job).map(stateMachine -> stateMachine.status(stateMachine.state(), now)));
     }
 
     @Override
@@ -163,9 +163,9 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
         List<String> names = names();
         Map<String, JobStore.Row> rows =
                 names.isEmpty() ? Map.of() : worker.store().read(names).rows();
-        return worker.locked(now -> names.stream()
+        return worker.withLock(now -> names.stream()
                 .flatMap(job -> find(job).stream())
-                .map(watch -> watch.status(JobText.state(watch.name, rows.get(watch.name)), now))
+                .map(stateMachine -> stateMachine.status(JobFormat.state(stateMachine.name, rows.get(stateMachine.name)), now))
                 .toList());
     }
 
@@ -174,7 +174,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
         List<String> names = names().stream().filter(Set.copyOf(jobs)::contains).toList();
         Map<String, String> stored = names.isEmpty() ? Map.of() : worker.store().histories(names);
         Map<String, List<JobRun>> histories = new TreeMap<>();
-        names.forEach(job -> histories.put(job, JobText.history(stored.getOrDefault(job, ""))));
+        names.forEach(job -> histories.put(job, JobFormat.parseHistory(stored.getOrDefault(job, ""))));
         return histories;
     }
 
@@ -183,7 +183,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
         worker.update(now -> find(job)
                 .orElseThrow(() -> new IllegalArgumentException("The instance " + instance + " has no job \""
                         + LogText.of(job) + "\". Use a name that ScheduledJobs.names() returns."))
-                .request(now));
+                .requestManualRun(now));
     }
 
     @Override
@@ -194,7 +194,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
     }
 
     @Override
-    public void onJob(Consumer<String> listener) {
+    public void addJobListener(Consumer<String> listener) {
         listeners.add(listener);
         names().forEach(listener);
     }

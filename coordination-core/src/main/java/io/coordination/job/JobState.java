@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param crashed the last run, if it crashed
  * @param wasSkipped whether the lock was busy at the last tick
  * @param heldUntil the end of the last run's minimum hold
- * @param lockLingersUntil the time until which a busy lock may be left over from an earlier run
+ * @param staleLockUntil the time until which a busy lock may be left over from an earlier run
  */
 record JobState(
         Map<String, Instant> cursors,
@@ -28,27 +28,27 @@ record JobState(
         int failures,
         boolean wasSkipped,
         Instant heldUntil,
-        Instant lockLingersUntil) {
+        Instant staleLockUntil) {
 
     static final JobState EMPTY =
             new JobState(Map.of(), Instant.EPOCH, null, null, Instant.EPOCH, 0, false, Instant.EPOCH, Instant.EPOCH);
 
     JobState withCursors(Map<String, Instant> value, Instant cronTick) {
         return new JobState(
-                value, cronTick, running, crashed, lastSuccess, failures, wasSkipped, heldUntil, lockLingersUntil);
+                value, cronTick, running, crashed, lastSuccess, failures, wasSkipped, heldUntil, staleLockUntil);
     }
 
     JobState withRunning(@Nullable Claim value) {
         return new JobState(
-                cursors, lastCronTick, value, crashed, lastSuccess, failures, wasSkipped, heldUntil, lockLingersUntil);
+                cursors, lastCronTick, value, crashed, lastSuccess, failures, wasSkipped, heldUntil, staleLockUntil);
     }
 
     JobState withHeldUntil(Instant value) {
         return new JobState(
-                cursors, lastCronTick, running, crashed, lastSuccess, failures, wasSkipped, value, lockLingersUntil);
+                cursors, lastCronTick, running, crashed, lastSuccess, failures, wasSkipped, value, staleLockUntil);
     }
 
-    JobState withLingeringLock(Instant until) {
+    JobState withStaleLockUntil(Instant until) {
         return new JobState(
                 cursors,
                 lastCronTick,
@@ -58,12 +58,12 @@ record JobState(
                 failures,
                 wasSkipped,
                 heldUntil,
-                Now.later(lockLingersUntil, until));
+                ClockReading.later(staleLockUntil, until));
     }
 
     /** Returns the tick to retry, or null if there is none. */
     @Nullable
-    JobTick retry(JobSettings settings) {
+    JobTick tickToRetry(JobSettings settings) {
         if (crashed == null || crashed.tick().attempt() > settings.retriesAfterCrash()) {
             return null;
         }
@@ -75,14 +75,14 @@ record JobState(
      * Whether the end of this claim has yet to be recorded. The owner of a run that was presumed crashed may still
      * report it.
      */
-    boolean awaitsEndOf(Claim claim) {
+    boolean isAwaitingEndOf(Claim claim) {
         return claim.isSameAs(running) || claim.isSameAs(crashed);
     }
 
     /** Returns the state after a run has ended. A retry that another instance has started in the meantime continues. */
-    JobState after(Claim claim, JobRun run, JobSettings settings) {
+    JobState withRunEnded(Claim claim, JobRun run, JobSettings settings) {
         Outcome outcome = run.outcome();
-        JobState advanced = advancedPast(claim, run, settings);
+        JobState advanced = withCursorAdvanced(claim, run, settings);
         int newFailures = outcome == Outcome.SKIPPED || claim.isSameAs(crashed) ? failures : failures + 1;
         return new JobState(
                 advanced.cursors,
@@ -93,10 +93,10 @@ record JobState(
                 outcome == Outcome.SUCCEEDED ? 0 : newFailures,
                 outcome == Outcome.SKIPPED,
                 heldUntil,
-                lockLingersUntil);
+                staleLockUntil);
     }
 
-    private JobState advancedPast(Claim claim, JobRun run, JobSettings settings) {
+    private JobState withCursorAdvanced(Claim claim, JobRun run, JobSettings settings) {
         if (claim.schedule().equals(Claim.NO_SCHEDULE)) {
             return this;
         }
@@ -111,7 +111,7 @@ record JobState(
             cursor = run.startedAt().plus(duration);
         }
         Map<String, Instant> advanced = new HashMap<>(cursors);
-        advanced.merge(claim.schedule(), cursor, Now::later);
-        return withCursors(advanced, isCron ? Now.later(lastCronTick, tick) : lastCronTick);
+        advanced.merge(claim.schedule(), cursor, ClockReading::later);
+        return withCursors(advanced, isCron ? ClockReading.later(lastCronTick, tick) : lastCronTick);
     }
 }

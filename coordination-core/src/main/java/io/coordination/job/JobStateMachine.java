@@ -1,10 +1,10 @@
 package io.coordination.job;
 
-import io.coordination.job.Ending.NotRun;
+import io.coordination.job.JobCallResult.NotRun;
 import io.coordination.job.JobRun.Outcome;
 import io.coordination.job.JobStore.Change;
 import io.coordination.job.JobStore.Row;
-import io.coordination.job.Timetable.Due;
+import io.coordination.job.Timetable.DueTick;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.time.Alarm;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 final class JobStateMachine {
 
     /** An outage shorter than this does not cause a cron tick to be missed. */
-    private static final Duration GRACE = Duration.ofSeconds(2);
+    private static final Duration OUTAGE_GRACE_PERIOD = Duration.ofSeconds(2);
 
     private static final long MAX_OUTAGE_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
@@ -32,7 +32,7 @@ final class JobStateMachine {
     /** An action requested by a step. */
     sealed interface Effect {}
 
-    /** Requests a write. The caller must report the result with {@link #written} or {@link #unreachable}. */
+    /** Requests a write. The caller must report the result with {@link #onWriteResult} or {@link #onStoreUnreachable}. */
     record Write(Change change) implements Effect {}
 
     /** Requests a call of the job. The call continues with {@link #claim}, {@link #dismiss} or {@link #decline}. */
@@ -52,7 +52,7 @@ final class JobStateMachine {
     private final JobSettings settings;
     private final String instance;
     private final JobView view;
-    private final long heartbeat;
+    private final long heartbeatIntervalNanos;
     private final Backoff backoff;
 
     private Phase phase = Phase.IDLE;
@@ -60,7 +60,7 @@ final class JobStateMachine {
     /** The local run. Retained after the RUNNING phase until its end has been stored. */
     private @Nullable LocalRun localRun;
 
-    private long claims;
+    private long claimCount;
     private long nextStepAt;
 
     /** Whether the row is this instance's latest write, or was read for the current step. */
@@ -76,8 +76,8 @@ final class JobStateMachine {
         this.instance = instance;
         this.timetable = new Timetable(settings.catchUp());
         this.view = new JobView(name, settings.lease());
-        this.heartbeat = settings.lease().toNanos() / 3;
-        this.backoff = new Backoff(heartbeat);
+        this.heartbeatIntervalNanos = settings.lease().toNanos() / 3;
+        this.backoff = new Backoff(heartbeatIntervalNanos);
     }
 
     // ---- Worker steps
@@ -88,7 +88,7 @@ final class JobStateMachine {
     }
 
     /** Requests a new read followed by a step. Has no effect during a run, which continues from its own last write. */
-    void refresh(Now now) {
+    void refresh(ClockReading now) {
         if (phase != Phase.RUNNING) {
             isFresh = false;
             nextStepAt = now.nanos();
@@ -103,20 +103,20 @@ final class JobStateMachine {
      * Returns a counter that changes with each claim. The result of a read or write sent before a claim is stale and
      * must not be reported.
      */
-    long claims() {
-        return claims;
+    long claimCount() {
+        return claimCount;
     }
 
-    void read(@Nullable Row row, Now now) {
-        view.read(row, now);
+    void onRead(@Nullable Row row, ClockReading now) {
+        view.onRead(row, now);
         timetable.capMissedUntil(now.time());
         isFresh = true;
         isStoreUnavailable = false;
     }
 
-    void written(Change change, boolean isWritten, Now now) {
+    void onWriteResult(Change change, boolean isWritten, ClockReading now) {
         if (isWritten) {
-            view.read(change.next(), now);
+            view.onRead(change.next(), now);
         }
         isFresh = isWritten;
         if (!isWritten || phase != Phase.RUNNING) {
@@ -125,7 +125,7 @@ final class JobStateMachine {
     }
 
     @Nullable
-    Effect step(Now now) {
+    Effect step(ClockReading now) {
         JobState state = view.state();
         LocalRun run = localRun;
         if (run != null && !run.hasEnded()) {
@@ -133,7 +133,7 @@ final class JobStateMachine {
         }
         nextStepAt = Alarm.NEVER;
         if (run != null && run.isUnrecordedIn(state)) {
-            return write(run.recordEndIn(state, now), run.history(state), now);
+            return write(run.recordEndIn(state, now), run.historyLine(state), now);
         }
         localRun = null;
         isFresh = false;
@@ -141,7 +141,7 @@ final class JobStateMachine {
             return null;
         }
         if (state.running() != null) {
-            return watch(state.running(), state, now);
+            return checkRunningClaim(state.running(), state, now);
         }
         JobState prepared = timetable.prepareState(state, now);
         return prepared.equals(state) ? dispatchIfDue(state, now) : write(prepared, "", now);
@@ -151,9 +151,9 @@ final class JobStateMachine {
      * Sends a heartbeat for the local run. A run that was presumed crashed reclaims the job, unless another run has
      * started.
      */
-    private @Nullable Effect sendHeartbeat(LocalRun run, JobState state, Now now) {
-        nextStepAt = now.nanos() + heartbeat;
-        if (run.sendsHeartbeats(now)
+    private @Nullable Effect sendHeartbeat(LocalRun run, JobState state, ClockReading now) {
+        nextStepAt = now.nanos() + heartbeatIntervalNanos;
+        if (run.isSendingHeartbeats(now)
                 && run.claim.isSameAs(state.running() == null ? state.crashed() : state.running())) {
             return write(state.withRunning(run.claim), "", now);
         }
@@ -161,90 +161,90 @@ final class JobStateMachine {
         return null;
     }
 
-    private @Nullable Effect watch(Claim running, JobState state, Now now) {
-        JobState lingering = state.withLingeringLock(now.time().plus(settings.lease()));
+    private @Nullable Effect checkRunningClaim(Claim running, JobState state, ClockReading now) {
+        JobState withStaleLock = state.withStaleLockUntil(now.time().plus(settings.lease()));
         if (running.owner().equals(owner)) {
             // The claim was stored, but this instance did not receive the confirmation in time
-            return write(lingering.withRunning(null), "", now);
+            return write(withStaleLock.withRunning(null), "", now);
         }
         if (view.isUnchangedForFullLease()) {
             log.warn(
                     "The instance {} stopped responding while running the job {}." + " The run counts as crashed.",
                     running.instance(),
                     name);
-            JobRun crash = running.run(now.time(), Outcome.CRASHED, null);
+            JobRun crash = running.toJobRun(now.time(), Outcome.CRASHED, null);
             // An instance that is only paused may still acquire the lock and run the job
-            lingering = lingering.withLingeringLock(now.time().plus(running.maximumHold()));
-            return write(lingering.after(running, crash, settings), JobText.format(crash), now);
+            withStaleLock = withStaleLock.withStaleLockUntil(now.time().plus(running.maximumHold()));
+            return write(withStaleLock.withRunEnded(running, crash, settings), JobFormat.format(crash), now);
         }
-        nextStepAt = Math.min(now.nanos() + heartbeat, now.nanosAt(timetable.next(state, now)));
+        nextStepAt = Math.min(now.nanos() + heartbeatIntervalNanos, now.nanosAt(timetable.next(state, now)));
         return null;
     }
 
-    private @Nullable Effect dispatchIfDue(JobState state, Now now) {
-        Due due = due(state, now);
-        if (due == null) {
+    private @Nullable Effect dispatchIfDue(JobState state, ClockReading now) {
+        DueTick dueTick = dueTick(state, now);
+        if (dueTick == null) {
             backoff.reset();
             nextStepAt = now.nanosAt(timetable.next(state, now));
         } else if (now.nanos() < backoff.endsAt()) {
-            nextStepAt = Math.min(backoff.endsAt(), now.nanos() + heartbeat);
+            nextStepAt = Math.min(backoff.endsAt(), now.nanos() + heartbeatIntervalNanos);
         } else {
             phase = Phase.DISPATCHED;
             nextStepAt = Alarm.NEVER;
-            return new Dispatch(timetable.dispatcher(due));
+            return new Dispatch(timetable.dispatcher(dueTick));
         }
         return null;
     }
 
-    private @Nullable Due due(JobState state, Now now) {
+    private @Nullable DueTick dueTick(JobState state, ClockReading now) {
         if (state.running() != null || timetable.isEmpty()) {
             return null;
         }
-        JobTick retry = isStoreUnavailable ? null : state.retry(settings);
+        JobTick retry = isStoreUnavailable ? null : state.tickToRetry(settings);
         if (retry != null) {
-            return new Due(Objects.requireNonNull(state.crashed()).schedule(), retry);
+            return new DueTick(Objects.requireNonNull(state.crashed()).schedule(), retry);
         }
         return requestedAt == null
-                ? timetable.due(state, now)
-                : new Due(Claim.NO_SCHEDULE, new JobTick(now.timeAt(requestedAt), JobTick.Cause.MANUAL, 1));
+                ? timetable.dueTick(state, now)
+                : new DueTick(Claim.NO_SCHEDULE, new JobTick(now.timeAt(requestedAt), JobTick.Cause.MANUAL, 1));
     }
 
-    private Write write(JobState next, String history, Now now) {
-        return new Write(view.change(next, history, now));
+    private Write write(JobState next, String history, ClockReading now) {
+        return new Write(view.createChange(next, history, now));
     }
 
     /** Called when the store did not respond to a read or write. */
     @Nullable
-    Effect unreachable(Now now) {
+    Effect onStoreUnreachable(ClockReading now) {
         recordOutage(now);
         if (phase != Phase.IDLE || !settings.firesWithoutStore() || timetable.isEmpty()) {
             return null;
         }
-        JobState known = localRun != null && localRun.isUnrecordedIn(view.state())
+        JobState knownState = localRun != null && localRun.isUnrecordedIn(view.state())
                 ? localRun.recordEndIn(view.state(), now)
                 : view.state();
-        Claim other = known.running();
-        view.assume(
-                other == null
-                        ? known
-                        : known.after(other, other.run(other.startedAt(), Outcome.SKIPPED, null), settings));
+        Claim runningClaim = knownState.running();
+        view.assumeState(
+                runningClaim == null
+                        ? knownState
+                        : knownState.withRunEnded(runningClaim, runningClaim.toJobRun(runningClaim.startedAt(), Outcome.SKIPPED, null), settings));
         long retryAt = nextStepAt;
         Effect dispatch = dispatchIfDue(view.state(), now);
         nextStepAt = Math.min(nextStepAt, retryAt);
         return dispatch;
     }
 
-    private void recordOutage(Now now) {
-        view.unreachable();
+    private void recordOutage(ClockReading now) {
+        view.onStoreUnreachable();
         isFresh = false;
         isStoreUnavailable = true;
-        nextStepAt = now.nanos() + Math.min(MAX_OUTAGE_PAUSE_NANOS, heartbeat / 3);
+        nextStepAt = now.nanos() + Math.min(MAX_OUTAGE_PAUSE_NANOS, heartbeatIntervalNanos / 3);
         if (phase == Phase.RUNNING || settings.firesWithoutStore()) {
             return;
         }
         Instant skipped = timetable.firstLostTick(view.state(), now);
-        timetable.markMissedUntil(now.time().minus(GRACE));
-        if (!skipped.isAfter(now.time().minus(GRACE))) {
+        timetable.markMissedUntil(now.time().minus(OUTAGE_GRACE_PERIOD));
+        if (!skipped.isAfter(now.time().minus(OUTAGE_GRACE_PERIOD))) {
             log.warn(
                     "The job {} was skipped at {}: the store is not responding."
                             + " Set catchUp to run such ticks later.",
@@ -255,8 +255,8 @@ final class JobStateMachine {
 
     // ---- Steps of a job call
 
-    boolean isDue(Now now) {
-        return due(view.state(), now) != null;
+    boolean isDue(ClockReading now) {
+        return dueTick(view.state(), now) != null;
     }
 
     /**
@@ -264,16 +264,16 @@ final class JobStateMachine {
      * passed to {@link #onClaimResponse} or {@link #onClaimFailure}.
      */
     @Nullable
-    Change claim(Hold hold, Now now) {
-        Due due = due(view.state(), now);
-        if (due == null) {
+    Change claim(HoldLimits hold, ClockReading now) {
+        DueTick dueTick = dueTick(view.state(), now);
+        if (dueTick == null) {
             dismiss(now);
             return null;
         }
         phase = Phase.CLAIMING;
-        Claim claim = new Claim(owner, ++claims, due.schedule(), due.tick(), instance, now.time(), hold.maximum());
+        Claim claim = new Claim(owner, ++claimCount, dueTick.schedule(), dueTick.tick(), instance, now.time(), hold.maximum());
         localRun = new LocalRun(claim, settings, hold, now);
-        return view.change(view.state().withRunning(claim), "", now);
+        return view.createChange(view.state().withRunning(claim), "", now);
     }
 
     /**
@@ -286,21 +286,21 @@ final class JobStateMachine {
 
     /** Returns the tick to run, or null if another instance claimed it first. */
     @Nullable
-    JobTick onClaimResponse(Change change, boolean isWritten, Now now) {
+    JobTick onClaimResponse(Change change, boolean isWritten, ClockReading now) {
         if (!isWritten) {
             localRun = null;
             dismiss(now);
             return null;
         }
-        view.read(change.next(), now);
+        view.onRead(change.next(), now);
         isFresh = true;
-        nextStepAt = now.nanos() + heartbeat;
+        nextStepAt = now.nanos() + heartbeatIntervalNanos;
         return begin();
     }
 
     /** Returns the tick to run without a claim, or null if the job has to wait for the store. */
     @Nullable
-    JobTick onClaimFailure(Now now) {
+    JobTick onClaimFailure(ClockReading now) {
         recordOutage(now);
         if (!settings.firesWithoutStore()) {
             localRun = null;
@@ -308,7 +308,7 @@ final class JobStateMachine {
             return null;
         }
         timetable.markMissedUntil(now.time());
-        view.assume(view.state().withRunning(Objects.requireNonNull(localRun).claim));
+        view.assumeState(view.state().withRunning(Objects.requireNonNull(localRun).claim));
         return begin();
     }
 
@@ -322,13 +322,13 @@ final class JobStateMachine {
     }
 
     /** Ends the call because no tick is due any longer. */
-    void dismiss(Now now) {
+    void dismiss(ClockReading now) {
         phase = Phase.IDLE;
         refresh(now);
     }
 
     /** Ends the call without a claim, although a tick is due. */
-    void decline(Ending reason, Now now) {
+    void decline(JobCallResult reason, ClockReading now) {
         if (requestedAt != null) {
             log.warn("The requested run of the job {} was not started, because this instance does not currently" + " run that job.", name);
             requestedAt = null;
@@ -342,7 +342,7 @@ final class JobStateMachine {
         }
     }
 
-    void ran(Outcome outcome, @Nullable Throwable failure, Now now) {
+    void onRunFinished(Outcome outcome, @Nullable Throwable failure, ClockReading now) {
         finish(now).end(outcome, failure, now);
         backoff.reset();
     }
@@ -351,20 +351,20 @@ final class JobStateMachine {
      * Called when the tick was claimed but the job did not acquire its lock. If the store is not shared, another
      * instance may be running the same tick.
      */
-    void refused(Ending reason, @Nullable String storeWarning, Now now) {
+    void onLockNotAcquired(JobCallResult reason, @Nullable String storeWarning, ClockReading now) {
         LocalRun run = finish(now);
         if (reason == NotRun.LOCK_BUSY && (storeWarning != null || run.isSkippedByBusyLock(view.state(), now))) {
             run.end(Outcome.SKIPPED, null, now);
             return;
         }
         if (reason != NotRun.LOCK_BUSY) {
-            timetable.markMissedUntil(now.time().minus(GRACE));
+            timetable.markMissedUntil(now.time().minus(OUTAGE_GRACE_PERIOD));
         }
         run.withdraw(reason);
         backoff.pause(timetable.next(view.state(), now), now);
     }
 
-    private LocalRun finish(Now now) {
+    private LocalRun finish(ClockReading now) {
         phase = Phase.IDLE;
         nextStepAt = now.nanos();
         return Objects.requireNonNull(localRun);
@@ -373,7 +373,7 @@ final class JobStateMachine {
     // ---- Operator actions
 
     /** Requests a run outside the schedules. */
-    void request(Now now) {
+    void requestManualRun(ClockReading now) {
         requestedAt = now.nanos();
         backoff.reset();
         refresh(now);
@@ -401,13 +401,13 @@ final class JobStateMachine {
         return view.state();
     }
 
-    JobStatus status(JobState state, Now now) {
-        Due due = due(state, now);
-        Instant next = due == null ? timetable.next(state, now) : due.tick().time();
+    JobStatus status(JobState state, ClockReading now) {
+        DueTick dueTick = dueTick(state, now);
+        Instant next = dueTick == null ? timetable.next(state, now) : dueTick.tick().time();
         return new JobStatus(
                 name,
-                timetable.texts(),
-                state.running() == null ? null : state.running().run(now.time(), Outcome.RUNNING, null),
+                timetable.descriptions(),
+                state.running() == null ? null : state.running().toJobRun(now.time(), Outcome.RUNNING, null),
                 next.equals(Instant.MAX) ? null : next,
                 state.lastSuccess().equals(Instant.EPOCH) ? null : state.lastSuccess(),
                 state.failures(),

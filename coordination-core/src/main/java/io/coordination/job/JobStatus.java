@@ -27,7 +27,7 @@ public record JobStatus(
         boolean overdue) {
 
     /** {@return whether at least the last three runs have failed or crashed} */
-    public boolean keepsFailing() {
+    public boolean isFailingRepeatedly() {
         return failures >= 3;
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class JobView {
 
     private final String job;
-    private final long lease;
+    private final long leaseNanos;
 
     private long version;
     private JobState state = JobState.EMPTY;
@@ -20,9 +20,9 @@ final class JobView {
     private boolean isReachable;
     private long unchangedNanos;
 
-    JobView(String job, Duration lease) {
+    JobView(String job, Duration leaseNanos) {
         this.job = job;
-        this.lease = lease.toNanos();
+        this.leaseNanos = leaseNanos.toNanos();
     }
 
     JobState state() {
@@ -33,35 +33,35 @@ final class JobView {
      * Records the row as read from the store. Time without a change counts only while this instance reads the row
      * regularly: during an outage or a pause of all processes, the owner of a run could not have written either.
      */
-    void read(@Nullable Row row, Now now) {
-        long stored = row == null ? 0 : row.version();
+    void onRead(@Nullable Row row, ClockReading now) {
+        long storedVersion = row == null ? 0 : row.version();
         unchangedNanos =
-                isReachable && stored == version ? unchangedNanos + Math.min(now.nanos() - readAt, lease / 2) : 0;
+                isReachable && storedVersion == version ? unchangedNanos + Math.min(now.nanos() - readAt, leaseNanos / 2) : 0;
         readAt = now.nanos();
         isReachable = true;
-        version = stored;
-        state = JobText.state(job, row);
+        version = storedVersion;
+        state = JobFormat.state(job, row);
     }
 
-    void unreachable() {
+    void onStoreUnreachable() {
         isReachable = false;
     }
 
     boolean isUnchangedForFullLease() {
-        return unchangedNanos >= lease;
+        return unchangedNanos >= leaseNanos;
     }
 
     /**
      * Creates a change that replaces the row. Versions are derived from the clock, so that they keep increasing even if
      * the store loses the row.
      */
-    Change change(JobState next, String history, Now now) {
+    Change createChange(JobState next, String history, ClockReading now) {
         long nextVersion = Math.max(version + 1, now.time().toEpochMilli());
-        return new Change(job, version, new Row(nextVersion, JobText.format(next)), history);
+        return new Change(job, version, new Row(nextVersion, JobFormat.format(next)), history);
     }
 
     /** Continues with a state that is not in the store. No change can be written on top of it. */
-    void assume(JobState assumed) {
+    void assumeState(JobState assumed) {
         state = assumed;
         version = -1;
     }

@@ -41,10 +41,10 @@ final class JobWorker {
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
     /** A job in one round, with its claim count at the start of the round. */
-    private record DueJob(JobStateMachine job, long claims) {
+    private record DueJob(JobStateMachine job, long claimCount) {
 
         boolean isCurrent() {
-            return job.claims() == claims;
+            return job.claimCount() == claimCount;
         }
     }
 
@@ -56,7 +56,7 @@ final class JobWorker {
     private final Outage outage = new Outage("Job scheduling", "store", log);
     private final Map<JobStateMachine, CompletableFuture<@Nullable Void>> unwrittenEnds = new LinkedHashMap<>();
     private final AtomicReference<@Nullable JobStore> store = new AtomicReference<>();
-    private long refreshAt;
+    private long nextRefreshAt;
     private boolean isClosed;
     private volatile boolean isStopped;
 
@@ -77,14 +77,14 @@ final class JobWorker {
     }
 
     /** Reads or changes the state machines without requesting a round. */
-    <T extends @Nullable Object> T locked(Function<Now, T> action) {
+    <T extends @Nullable Object> T withLock(Function<ClockReading, T> action) {
         synchronized (this) {
             return action.apply(clock.at(time.nanos()));
         }
     }
 
     /** Changes the state machines and requests a round. */
-    void update(Consumer<Now> action) {
+    void update(Consumer<ClockReading> action) {
         synchronized (this) {
             action.accept(clock.at(time.nanos()));
         }
@@ -122,19 +122,19 @@ final class JobWorker {
     }
 
     private void runRound() {
-        List<Runnable> calls = new ArrayList<>();
+        List<Runnable> callbacks = new ArrayList<>();
         try {
-            List<DueJob> due = locked(this::due);
-            List<DueJob> unread = locked(
-                    now -> due.stream().filter(dueJob -> dueJob.job.needsRead()).toList());
-            if (unread.isEmpty() || read(unread, due, calls)) {
-                Map<DueJob, Change> changes = locked(now -> step(due, calls, now));
-                runAll(calls);
-                write(changes, calls);
+            List<DueJob> dueJobs = withLock(this::dueJobs);
+            List<DueJob> unread = withLock(
+                    now -> dueJobs.stream().filter(dueJob -> dueJob.job.needsRead()).toList());
+            if (unread.isEmpty() || read(unread, dueJobs, callbacks)) {
+                Map<DueJob, Change> changes = withLock(now -> step(dueJobs, callbacks, now));
+                runAll(callbacks);
+                write(changes, callbacks);
             }
         } finally {
-            long pause = locked(now -> finishRound(calls, now));
-            runAll(calls);
+            long pause = withLock(now -> finishRound(callbacks, now));
+            runAll(callbacks);
             if (pause <= 0) {
                 task.request();
             } else if (pause < Alarm.NEVER) {
@@ -143,66 +143,66 @@ final class JobWorker {
         }
     }
 
-    private static void runAll(List<Runnable> calls) {
-        calls.forEach(Runnable::run);
-        calls.clear();
+    private static void runAll(List<Runnable> callbacks) {
+        callbacks.forEach(Runnable::run);
+        callbacks.clear();
     }
 
-    private List<DueJob> due(Now now) {
-        if (refreshAt <= now.nanos()) {
-            refreshAt = now.nanos() + REFRESH_INTERVAL_NANOS;
+    private List<DueJob> dueJobs(ClockReading now) {
+        if (nextRefreshAt <= now.nanos()) {
+            nextRefreshAt = now.nanos() + REFRESH_INTERVAL_NANOS;
             jobs.values().forEach(job -> job.refresh(now));
         }
         // Each instance processes its jobs in its own random order, to reduce contention for the same job
-        return active().filter(job -> job.nextStepAt() <= now.nanos())
+        return activeJobs().filter(job -> job.nextStepAt() <= now.nanos())
                 .sorted(Comparator.comparing(job -> job.owner))
-                .map(job -> new DueJob(job, job.claims()))
+                .map(job -> new DueJob(job, job.claimCount()))
                 .toList();
     }
 
-    private Stream<JobStateMachine> active() {
-        return jobs.values().stream().filter(job -> !isStopped || (job.hasLocalRun() && !abandonsEndOf(job)));
+    private Stream<JobStateMachine> activeJobs() {
+        return jobs.values().stream().filter(job -> !isStopped || (job.hasLocalRun() && !isEndAbandoned(job)));
     }
 
-    private boolean abandonsEndOf(JobStateMachine job) {
+    private boolean isEndAbandoned(JobStateMachine job) {
         return isClosed && job.hasUnwrittenEnd() && job.isStoreUnavailable();
     }
 
     /** Reads the rows of the given jobs. Returns whether the store responded. */
-    private boolean read(List<DueJob> unread, List<DueJob> due, List<Runnable> calls) {
+    private boolean read(List<DueJob> unread, List<DueJob> dueJobs, List<Runnable> callbacks) {
         long sentAt = time.nanos();
         Rows response;
         try {
             response =
                     store().read(unread.stream().map(dueJob -> dueJob.job.name).toList());
         } catch (RuntimeException failure) {
-            failed(due, failure, calls);
+            onStoreFailure(dueJobs, failure, callbacks);
             return false;
         }
-        outage.succeeded();
+        outage.onSuccess();
         synchronized (this) {
             clock.update(response.now(), sentAt, time.nanos());
-            Now now = clock.at(time.nanos());
+            ClockReading now = clock.at(time.nanos());
             unread.stream()
                     .filter(DueJob::isCurrent)
-                    .forEach(dueJob -> dueJob.job.read(response.rows().get(dueJob.job.name), now));
+                    .forEach(dueJob -> dueJob.job.onRead(response.rows().get(dueJob.job.name), now));
         }
         return true;
     }
 
-    private Map<DueJob, Change> step(List<DueJob> due, List<Runnable> calls, Now now) {
+    private Map<DueJob, Change> step(List<DueJob> dueJobs, List<Runnable> callbacks, ClockReading now) {
         Map<DueJob, Change> changes = new LinkedHashMap<>();
-        for (DueJob dueJob : due) {
+        for (DueJob dueJob : dueJobs) {
             Effect effect = dueJob.isCurrent() && !dueJob.job.needsRead() ? dueJob.job.step(now) : null;
             if (effect instanceof JobStateMachine.Write write) {
                 changes.put(dueJob, write.change());
             }
-            dispatch(dueJob.job, effect, calls);
+            dispatch(dueJob.job, effect, callbacks);
         }
         return changes;
     }
 
-    private void write(Map<DueJob, Change> changes, List<Runnable> calls) {
+    private void write(Map<DueJob, Change> changes, List<Runnable> callbacks) {
         if (changes.isEmpty()) {
             return;
         }
@@ -210,48 +210,48 @@ final class JobWorker {
         try {
             written = store().replace(List.copyOf(changes.values()));
         } catch (RuntimeException failure) {
-            failed(changes.keySet(), failure, calls);
+            onStoreFailure(changes.keySet(), failure, callbacks);
             return;
         }
         synchronized (this) {
-            Now now = clock.at(time.nanos());
+            ClockReading now = clock.at(time.nanos());
             changes.forEach((dueJob, update) -> {
                 if (dueJob.isCurrent()) {
-                    dueJob.job.written(update, written.contains(update.job()), now);
+                    dueJob.job.onWriteResult(update, written.contains(update.job()), now);
                 }
             });
         }
     }
 
-    private void failed(Collection<DueJob> dueJobs, RuntimeException failure, List<Runnable> calls) {
-        outage.failed(failure, time.nanos());
+    private void onStoreFailure(Collection<DueJob> affectedJobs, RuntimeException failure, List<Runnable> callbacks) {
+        outage.onFailure(failure, time.nanos());
         synchronized (this) {
-            Now now = clock.at(time.nanos());
-            dueJobs.stream()
+            ClockReading now = clock.at(time.nanos());
+            affectedJobs.stream()
                     .filter(DueJob::isCurrent)
-                    .forEach(dueJob -> dispatch(dueJob.job, dueJob.job.unreachable(now), calls));
+                    .forEach(dueJob -> dispatch(dueJob.job, dueJob.job.onStoreUnreachable(now), callbacks));
         }
     }
 
-    private void dispatch(JobStateMachine job, @Nullable Effect effect, List<Runnable> calls) {
+    private void dispatch(JobStateMachine job, @Nullable Effect effect, List<Runnable> callbacks) {
         if (effect instanceof JobStateMachine.Dispatch && isStopped) {
             job.dismiss(clock.at(time.nanos()));
         } else if (effect instanceof JobStateMachine.Dispatch dispatch) {
-            calls.add(dispatch.dispatcher());
+            callbacks.add(dispatch.dispatcher());
         }
     }
 
     /** Completes the futures of stored run ends, discards removed jobs, and returns the time until the next round. */
-    private long finishRound(List<Runnable> calls, Now now) {
+    private long finishRound(List<Runnable> callbacks, ClockReading now) {
         unwrittenEnds
                 .entrySet()
                 .removeIf(
                         end -> (!end.getKey().hasUnwrittenEnd() || end.getKey().isStoreUnavailable())
-                                && calls.add(() -> end.getValue().complete(null)));
+                                && callbacks.add(() -> end.getValue().complete(null)));
         jobs.values().removeIf(JobStateMachine::isRemoved);
-        long next = active().mapToLong(JobStateMachine::nextStepAt).min().orElse(Alarm.NEVER);
+        long next = activeJobs().mapToLong(JobStateMachine::nextStepAt).min().orElse(Alarm.NEVER);
         if (!isStopped && !jobs.isEmpty()) {
-            next = Math.min(next, refreshAt);
+            next = Math.min(next, nextRefreshAt);
         }
         return next == Alarm.NEVER ? next : next - now.nanos();
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalJobStore implements JobStore {
 
     /** The first part of the warning for an application with several instances. */
-    public static final String CONSEQUENCES =
+    public static final String NOT_SHARED_WARNING =
             "Each instance schedules its jobs independently, so a job without a minimumHold may run"
                     + " once on each instance for the same tick. No other instance retries a crashed run, and"
                     + " the history and missed ticks are lost on restart.";

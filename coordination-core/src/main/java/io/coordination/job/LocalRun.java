@@ -10,15 +10,15 @@ final class LocalRun {
     final Claim claim;
 
     private final JobSettings settings;
-    private final Hold hold;
+    private final HoldLimits hold;
     private final long startedAt;
-    private boolean mayHaveLocked;
+    private boolean mayHaveAcquiredLock;
     private boolean hasEnded;
 
     /** The result; null while the job is running, or if the tick remains due. */
     private @Nullable JobRun result;
 
-    LocalRun(Claim claim, JobSettings settings, Hold hold, Now now) {
+    LocalRun(Claim claim, JobSettings settings, HoldLimits hold, ClockReading now) {
         this.claim = claim;
         this.settings = settings;
         this.hold = hold;
@@ -26,21 +26,21 @@ final class LocalRun {
     }
 
     /** Whether this instance still sends heartbeats for the run. */
-    boolean sendsHeartbeats(Now now) {
-        return !hold.endsRun() || now.nanos() - startedAt < hold.maximum().toNanos();
+    boolean isSendingHeartbeats(ClockReading now) {
+        return !hold.isRunEndedAtMaximum() || now.nanos() - startedAt < hold.maximum().toNanos();
     }
 
-    void end(Outcome outcome, @Nullable Throwable failure, Now now) {
+    void end(Outcome outcome, @Nullable Throwable failure, ClockReading now) {
         Instant end = claim.startedAt().plusMillis((now.nanos() - startedAt) / 1_000_000);
-        result = claim.run(
+        result = claim.toJobRun(
                 end, outcome, failure == null ? null : failure.getClass().getName());
-        mayHaveLocked = outcome != Outcome.SKIPPED;
+        mayHaveAcquiredLock = outcome != Outcome.SKIPPED;
         hasEnded = true;
     }
 
     /** Releases the tick without running the job. */
-    void withdraw(Ending reason) {
-        mayHaveLocked = reason != Ending.NotRun.LOCK_BUSY;
+    void withdraw(JobCallResult reason) {
+        mayHaveAcquiredLock = reason != JobCallResult.NotRun.LOCK_BUSY;
         hasEnded = true;
     }
 
@@ -52,12 +52,12 @@ final class LocalRun {
      * Whether a busy lock causes the tick to be skipped. The lock may be held by an instance of release 0.2 that is
      * running the same tick.
      */
-    boolean isSkippedByBusyLock(JobState state, Now now) {
+    boolean isSkippedByBusyLock(JobState state, ClockReading now) {
         JobTick tick = claim.tick();
         if (tick.attempt() > 1 || tick.cause() == JobTick.Cause.CATCH_UP) {
             return false;
         }
-        boolean mayBeLeftOver = settings.catchUp() > 0 && now.time().isBefore(state.lockLingersUntil());
+        boolean mayBeLeftOver = settings.catchUp() > 0 && now.time().isBefore(state.staleLockUntil());
         return tick.cause() == JobTick.Cause.MANUAL
                 || (claim.schedule().startsWith(Claim.CRON) && !settings.waitsForLock() && !mayBeLeftOver);
     }
@@ -66,26 +66,26 @@ final class LocalRun {
     boolean isUnrecordedIn(JobState state) {
         // The recorded crash may already be the outcome of this run
         boolean replacesCrash = result != null && result.outcome() != Outcome.CRASHED;
-        return replacesCrash ? state.awaitsEndOf(claim) : claim.isSameAs(state.running());
+        return replacesCrash ? state.isAwaitingEndOf(claim) : claim.isSameAs(state.running());
     }
 
-    JobState recordEndIn(JobState state, Now now) {
-        JobState next = result == null ? state.withRunning(null) : state.after(claim, result, settings);
-        if (result != null && mayHaveLocked) {
+    JobState recordEndIn(JobState state, ClockReading now) {
+        JobState next = result == null ? state.withRunning(null) : state.withRunEnded(claim, result, settings);
+        if (result != null && mayHaveAcquiredLock) {
             next = next.withHeldUntil(claim.startedAt().plus(hold.minimum()));
         }
         // The release of the lock may not have reached the store
-        return mayHaveLocked ? next.withLingeringLock(now.time().plus(settings.lease())) : next;
+        return mayHaveAcquiredLock ? next.withStaleLockUntil(now.time().plus(settings.lease())) : next;
     }
 
     /** Returns the history line that accompanies {@link #recordEndIn}, or an empty string if there is none. */
-    String history(JobState state) {
+    String historyLine(JobState state) {
         if (result == null) {
             return "";
         }
-        boolean repeats = result.outcome() == Outcome.SKIPPED
+        boolean isRepeatedSkip = result.outcome() == Outcome.SKIPPED
                 && state.wasSkipped()
                 && claim.tick().cause() != JobTick.Cause.MANUAL;
-        return repeats ? "" : JobText.format(result);
+        return isRepeatedSkip ? "" : JobFormat.format(result);
     }
 }

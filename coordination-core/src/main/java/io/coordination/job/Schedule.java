@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Schedule {
 
     /** The minimum period or delay. */
-    Duration SHORTEST = Duration.ofMillis(1);
+    Duration MIN_INTERVAL = Duration.ofMillis(1);
 
     /** The maximum period or delay. */
-    Duration LONGEST = Duration.ofDays(365);
+    Duration MAX_INTERVAL = Duration.ofDays(365);
 
     /**
      * {@return a human-readable form of the schedule, such as {@code cron 0 0 * * * *}} Instances with the same text
@@ -62,7 +62,7 @@ public sealed interface Schedule {
 
     /** {@return whether a schedule may have this period or delay} */
     static boolean accepts(Duration interval) {
-        return interval.compareTo(SHORTEST) >= 0 && interval.compareTo(LONGEST) <= 0;
+        return interval.compareTo(MIN_INTERVAL) >= 0 && interval.compareTo(MAX_INTERVAL) <= 0;
     }
 
     private static Duration requireValid(String name, Duration interval) {

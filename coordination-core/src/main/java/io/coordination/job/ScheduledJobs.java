@@ -61,5 +61,5 @@ public interface ScheduledJobs {
     Optional<String> warning();
 
     /** Notifies the listener of the name of each current and future job, on any thread and possibly more than once. */
-    void onJob(Consumer<String> listener);
+    void addJobListener(Consumer<String> listener);
 }

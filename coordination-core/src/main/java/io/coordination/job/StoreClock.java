@@ -14,7 +14,7 @@ final class StoreClock {
     /** The store's time at which the monotonic clock was zero. */
     private Instant origin;
 
-    private boolean isKnown;
+    private boolean isSynchronized;
     private Duration shift = Duration.ZERO;
 
     StoreClock(Moment start) {
@@ -27,15 +27,15 @@ final class StoreClock {
      */
     void update(Instant storeTime, long sentAt, long receivedAt) {
         Instant earliest = storeTime.minusNanos(receivedAt);
-        origin = isKnown ? Now.earlier(Now.later(origin, earliest), storeTime.minusNanos(sentAt)) : earliest;
-        isKnown = true;
+        origin = isSynchronized ? ClockReading.earlier(ClockReading.later(origin, earliest), storeTime.minusNanos(sentAt)) : earliest;
+        isSynchronized = true;
     }
 
-    void shiftBy(Duration value) {
+    void setShift(Duration value) {
         shift = value;
     }
 
-    Now at(long nanos) {
-        return new Now(nanos, origin.plusNanos(nanos).plus(shift).truncatedTo(ChronoUnit.MILLIS));
+    ClockReading at(long nanos) {
+        return new ClockReading(nanos, origin.plusNanos(nanos).plus(shift).truncatedTo(ChronoUnit.MILLIS));
     }
 }

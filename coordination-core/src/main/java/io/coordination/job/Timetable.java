@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 final class Timetable {
 
     /** Cursors of unknown schedules are retained for instances that run another version of the application. */
-    private static final int MAXIMUM_OTHER_CURSORS = 16;
+    private static final int MAX_UNKNOWN_CURSORS = 16;
 
     /** A cursor further in the future than this was written with a wrong clock, and would stall the job. */
-    private static final Duration MAXIMUM_LEAD = Duration.ofDays(1);
+    private static final Duration MAX_CURSOR_LEAD = Duration.ofDays(1);
 
     private static final Duration OVERDUE_THRESHOLD = Duration.ofMinutes(1);
 
@@ -43,7 +43,7 @@ final class Timetable {
     record Entry(String id, Schedule schedule, long startsAt, Runnable dispatcher) {}
 
     /** A tick that is due, with the id of its schedule. */
-    record Due(String schedule, JobTick tick) {}
+    record DueTick(String schedule, JobTick tick) {}
 
     private final int catchUp;
     private final List<Entry> entries = new ArrayList<>();
@@ -80,7 +80,7 @@ final class Timetable {
         return entries.isEmpty();
     }
 
-    List<String> texts() {
+    List<String> descriptions() {
         return entries.stream().map(entry -> entry.schedule.text()).toList();
     }
 
@@ -88,8 +88,8 @@ final class Timetable {
      * Returns the dispatcher for a tick. If this instance does not have the tick's schedule, any schedule can call the
      * job.
      */
-    Runnable dispatcher(Due due) {
-        return find(due.schedule).orElse(entries.get(0)).dispatcher;
+    Runnable dispatcher(DueTick dueTick) {
+        return find(dueTick.schedule).orElse(entries.get(0)).dispatcher;
     }
 
     private Optional<Entry> find(String id) {
@@ -97,21 +97,21 @@ final class Timetable {
     }
 
     void markMissedUntil(Instant time) {
-        missedUntil = Now.later(missedUntil, time);
+        missedUntil = ClockReading.later(missedUntil, time);
     }
 
     /**
      * Returns the first tick that will never run if this instance keeps missing ticks, or {@link Instant#MAX} if there
      * is none.
      */
-    Instant firstLostTick(JobState state, Now now) {
+    Instant firstLostTick(JobState state, ClockReading now) {
         Instant after = state.running() == null
                 ? missedUntil
-                : Now.later(missedUntil, state.running().tick().time());
+                : ClockReading.later(missedUntil, state.running().tick().time());
         return entries.stream()
                 .filter(entry -> catchUp == 0 && entry.schedule instanceof Cron)
-                .map(entry -> ticks(entry, state, now).firstAfter(Now.later(after, now.timeAt(entry.startsAt))))
-                .reduce(Instant.MAX, Now::earlier);
+                .map(entry -> ticks(entry, state, now).firstAfter(ClockReading.later(after, now.timeAt(entry.startsAt))))
+                .reduce(Instant.MAX, ClockReading::earlier);
     }
 
     /**
@@ -119,21 +119,21 @@ final class Timetable {
      * using a wall clock that may be ahead.
      */
     void capMissedUntil(Instant time) {
-        missedUntil = Now.earlier(missedUntil, time);
+        missedUntil = ClockReading.earlier(missedUntil, time);
     }
 
     /**
      * Returns the state with obsolete cursors removed and with a cursor for each cron schedule, so that a missed first
      * tick is detected too.
      */
-    JobState prepareState(JobState state, Now now) {
-        Instant limit = now.time().plus(MAXIMUM_LEAD);
+    JobState prepareState(JobState state, ClockReading now) {
+        Instant limit = now.time().plus(MAX_CURSOR_LEAD);
         Map<String, Instant> cursors = new HashMap<>(state.cursors());
         cursors.values().removeIf(limit::isBefore);
         cursors.entrySet().stream()
                 .filter(cursor -> find(cursor.getKey()).isEmpty())
                 .sorted(Map.Entry.<String, Instant>comparingByValue().reversed())
-                .skip(MAXIMUM_OTHER_CURSORS)
+                .skip(MAX_UNKNOWN_CURSORS)
                 .map(Map.Entry::getKey)
                 .toList()
                 .forEach(cursors::remove);
@@ -150,33 +150,33 @@ final class Timetable {
 
     /** Returns the oldest tick that this instance may run now, or null if there is none. */
     @Nullable
-    Due due(JobState state, Now now) {
+    DueTick dueTick(JobState state, ClockReading now) {
         return entries.stream()
                 .filter(entry -> entry.startsAt <= now.nanos())
-                .flatMap(entry -> Stream.ofNullable(due(entry, state, now)).map(tick -> new Due(entry.id, tick)))
-                .min(Comparator.comparing(due -> due.tick.time()))
+                .flatMap(entry -> Stream.ofNullable(dueTick(entry, state, now)).map(tick -> new DueTick(entry.id, tick)))
+                .min(Comparator.comparing(dueTick -> dueTick.tick.time()))
                 .orElse(null);
     }
 
-    private @Nullable JobTick due(Entry entry, JobState state, Now now) {
-        Instant since = now.timeAt(entry.startsAt);
-        Ticks ticks = ticks(entry, state, now);
+    private @Nullable JobTick dueTick(Entry entry, JobState state, ClockReading now) {
+        Instant startTime = now.timeAt(entry.startsAt);
+        TickSequence ticks = ticks(entry, state, now);
         if (entry.schedule instanceof FixedDelay) {
-            Instant first = Now.later(ticks.first(), since);
+            Instant first = ClockReading.later(ticks.first(), startTime);
             return first.isAfter(now.time()) ? null : new JobTick(first, Cause.SCHEDULE, 1);
         }
         if (entry.schedule instanceof FixedRate rate
                 && catchUp == 0
-                && ticks.first().isBefore(since)) {
+                && ticks.first().isBefore(startTime)) {
             // As in Spring, periods are counted from the start of the instance
-            ticks = Ticks.every(rate.period(), since);
+            ticks = TickSequence.every(rate.period(), startTime);
         }
         List<Instant> latest = ticks.latest(catchUp + 1, now.time());
         if (latest.isEmpty()) {
             return null;
         }
         Instant last = latest.get(latest.size() - 1);
-        boolean isMissed = last.isBefore(since) || !last.isAfter(missedUntil);
+        boolean isMissed = last.isBefore(startTime) || !last.isAfter(missedUntil);
         if (catchUp == 0) {
             // A fixed-rate tick is never missed, because its period has not ended yet
             return isMissed && entry.schedule instanceof Cron ? null : new JobTick(last, Cause.SCHEDULE, 1);
@@ -186,23 +186,23 @@ final class Timetable {
     }
 
     /** Returns the earliest future time at which another tick can be due, or {@link Instant#MAX} if there is none. */
-    Instant next(JobState state, Now now) {
+    Instant next(JobState state, ClockReading now) {
         Instant next = Instant.MAX;
         for (Entry entry : entries) {
-            Ticks ticks = ticks(entry, state, now);
+            TickSequence ticks = ticks(entry, state, now);
             Instant entryNext = ticks.firstAfter(now.time());
             if (entry.startsAt > now.nanos()) {
-                entryNext = Now.later(ticks.first(), now.timeAt(entry.startsAt).plusMillis(1));
+                entryNext = ClockReading.later(ticks.first(), now.timeAt(entry.startsAt).plusMillis(1));
             } else if (entry.schedule instanceof FixedDelay delay
                     && !ticks.first().isAfter(now.time())) {
                 entryNext = now.time().plus(delay.delay());
             }
-            next = Now.earlier(next, entryNext);
+            next = ClockReading.earlier(next, entryNext);
         }
         return next;
     }
 
-    boolean isOverdue(JobState state, Now now) {
+    boolean isOverdue(JobState state, ClockReading now) {
         Claim running = state.running();
         Instant graceUntil =
                 running == null ? state.heldUntil() : running.startedAt().plus(running.maximumHold());
@@ -218,14 +218,14 @@ final class Timetable {
     }
 
     /** Returns all ticks after the stored cursor, including missed ones. */
-    private static Ticks ticks(Entry entry, JobState state, Now now) {
-        Instant since = now.timeAt(entry.startsAt);
+    private static TickSequence ticks(Entry entry, JobState state, ClockReading now) {
+        Instant startTime = now.timeAt(entry.startsAt);
         Instant cursor = state.cursors().get(entry.id);
         if (entry.schedule instanceof Cron cron) {
-            return Ticks.of(cron, Now.later(cursor == null ? since : cursor, state.lastCronTick()));
+            return TickSequence.of(cron, ClockReading.later(cursor == null ? startTime : cursor, state.lastCronTick()));
         }
         Duration interval =
                 entry.schedule instanceof FixedRate rate ? rate.period() : ((FixedDelay) entry.schedule).delay();
-        return Ticks.every(interval, cursor == null ? since : cursor.plus(interval));
+        return TickSequence.every(interval, cursor == null ? startTime : cursor.plus(interval));
     }
 }

@@ -58,7 +58,7 @@ final class Attempt {
         final Intent intent;
         boolean hasBegun;
         boolean hasEnded;
-        boolean isLost;
+        boolean isMarkedForRollback;
         boolean isUndone;
         boolean usesAttemptId;
         String result = "";
@@ -79,7 +79,7 @@ final class Attempt {
     }
 
     String rootId() {
-        return Intent.idOf(id, 0);
+        return Intent.stepIdOf(id, 0);
     }
 
     Verdict verdict() {
@@ -121,7 +121,7 @@ final class Attempt {
     }
 
     /** Records that the success of a nested step was committed, so any rollback runs after its work. */
-    void ended(String stepId) {
+    void markEnded(String stepId) {
         step(stepId).hasEnded = true;
     }
 
@@ -137,7 +137,7 @@ final class Attempt {
     End success(String result, Predicate<String> hasSucceeded) {
         Set<String> excluded = new TreeSet<>();
         steps.forEach((stepId, step) -> {
-            if (!step.intent.isRoot() && (!step.hasBegun || step.isLost || !hasSucceeded.test(stepId))) {
+            if (!step.intent.isRoot() && (!step.hasBegun || step.isMarkedForRollback || !hasSucceeded.test(stepId))) {
                 excluded.add(stepId);
             }
         });
@@ -169,26 +169,26 @@ final class Attempt {
     }
 
     /** Records the verdict found in the journal. */
-    void decided(boolean isSuccess) {
+    void recordVerdict(boolean isSuccess) {
         verdict = isSuccess ? Verdict.SUCCESS : Verdict.ABORTED;
     }
 
     /** Records the result of reading the root, which is null if the root does not exist. */
-    void read(@Nullable StoredStep root) {
+    void onRootRead(@Nullable StoredStep root) {
         End end = root == null ? null : root.end();
         if (isDecided()) {
             return;
         }
         if (end != null) {
-            decided(end.isSuccess());
+            recordVerdict(end.isSuccess());
         } else if (root == null) {
             verdict = verdict == Verdict.OPEN ? Verdict.ABORTED : Verdict.FORGOTTEN;
         }
     }
 
     /** Records a read of the root made after the transaction containing the success ended in the database. */
-    void readAfterTransaction(@Nullable StoredStep root) {
-        read(root);
+    void onRootReadAfterTransaction(@Nullable StoredStep root) {
+        onRootRead(root);
         if (verdict == Verdict.IN_TRANSACTION) {
             verdict = Verdict.OPEN;
         }
@@ -204,8 +204,8 @@ final class Attempt {
     }
 
     /** Records that the executor wants to undo a step, so the step can no longer be kept. */
-    void markLost(String stepId, String result) {
-        step(stepId).isLost = true;
+    void markForRollback(String stepId, String result) {
+        step(stepId).isMarkedForRollback = true;
         step(stepId).result = result;
     }
 
@@ -263,7 +263,7 @@ final class Attempt {
     }
 
     private boolean isKept(Step step) {
-        return verdict == Verdict.SUCCESS && sentSuccess != null && sentSuccess.keeps(step.intent.id());
+        return verdict == Verdict.SUCCESS && sentSuccess != null && sentSuccess.isStepKept(step.intent.id());
     }
 
     private Step step(String stepId) {

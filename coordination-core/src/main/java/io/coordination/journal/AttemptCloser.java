@@ -23,20 +23,20 @@ final class AttemptCloser {
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
     /** No caller waits for a successful attempt to be closed, so these writes are batched to save commits. */
-    private static final Duration DELAY = Duration.ofMillis(100);
+    private static final Duration BATCH_DELAY = Duration.ofMillis(100);
 
     private static final int BATCH_SIZE = 500;
 
     /** Beyond this limit, callers close their attempts themselves. */
-    private static final int MAXIMUM_WAITING = 10_000;
+    private static final int MAX_PENDING_SUCCESSES = 10_000;
 
-    private record Success(String attempt, List<Change> changes) {}
+    private record SuccessfulAttempt(String attempt, List<Change> changes) {}
 
     private final JournalContext context;
     private final Owner owner;
-    private final LateSteps lateSteps;
+    private final LateStepRecorder lateSteps;
     private final Runnable recoveryTrigger;
-    private final BlockingQueue<Success> successes = new LinkedBlockingQueue<>(MAXIMUM_WAITING);
+    private final BlockingQueue<SuccessfulAttempt> successfulAttempts = new LinkedBlockingQueue<>(MAX_PENDING_SUCCESSES);
     private final Queue<Runnable> pendingRetries = new ConcurrentLinkedQueue<>();
     private final SerialTask writeTask;
     private final SerialTask retryTask;
@@ -44,9 +44,9 @@ final class AttemptCloser {
     AttemptCloser(JournalContext context, Owner owner, Runnable recoveryTrigger) {
         this.context = context;
         this.owner = owner;
-        this.lateSteps = new LateSteps(context, owner);
+        this.lateSteps = new LateStepRecorder(context, owner);
         this.recoveryTrigger = recoveryTrigger;
-        this.writeTask = context.task("Cleaning up durable operations", this::writeSuccesses);
+        this.writeTask = context.task("Cleaning up durable operations", this::closeSuccessfulAttempts);
         this.retryTask = context.task("Closing a durable operation", this::retry);
     }
 
@@ -58,7 +58,7 @@ final class AttemptCloser {
     void close(RunningAttempt attempt, @Nullable End success) {
         if (!attempt.queryState(Attempt::hasBegun)) {
             // If an unconfirmed intent is committed later, recovery finds it
-            owner.leave(attempt.id);
+            owner.deactivate(attempt.id);
             return;
         }
         runOrRetry(attempt, () -> closeNow(attempt, success));
@@ -70,13 +70,13 @@ final class AttemptCloser {
         } catch (RuntimeException | Error failure) {
             log.debug("Closing the operation {} failed and will be retried", attempt.operationId(), failure);
             pendingRetries.add(closeAction);
-            retryTask.requestAfter(DELAY);
+            retryTask.requestAfter(BATCH_DELAY);
         }
     }
 
     private void closeNow(RunningAttempt attempt, @Nullable End success) {
         if (success != null) {
-            attempt.succeed(success);
+            attempt.commitSuccess(success);
             if (!attempt.queryState(Attempt::isDecided)) {
                 throw attempt.notCommittedError(null);
             }
@@ -92,31 +92,31 @@ final class AttemptCloser {
         Attempt.CloseAction closeAction = attempt.queryState(Attempt::close);
         if (closeAction instanceof Attempt.CloseAction.Write write) {
             if (attempt.queryState(Attempt::verdict) == Attempt.Verdict.SUCCESS
-                    && successes.offer(new Success(attempt.id, write.changes()))) {
-                writeTask.requestAfter(DELAY);
+                    && successfulAttempts.offer(new SuccessfulAttempt(attempt.id, write.changes()))) {
+                writeTask.requestAfter(BATCH_DELAY);
                 return;
             }
             context.journal().get().write(write.changes());
-            owner.leave(attempt.id);
+            owner.deactivate(attempt.id);
             return;
         }
         if (closeAction instanceof Attempt.CloseAction.Release release) {
             owner.release(attempt.rootId(), release.aborts(), attempt.problem());
         }
-        owner.leave(attempt.id);
-        if (closeAction instanceof Attempt.CloseAction.Repeat repeat
-                && !repeat.steps().isEmpty()) {
-            runOrRetry(attempt, () -> repeat(attempt, repeat.steps()));
+        owner.deactivate(attempt.id);
+        if (closeAction instanceof Attempt.CloseAction.Repeat repeatRollbacks
+                && !repeatRollbacks.steps().isEmpty()) {
+            runOrRetry(attempt, () -> repeatRollbacks(attempt, repeatRollbacks.steps()));
         } else {
             recoveryTrigger.run();
         }
     }
 
-    private void repeat(RunningAttempt attempt, List<Attempt.LateStep> steps) {
-        if (lateSteps.write(attempt, steps)) {
+    private void repeatRollbacks(RunningAttempt attempt, List<Attempt.LateStep> steps) {
+        if (lateSteps.tryRecord(attempt, steps)) {
             recoveryTrigger.run();
         } else {
-            pendingRetries.add(() -> repeat(attempt, steps));
+            pendingRetries.add(() -> repeatRollbacks(attempt, steps));
             retryTask.requestAfter(context.settings().pollInterval());
         }
     }
@@ -138,9 +138,9 @@ final class AttemptCloser {
     }
 
     /** Closes the queued successful attempts in batches. If a write fails, recovery finds and closes the attempts. */
-    private void writeSuccesses() {
-        List<Success> batch = new ArrayList<>();
-        while (successes.drainTo(batch, BATCH_SIZE) > 0) {
+    private void closeSuccessfulAttempts() {
+        List<SuccessfulAttempt> batch = new ArrayList<>();
+        while (successfulAttempts.drainTo(batch, BATCH_SIZE) > 0) {
             try {
                 context.journal()
                         .get()
@@ -148,7 +148,7 @@ final class AttemptCloser {
                                 .flatMap(success -> success.changes().stream())
                                 .toList());
             } finally {
-                batch.forEach(success -> owner.leave(success.attempt()));
+                batch.forEach(success -> owner.deactivate(success.attempt()));
             }
             if (batch.size() < BATCH_SIZE) {
                 return;
@@ -158,9 +158,9 @@ final class AttemptCloser {
     }
 
     CompletableFuture<?> flush() {
-        return successes.isEmpty()
+        return successfulAttempts.isEmpty()
                 ? CompletableFuture.completedFuture(true)
-                : CompletableFuture.runAsync(this::writeSuccesses, context.workers());
+                : CompletableFuture.runAsync(this::closeSuccessfulAttempts, context.workers());
     }
 
     void close() {

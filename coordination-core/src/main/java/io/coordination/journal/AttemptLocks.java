@@ -22,13 +22,13 @@ final class AttemptLocks {
      * The name of the leader leases, which are excluded: they are held too long to wait for, and a new leader must not
      * wait for a rollback.
      */
-    private static final String LEADERSHIP = "leader";
+    private static final String LEADER_LOCK_NAME = "leader";
 
     private final DistributedLockManager manager;
-    private final Definitions definitions;
-    private final List<Lease> retained = new CopyOnWriteArrayList<>();
+    private final DefinitionRegistry definitions;
+    private final List<Lease> retainedLeases = new CopyOnWriteArrayList<>();
 
-    AttemptLocks(DistributedLockManager manager, Definitions definitions) {
+    AttemptLocks(DistributedLockManager manager, DefinitionRegistry definitions) {
         this.definitions = definitions;
         this.manager = manager;
     }
@@ -42,10 +42,10 @@ final class AttemptLocks {
                 manager.current().map(lease -> lease.byResource().values()).orElse(List.of())) {
             Resource lock = enclosing.resource();
             if (enclosing.state() != LeaseState.RELEASED
-                    && !lock.name().equals(LEADERSHIP)
+                    && !lock.name().equals(LEADER_LOCK_NAME)
                     && locks.add(lock)
-                    && retained.stream().noneMatch(lease -> lease.resource().equals(lock))) {
-                retained.add(enclosing.reenter());
+                    && retainedLeases.stream().noneMatch(lease -> lease.resource().equals(lock))) {
+                retainedLeases.add(enclosing.reenter());
             }
         }
         definitions.addLockNames(locks.stream().map(Resource::name).toList());
@@ -53,11 +53,11 @@ final class AttemptLocks {
     }
 
     /** Runs a rollback under the retained locks. May be called on any thread. */
-    void runUnder(Callable<?> rollback) throws Exception {
-        RollbackRunner.runWithLeases(retained, rollback);
+    void runWithLocks(Callable<?> rollback) throws Exception {
+        RollbackRunner.runWithLeases(retainedLeases, rollback);
     }
 
     void release() {
-        Takeover.release(retained);
+        Takeover.release(retainedLeases);
     }
 }

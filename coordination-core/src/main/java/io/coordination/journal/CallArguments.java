@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param json the serialized arguments; empty if no rollback needs them
  * @param fingerprint supplies the fingerprint, which only a call with an id needs
  */
-record CallArguments(Definition definition, String json, Supplier<String> fingerprint) {
+record CallArguments(DurableDefinition definition, String json, Supplier<String> fingerprint) {
 
     /**
      * Takes a snapshot of the arguments.
      *
      * @param hasId whether the call already has an id; false if it is assigned one only later
      */
-    static CallArguments of(Definition definition, List<@Nullable Object> values, boolean hasId) {
+    static CallArguments of(DurableDefinition definition, List<@Nullable Object> values, boolean hasId) {
         String json = definition.writeArguments(values);
         if (!hasId && !json.isEmpty()) {
             return new CallArguments(definition, json, () -> definition.fingerprint(definition.readArguments(json)));

@@ -20,6 +20,6 @@ public record Change(Intent step, Kind kind) {
     }
 
     static Change forClose(Intent step, @Nullable End verdict) {
-        return new Change(step, verdict != null && verdict.keeps(step.id()) ? Kind.KEEP : Kind.KEEP_WITHOUT_ID);
+        return new Change(step, verdict != null && verdict.isStepKept(step.id()) ? Kind.KEEP : Kind.KEEP_WITHOUT_ID);
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * waits for that result, or rejects the call.
  */
 record DuplicateHandler(
-        InterceptedCall call, Definition definition, RunningAttempt attempt, JournalComponents components) {
+        InterceptedCall call, DurableDefinition definition, RunningAttempt attempt, JournalComponents components) {
 
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(10);
     private static final Duration MAX_BACKOFF = Duration.ofMillis(250);
@@ -23,26 +23,26 @@ record DuplicateHandler(
     /** Commits the intent. Returns null if the body may run, or the stored result of an earlier call. */
     OperationInterceptor.@Nullable Result begin(Intent intent) throws InterruptedException {
         while (true) {
-            String formerStepId = intent.hasId() ? stepWithFormerId(intent) : null;
-            String holder = formerStepId == null ? attempt.begin(intent) : formerStepId;
-            if (holder == null) {
+            String formerStepId = intent.hasId() ? findStepByFormerId(intent) : null;
+            String earlierStepId = formerStepId == null ? attempt.begin(intent) : formerStepId;
+            if (earlierStepId == null) {
                 return null;
             }
-            StoredStep succeededStep = await(holder, intent);
+            StoredStep succeededStep = awaitEarlierCall(earlierStepId, intent);
             if (succeededStep != null) {
-                return resultOf(succeededStep);
+                return readStoredResult(succeededStep);
             }
         }
     }
 
     /** Finds a step stored under a former name. The id of an annotated operation is prefixed with its name. */
-    private @Nullable String stepWithFormerId(Intent intent) {
+    private @Nullable String findStepByFormerId(Intent intent) {
         String id = intent.operationId();
         boolean hasName = id.startsWith(intent.name() + ":");
         return definition.formerNames().stream()
                 .map(name -> components
                         .journal()
-                        .stepWithId(
+                        .findStepId(
                                 name,
                                 hasName ? name + id.substring(intent.name().length()) : id))
                 .filter(Objects::nonNull)
@@ -54,32 +54,32 @@ record DuplicateHandler(
      * Waits for the earlier call with the same id. Returns its step once it has succeeded, or null once it has released
      * the id.
      */
-    private @Nullable StoredStep await(String holder, Intent intent) throws InterruptedException {
+    private @Nullable StoredStep awaitEarlierCall(String earlierStepId, Intent intent) throws InterruptedException {
         Duration backoff = INITIAL_BACKOFF;
         while (true) {
             if (call.context().isCancelled()) {
                 throw new CancellationException(
                         "The operation " + call.id() + " was cancelled while it waited for an earlier call.");
             }
-            StoredAttempt earlierAttempt = components.context().read(Intent.attemptOf(holder));
-            StoredAttempt.DuplicateOutcome status = earlierAttempt.duplicateOutcome(holder, intent.fingerprint());
-            if (status == StoredAttempt.DuplicateOutcome.FREE) {
+            StoredAttempt earlierAttempt = components.context().readAttempt(Intent.attemptIdOf(earlierStepId));
+            StoredAttempt.DuplicateOutcome outcome = earlierAttempt.duplicateOutcome(earlierStepId, intent.fingerprint());
+            if (outcome == StoredAttempt.DuplicateOutcome.FREE) {
                 return null;
             }
-            if (status == StoredAttempt.DuplicateOutcome.OTHER_ARGUMENTS) {
+            if (outcome == StoredAttempt.DuplicateOutcome.OTHER_ARGUMENTS) {
                 throw new DurableOperationException(
                         DurableOperationException.Reason.OTHER_ARGUMENTS,
                         "The id " + call.id() + " belongs to a call with other arguments."
                                 + " Pass the same arguments, or use a different id.",
                         null);
             }
-            if (status == StoredAttempt.DuplicateOutcome.RESULT || attempt.hasSucceeded(holder)) {
-                return earlierAttempt.step(holder);
+            if (outcome == StoredAttempt.DuplicateOutcome.RESULT || attempt.hasSucceeded(earlierStepId)) {
+                return earlierAttempt.step(earlierStepId);
             }
-            if (!isFreedByRecovery(earlierAttempt)) {
+            if (!tryRecover(earlierAttempt)) {
                 if (call.options().whenDuplicate() != WhenDuplicate.JOIN
-                        || Intent.attemptOf(holder).equals(attempt.id)) {
-                    throw call.duplicate(
+                        || Intent.attemptIdOf(earlierStepId).equals(attempt.id)) {
+                    throw call.createDuplicateException(
                             "The operation " + call.id() + " was refused: a call with this id is still in progress."
                                     + " Retry later, or set whenDuplicate to JOIN.");
                 }
@@ -93,7 +93,7 @@ record DuplicateHandler(
      * Recovers the earlier attempt directly, because background recovery may be waiting for the execution slot that the
      * caller occupies. Returns whether the id is now free.
      */
-    private boolean isFreedByRecovery(StoredAttempt earlierAttempt) throws InterruptedException {
+    private boolean tryRecover(StoredAttempt earlierAttempt) throws InterruptedException {
         if (!earlierAttempt.isOpen()) {
             // A paused owner inserted this step after the takeover, and its body never ran
             components
@@ -104,9 +104,9 @@ record DuplicateHandler(
                             .toList());
             return true;
         }
-        boolean isClosed = !earlierAttempt.isWaiting()
+        boolean isClosed = !earlierAttempt.isBackingOff()
                 && components.owner().isOrphan(earlierAttempt)
-                && components.recovery().recoverFor(call.context(), earlierAttempt);
+                && components.recovery().recoverForCaller(call.context(), earlierAttempt);
         String problem = earlierAttempt.root().progress().problem();
         if (!isClosed && !problem.isEmpty()) {
             throw Takeover.unfinishedError(
@@ -115,11 +115,11 @@ record DuplicateHandler(
         return isClosed;
     }
 
-    private OperationInterceptor.Result resultOf(StoredStep step) {
+    private OperationInterceptor.Result readStoredResult(StoredStep step) {
         End end = step.end();
         try {
             Object value = definition.readResult(end == null ? "" : end.result());
-            components.owner().storedResults.increment();
+            components.owner().storedResultCount.increment();
             return new OperationInterceptor.Result(value, null);
         } catch (RuntimeException ex) {
             throw new DurableOperationException(

@@ -24,7 +24,7 @@ final class DurableCall implements JournaledInterceptor {
 
     private final InterceptedCall call;
     private final CallArguments arguments;
-    private final Definition definition;
+    private final DurableDefinition definition;
     private final JournalComponents components;
     private final OutermostInterceptor outermost;
     private final boolean isRoot;
@@ -46,16 +46,16 @@ final class DurableCall implements JournaledInterceptor {
         this.isRoot = call.outer() == null;
         this.outermost = isRoot
                 ? new OutermostInterceptor(call, this::toJson, components)
-                : rootOf(call.outermost(), components);
+                : resolveOutermostInterceptor(call.outermost(), components);
     }
 
-    private static OutermostInterceptor rootOf(InterceptedCall root, JournalComponents components) {
+    private static OutermostInterceptor resolveOutermostInterceptor(InterceptedCall root, JournalComponents components) {
         OperationInterceptor existing = root.interceptor();
         if (existing == null) {
             OutermostInterceptor created = new OutermostInterceptor(root, result -> "", components);
             existing = root.interceptIfAbsent(created);
             if (!existing.equals(created)) {
-                components.owner().leave(created.attempt().id);
+                components.owner().deactivate(created.attempt().id);
             }
         }
         return existing instanceof DurableCall durable ? durable.outermost : (OutermostInterceptor) existing;
@@ -79,22 +79,22 @@ final class DurableCall implements JournaledInterceptor {
         if (hasBegun()) {
             return outermost.beforeBody();
         }
-        Result stored;
+        Result storedResult;
         try {
             if (!isRoot) {
-                outermost.beginAsPlainRoot();
+                outermost.ensureRootStep();
             }
             intent = newIntent();
-            stored = new DuplicateHandler(call, definition, attempt(), components).begin(intent);
-        } catch (OperationRejectedException | CancellationException | LeaseLostException refused) {
-            throw refused;
+            storedResult = new DuplicateHandler(call, definition, attempt(), components).begin(intent);
+        } catch (OperationRejectedException | CancellationException | LeaseLostException rejection) {
+            throw rejection;
         } catch (RuntimeException failure) {
-            components.owner().refused.increment();
+            components.owner().refusedCount.increment();
             throw DurableOperationException.unavailable("The operation " + call.id() + " has not begun", failure);
         }
         // If the lock was lost, its next holder may have checked for the intent before it was committed
         call.context().lease().ifPresent(Lease::ensureHeld);
-        return stored;
+        return storedResult;
     }
 
     private Intent newIntent() {
@@ -130,14 +130,14 @@ final class DurableCall implements JournaledInterceptor {
     }
 
     @Override
-    public void succeedIn(Journal.Transaction transaction, @Nullable Object result) {
+    public void recordSuccessIn(Journal.Transaction transaction, @Nullable Object result) {
         if (isRoot) {
-            outermost.succeedIn(transaction, result);
+            outermost.recordSuccessIn(transaction, result);
         } else if (ownTransaction == null) {
             ownTransaction = transaction;
             transaction.beforeCommit(attempt()::ensureNotAborted);
             if (!transaction.end(End.success(intent().id(), toJson(result)))) {
-                throw aborted();
+                throw createAbortedException();
             }
         }
     }
@@ -159,12 +159,12 @@ final class DurableCall implements JournaledInterceptor {
             if (stepTransaction == null || stepTransaction.isCompleting() && !stepTransaction.isCommitted()) {
                 End end = components.journal().end(End.success(intent().id(), toJson(result.value())));
                 if (end == null || !end.isSuccess()) {
-                    throw aborted();
+                    throw createAbortedException();
                 }
             }
             // After a pause longer than the retention period, the step's abort record has been deleted
             attempt().ensureNotAborted();
-            attempt().updateState(state -> state.ended(intent().id()));
+            attempt().updateState(state -> state.markEnded(intent().id()));
             return result;
         } catch (Error failure) {
             return new Result(result.value(), failure);
@@ -176,8 +176,8 @@ final class DurableCall implements JournaledInterceptor {
         }
     }
 
-    private DurableOperationException aborted() {
-        attempt().readRoot();
+    private DurableOperationException createAbortedException() {
+        attempt().refreshFromRootStep();
         return attempt().notCommittedError(null);
     }
 
@@ -189,7 +189,7 @@ final class DurableCall implements JournaledInterceptor {
         String id = intent().id();
         RunningAttempt attempt = attempt();
         String result = resultForRecovery(context.result());
-        attempt.updateState(state -> state.markLost(id, result));
+        attempt.updateState(state -> state.markForRollback(id, result));
         if (intent().hasRollback()) {
             try {
                 if (mayStillCommit && components.journal().isEnding(id)) {
@@ -207,7 +207,7 @@ final class DurableCall implements JournaledInterceptor {
             if (!attempt.queryState(state -> state.mayUndo(id))) {
                 return;
             }
-            run(rollback, context);
+            runRollback(rollback, context);
         }
         attempt.updateState(state -> state.markUndone(id));
         if (attempt.queryState(Attempt::hasNestedSteps)) {
@@ -215,7 +215,7 @@ final class DurableCall implements JournaledInterceptor {
         }
     }
 
-    private void run(Rollback rollback, RollbackContext original) throws Exception {
+    private void runRollback(Rollback rollback, RollbackContext original) throws Exception {
         RollbackContext context = new RollbackContext(
                 original.id(),
                 original.name(),
@@ -226,23 +226,23 @@ final class DurableCall implements JournaledInterceptor {
                 original.attempt(),
                 original.lease(),
                 intent().attemptId());
-        RollbackWatchdog watch = new RollbackWatchdog(
+        RollbackWatchdog watchdog = new RollbackWatchdog(
                 components.context(),
                 components.owner(),
                 intent(),
                 (running, problem) -> components
                         .owner()
-                        .reportHanging(attempt().rootId(), components.owner().runningProgress(), problem));
+                        .reportHangingRollback(attempt().rootId(), components.owner().runningProgress(), problem));
         try {
-            attempt().locks.runUnder(() -> {
+            attempt().locks.runWithLocks(() -> {
                 rollback.undo(context);
                 return context;
             });
         } catch (Exception | Error failure) {
-            attempt().rollbackFailed(definition.name(), failure);
+            attempt().onRollbackFailed(definition.name(), failure);
             throw failure;
         } finally {
-            watch.close();
+            watchdog.close();
         }
     }
 
@@ -267,8 +267,8 @@ final class DurableCall implements JournaledInterceptor {
     }
 
     @Override
-    public void nested(String name) {
-        if (components.definitions().isFirstPlainStep(name)) {
+    public void onNestedOperation(String name) {
+        if (components.definitions().markNonDurableStepSeen(name)) {
             log.warn(
                     "The operation \"{}\" runs within the durable operation \"{}\", but is not durable. Its rollback will not run after a crash."
                             + " Make it durable too.",
@@ -278,9 +278,9 @@ final class DurableCall implements JournaledInterceptor {
     }
 
     @Override
-    public void ended() {
+    public void onEnded() {
         if (isRoot) {
-            outermost.ended();
+            outermost.onEnded();
         }
     }
 

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DurableOperation<A extends @Nullable Object, R extends @Nullable Object> {
 
-    private final Definition definition;
+    private final DurableDefinition definition;
     private final Function<A, List<@Nullable Object>> toArguments;
     private final JournalComponents components;
 
     DurableOperation(
-            Definition definition, Function<A, List<@Nullable Object>> toArguments, JournalComponents components) {
+            DurableDefinition definition, Function<A, List<@Nullable Object>> toArguments, JournalComponents components) {
         this.definition = definition;
         this.toArguments = toArguments;
         this.components = components;
@@ -51,17 +51,17 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
     public Operation<R> of(A argument, Operation<R> operation) {
         List<@Nullable Object> arguments = toArguments.apply(argument);
         DurableRollback<List<@Nullable Object>> rollback = definition.rollback();
-        CallArguments stored;
+        CallArguments storedArguments;
         try {
-            stored = CallArguments.of(definition, arguments, operation.id() != null);
+            storedArguments = CallArguments.of(definition, arguments, operation.id() != null);
         } catch (DurableOperationException ex) {
-            components.owner().refused.increment();
+            components.owner().refusedCount.increment();
             throw ex;
         }
         // Always attach a rollback, so that the executor keeps the lease and notifies the journal if the step is
         // discarded
         return operation
-                .withInterceptor(new InterceptorFactory(stored, components))
+                .withInterceptor(new InterceptorFactory(storedArguments, components))
                 .withRollback(context -> {
                     if (rollback != null) {
                         rollback.undo(arguments, context);

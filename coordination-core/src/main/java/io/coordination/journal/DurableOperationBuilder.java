@@ -26,27 +26,27 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
     private @Nullable DurableRollback<List<@Nullable Object>> rollback;
 
     DurableOperationBuilder(String name, Arguments<A> arguments, Type resultType, JournalComponents components) {
-        this.name = requireName(name);
+        this.name = requireValidName(name);
         this.arguments = arguments;
         this.resultType = resultType == void.class ? Void.class : resultType;
         this.components = components;
     }
 
-    private static String requireName(String name) {
+    private static String requireValidName(String name) {
         return Operation.of(name, context -> name).name();
     }
 
     /** Sets the rollback that undoes the operation. Without a rollback, only its nested operations are undone. */
-    public DurableOperationBuilder<A, R> rollback(DurableRollback<A> value) {
-        Objects.requireNonNull(value, "rollback");
-        rollback = (values, context) -> value.undo(arguments.fromValues().apply(values), context);
+    public DurableOperationBuilder<A, R> rollback(DurableRollback<A> action) {
+        Objects.requireNonNull(action, "rollback");
+        rollback = (values, context) -> action.undo(arguments.fromValues().apply(values), context);
         return this;
     }
 
     /** Sets the names under which earlier versions of the application stored this operation. */
     public DurableOperationBuilder<A, R> formerNames(String... names) {
         formerNames =
-                Arrays.stream(names).map(DurableOperationBuilder::requireName).toList();
+                Arrays.stream(names).map(DurableOperationBuilder::requireValidName).toList();
         return this;
     }
 
@@ -76,7 +76,7 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
             codec.requireReadable(resultType);
         }
         Objects.requireNonNull(components.journal());
-        Definition definition = new Definition(
+        DurableDefinition definition = new DurableDefinition(
                 name,
                 formerNames,
                 arguments.types(),

@@ -37,7 +37,7 @@ public final class DurableOperations implements AutoCloseable {
 
     public DurableOperations(JournalContext context) {
         Owner owner = new Owner(context);
-        Definitions definitions = new Definitions();
+        DefinitionRegistry definitions = new DefinitionRegistry();
         Takeover takeover = new Takeover(context, owner, definitions);
         Recovery recovery = new Recovery(context, owner, definitions, takeover);
         components = new JournalComponents(
@@ -74,14 +74,14 @@ public final class DurableOperations implements AutoCloseable {
      * @throws DurableOperationException if an instance has taken over the operation; the transaction then cannot commit
      */
     public void succeedWithTransaction(@Nullable Object result) {
-        InterceptedCall call = currentBody();
+        InterceptedCall call = currentCall();
         if (call != null
                 && call.interceptor() instanceof JournaledInterceptor journaled
                 && !call.isAsync()
                 && !call.isInTransaction()) {
             Journal.Transaction transaction = components.journal().transaction();
             if (transaction != null && transaction.canWrite()) {
-                journaled.succeedIn(transaction, result);
+                journaled.recordSuccessIn(transaction, result);
             }
         }
     }
@@ -93,18 +93,18 @@ public final class DurableOperations implements AutoCloseable {
      * @throws DurableOperationException if an instance has taken over the operation
      */
     public void ensureNotAborted() {
-        InterceptedCall call = currentBody();
+        InterceptedCall call = currentCall();
         if (call != null && call.outermost().interceptor() instanceof JournaledInterceptor journaled) {
             journaled.attempt().ensureNotAborted();
         }
     }
 
-    private @Nullable InterceptedCall currentBody() {
+    private @Nullable InterceptedCall currentCall() {
         InterceptedCall call = isInUse()
                 ? InterceptedCall.of(
                         components.context().executor().get().current().orElse(null))
                 : null;
-        return call == null || call.isUndoing() ? null : call;
+        return call == null || call.isRollingBack() ? null : call;
     }
 
     /** {@return whether any operation is registered} */
@@ -119,28 +119,28 @@ public final class DurableOperations implements AutoCloseable {
 
     /** {@return the counts of durable operations that are exposed as metrics} Does not block. */
     public JournalStatus status() {
-        boolean isCurrent = components.recovery().isSurveyCurrent();
-        Journal.Survey survey = components.recovery().lastSurvey();
+        boolean isCurrent = components.recovery().hasCurrentStatistics();
+        Journal.Statistics statistics = components.recovery().latestStatistics();
         Owner owner = components.owner();
         return new JournalStatus(
                 isCurrent,
-                survey.open(),
-                survey.stuck(),
-                survey.unknown(),
-                owner.recovered.sum(),
-                owner.storedResults.sum(),
-                owner.refused.sum());
+                statistics.open(),
+                statistics.stuck(),
+                statistics.unknown(),
+                owner.recoveredCount.sum(),
+                owner.storedResultCount.sum(),
+                owner.refusedCount.sum());
     }
 
     /**
      * {@return the stuck operations of all instances, oldest first} Like {@link #retry} and {@link #resolve}, this
      * method queries the database.
      */
-    public List<StuckOperation> stuck(int maximum) {
+    public List<StuckOperation> stuck(int maxResults) {
         return !isInUse()
                 ? List.of()
-                : components.journal().stuck(maximum).stream()
-                        .map(root -> findStuck(Intent.attemptOf(root)))
+                : components.journal().stuck(maxResults).stream()
+                        .map(root -> findStuck(Intent.attemptIdOf(root)))
                         .filter(Objects::nonNull)
                         .map(StuckOperation::of)
                         .toList();
@@ -156,9 +156,9 @@ public final class DurableOperations implements AutoCloseable {
             return false;
         }
         Progress progress = stuck.root().progress();
-        boolean isDue = components.journal().replace(stuck.root().id(), progress, progress.retried());
+        boolean isRescheduled = components.journal().replace(stuck.root().id(), progress, progress.retried());
         components.recovery().poll();
-        return isDue;
+        return isRescheduled;
     }
 
     /**
@@ -171,7 +171,7 @@ public final class DurableOperations implements AutoCloseable {
         if (stuck == null || components.journal().end(End.abort(stuck.root().id(), "")) == null) {
             return false;
         }
-        components.journal().write(components.context().read(id).closingChanges());
+        components.journal().write(components.context().readAttempt(id).closingChanges());
         log.warn(
                 "The stuck operation {} was marked as resolved. Its rollback will not run.",
                 stuck.root().intent().operationId());
@@ -183,7 +183,7 @@ public final class DurableOperations implements AutoCloseable {
         if (!isInUse() || !ATTEMPT_ID.matcher(id).matches()) {
             return null;
         }
-        StoredAttempt attempt = components.context().read(id);
+        StoredAttempt attempt = components.context().readAttempt(id);
         return attempt.isOpen() && !attempt.root().progress().problem().isEmpty() ? attempt : null;
     }
 

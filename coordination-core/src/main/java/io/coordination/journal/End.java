@@ -9,9 +9,9 @@ import java.util.Set;
  *
  * @param isSuccess false if the step was aborted and can no longer succeed
  * @param result the result as JSON; empty if there is none or it is not needed
- * @param excluded for a success verdict, the ids of the steps that must still be undone
+ * @param excludedSteps for a success verdict, the ids of the steps that must still be undone
  */
-public record End(String stepId, boolean isSuccess, String result, Set<String> excluded) {
+public record End(String stepId, boolean isSuccess, String result, Set<String> excludedSteps) {
 
     static End success(String stepId, String result) {
         return new End(stepId, true, result, Set.of());
@@ -22,7 +22,7 @@ public record End(String stepId, boolean isSuccess, String result, Set<String> e
     }
 
     /** Whether the effects of the given step are kept under this verdict, rather than undone. */
-    boolean keeps(String step) {
-        return isSuccess && !excluded.contains(step);
+    boolean isStepKept(String step) {
+        return isSuccess && !excludedSteps.contains(step);
     }
 }

@@ -32,18 +32,18 @@ public record Intent(
         Duration rollbackTimeout) {
 
     /** The maximum position of a step within an attempt. */
-    public static final int LAST_POSITION = 999_999;
+    public static final int MAX_POSITION = 999_999;
 
-    private static final int DIGITS = 6;
+    private static final int POSITION_DIGITS = 6;
 
     /** {@return the id of a step} */
-    public static String idOf(String attempt, int position) {
-        return attempt + Integer.toString(LAST_POSITION + 1 + position).substring(1);
+    public static String stepIdOf(String attempt, int position) {
+        return attempt + Integer.toString(MAX_POSITION + 1 + position).substring(1);
     }
 
     /** {@return the id of the attempt to which a step belongs} */
-    public static String attemptOf(String stepId) {
-        return stepId.substring(0, stepId.length() - DIGITS);
+    public static String attemptIdOf(String stepId) {
+        return stepId.substring(0, stepId.length() - POSITION_DIGITS);
     }
 
     public boolean isRoot() {

@@ -74,7 +74,7 @@ public interface Journal {
      * @param lockNames the names of their locks
      * @param stuck the number of attempts with a problem, including the attempts that an instance could not read
      */
-    record Survey(Set<String> lockNames, long open, long stuck, long unknown) {}
+    record Statistics(Set<String> lockNames, long open, long stuck, long unknown) {}
 
     /** Extends or creates the lease of an owner. */
     void renew(String owner, Duration lease);
@@ -87,7 +87,7 @@ public interface Journal {
 
     /** {@return the id of the step that owns the operation id, or null if the operation id is unused} */
     @Nullable
-    String stepWithId(String name, String operationId);
+    String findStepId(String name, String operationId);
 
     /**
      * Commits an end record unless the step already has one. Returns the step's effective end record, or null if an
@@ -126,7 +126,7 @@ public interface Journal {
      * {@return the ids of the open attempts with a step that holds any of these locks, each owner's latest attempt
      * first} Attempts that succeeded with all their steps are omitted.
      */
-    List<String> attemptsUnder(Collection<Resource> locks);
+    List<String> attemptsHoldingLocks(Collection<Resource> locks);
 
     /**
      * {@return the owners of the root steps that are due for recovery, keyed and ordered by root step id} Root steps of
@@ -134,12 +134,12 @@ public interface Journal {
      *
      * @param after the last id of the previous page, or empty
      */
-    Map<String, String> due(Progress.State state, String owner, String after, int maximum);
+    Map<String, String> due(Progress.State state, String owner, String after, int maxResults);
 
-    Survey survey();
+    Statistics survey();
 
     /** {@return the ids of the open root steps that have a problem, oldest first} */
-    List<String> stuck(int maximum);
+    List<String> stuck(int maxResults);
 
     /**
      * Deletes a batch of closed steps whose retention period has expired, and leases that expired long ago. Returns

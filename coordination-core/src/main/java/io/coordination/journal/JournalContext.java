@@ -38,7 +38,7 @@ public record JournalContext(
     }
 
     /** Runs a task on a worker after the given delay. */
-    Scheduler.Scheduled after(Duration delay, Runnable task) {
+    Scheduler.Scheduled schedule(Duration delay, Runnable task) {
         return scheduler.at(time.nanos() + delay.toNanos(), () -> workers.execute(task));
     }
 
@@ -46,7 +46,7 @@ public record JournalContext(
         Object unused = new CountDownLatch(1).await(delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    StoredAttempt read(String attempt) {
-        return new StoredAttempt(journal.get().steps(attempt));
+    StoredAttempt readAttempt(String attemptId) {
+        return new StoredAttempt(journal.get().steps(attemptId));
     }
 }

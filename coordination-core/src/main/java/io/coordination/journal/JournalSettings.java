@@ -20,7 +20,7 @@ public record JournalSettings(
         Duration maximumRetryBackoff) {
 
     private static final int SIZE_LIMIT = 1 << 20;
-    private static final int MAXIMUM_DOUBLINGS = 30;
+    private static final int MAX_BACKOFF_EXPONENT = 30;
 
     public JournalSettings {
         requireBetween("The lease", lease, Duration.ofMillis(100), Duration.ofHours(1));
@@ -44,7 +44,7 @@ public record JournalSettings(
 
     /** Returns the retry delay after the given number of failed rollbacks. */
     Duration backoff(int tries) {
-        Duration delay = retryBackoff.multipliedBy(1L << Math.min(Math.max(0, tries - 1), MAXIMUM_DOUBLINGS));
+        Duration delay = retryBackoff.multipliedBy(1L << Math.min(Math.max(0, tries - 1), MAX_BACKOFF_EXPONENT));
         return delay.compareTo(maximumRetryBackoff) < 0 ? delay : maximumRetryBackoff;
     }
 }

@@ -9,5 +9,5 @@ interface JournaledInterceptor extends OperationInterceptor {
     RunningAttempt attempt();
 
     /** Writes the step's success record within the transaction that its body has begun. */
-    void succeedIn(Journal.Transaction transaction, @Nullable Object result);
+    void recordSuccessIn(Journal.Transaction transaction, @Nullable Object result);
 }

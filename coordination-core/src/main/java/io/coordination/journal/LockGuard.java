@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
 record LockGuard(JournalComponents components, Takeover takeover) implements LeaseGuard {
 
     @Override
-    public boolean guards(String name) {
+    public boolean isGuarded(String name) {
         // Keep this order, because the first statistics query may add the lock name concurrently
-        return (components.recovery().awaitsFirstSurvey()
+        return (components.recovery().isAwaitingFirstStatistics()
                         || components.definitions().hasLockName(name))
                 && !takeover.isAcquiring();
     }
 
     @Override
-    public Runnable waits(Consumer<String> refuse) {
+    public Runnable onWaitStarted(Consumer<String> refuse) {
         if (components.journal().transaction() == null) {
             return () -> {};
         }
@@ -41,30 +41,30 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
     public CompletableFuture<?> check(List<Lease> leases) {
         OperationContext caller =
                 components.context().executor().get().current().orElse(null);
-        String lock = "The lock " + leases.get(0).resource();
+        String lockDescription = "The lock " + leases.get(0).resource();
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         Scheduler.Scheduled timeout = components
                 .context()
-                .after(
+                .schedule(
                         Recovery.CALLER_TIMEOUT,
                         () -> refuse(
                                 result,
                                 Takeover.unfinishedError(
-                                        lock, "of its last holder", "The rollback is still running.")));
+                                        lockDescription, "of its last holder", "The rollback is still running.")));
         components.context().workers().execute(() -> {
             try {
-                Takeover.Unfinished unfinished = undoAllUnder(leases, caller);
+                Takeover.UnfinishedAttempt unfinished = undoOpenAttempts(leases, caller);
                 if (unfinished == null) {
                     result.complete(true);
                 } else {
-                    refuse(result, Takeover.unfinishedError(lock, unfinished.operationId(), unfinished.problem()));
+                    refuse(result, Takeover.unfinishedError(lockDescription, unfinished.operationId(), unfinished.problem()));
                 }
             } catch (LeaseLostException | CancellationException ex) {
                 result.completeExceptionally(ex);
             } catch (Exception | Error failure) {
                 RuntimeException cause =
                         failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
-                refuse(result, DurableOperationException.unavailable(lock + " was released", cause));
+                refuse(result, DurableOperationException.unavailable(lockDescription + " was released", cause));
             } finally {
                 timeout.cancel();
             }
@@ -72,20 +72,20 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
         return result;
     }
 
-    private Takeover.@Nullable Unfinished undoAllUnder(List<Lease> leases, @Nullable OperationContext caller)
+    private Takeover.@Nullable UnfinishedAttempt undoOpenAttempts(List<Lease> leases, @Nullable OperationContext caller)
             throws Exception {
-        Set<String> ownAttempts = attemptOf(caller);
-        if (takeover.attemptsUnder(leases.stream().map(Lease::resource).toList(), ownAttempts)
+        Set<String> ownAttempts = ownAttemptIds(caller);
+        if (takeover.attemptsHoldingLocks(leases.stream().map(Lease::resource).toList(), ownAttempts)
                 .isEmpty()) {
             return null;
         }
         // Reenter the leases, because the caller may stop waiting while the rollback still needs the locks
-        Map<Resource, Lease> held = new LinkedHashMap<>();
+        Map<Resource, Lease> heldLeases = new LinkedHashMap<>();
         try {
-            leases.forEach(lease -> held.put(lease.resource(), lease.reenter()));
-            return Recovery.callInTurnOf(caller, () -> takeover.undoAllUnder(held, ownAttempts));
+            leases.forEach(lease -> heldLeases.put(lease.resource(), lease.reenter()));
+            return Recovery.callWithinOperation(caller, () -> takeover.undoOpenAttempts(heldLeases, ownAttempts));
         } finally {
-            Takeover.release(held.values());
+            Takeover.release(heldLeases.values());
         }
     }
 
@@ -93,7 +93,7 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
      * Returns the id of the caller's own attempt, if any. That attempt must be skipped, because an operation that has
      * lost its lease acquires a new lease for its rollback.
      */
-    private static Set<String> attemptOf(@Nullable OperationContext caller) {
+    private static Set<String> ownAttemptIds(@Nullable OperationContext caller) {
         InterceptedCall call = InterceptedCall.of(caller);
         return call != null && call.outermost().interceptor() instanceof JournaledInterceptor journaled
                 ? Set.of(journaled.attempt().id)
@@ -102,7 +102,7 @@ record LockGuard(JournalComponents components, Takeover takeover) implements Lea
 
     private void refuse(CompletableFuture<?> result, DurableOperationException refusal) {
         if (result.completeExceptionally(refusal)) {
-            components.owner().refused.increment();
+            components.owner().refusedCount.increment();
         }
     }
 }

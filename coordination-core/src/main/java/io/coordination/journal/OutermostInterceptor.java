@@ -54,7 +54,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
     }
 
     /** Commits a root step without a rollback, unless the attempt already has a root step. */
-    void beginAsPlainRoot() {
+    void ensureRootStep() {
         beginLock.lock();
         try {
             if (!attempt.queryState(Attempt::hasBegun)) {
@@ -88,7 +88,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
     }
 
     @Override
-    public void succeedIn(Journal.Transaction transaction, @Nullable Object result) {
+    public void recordSuccessIn(Journal.Transaction transaction, @Nullable Object result) {
         if (ownTransaction != null || !attempt.queryState(Attempt::hasBegun)) {
             return;
         }
@@ -101,7 +101,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
         ownTransaction = transaction;
         committedValue = result;
         transaction.beforeCommit(attempt::ensureNotAborted);
-        attempt.succeedWithCommit(transaction, attempt.success(json));
+        attempt.recordSuccessWithCommit(transaction, attempt.success(json));
     }
 
     @Override
@@ -113,19 +113,19 @@ final class OutermostInterceptor implements JournaledInterceptor {
         ownTransaction = null;
         try {
             return bodyTransaction == null
-                    ? succeed(result)
-                    : bodyTransaction.isCompleting() ? afterOwnTransaction(result) : result;
+                    ? recordSuccess(result)
+                    : bodyTransaction.isCompleting() ? resolveResultFromVerdict(result) : result;
         } catch (RuntimeException | Error failure) {
             return new Result(null, failure);
         }
     }
 
-    private Result succeed(Result result) {
-        Journal.Transaction enclosing =
+    private Result recordSuccess(Result result) {
+        Journal.Transaction enclosingTransaction =
                 call.isAsync() ? null : components.journal().transaction();
-        if (enclosing != null) {
+        if (enclosingTransaction != null) {
             // Check again before the commit, because the caller may catch our exception
-            enclosing.beforeCommit(attempt::ensureNotAborted);
+            enclosingTransaction.beforeCommit(attempt::ensureNotAborted);
         }
         if (result.failure() != null || call.context().isCancelled()) {
             return result;
@@ -135,26 +135,26 @@ final class OutermostInterceptor implements JournaledInterceptor {
             return result;
         }
         End success = attempt.success(json);
-        if (enclosing != null && enclosing.canWrite()) {
-            attempt.succeedIn(enclosing, success);
+        if (enclosingTransaction != null && enclosingTransaction.canWrite()) {
+            attempt.recordSuccessIn(enclosingTransaction, success);
         } else if (call.isInTransaction()) {
             deferredSuccess = success;
         } else {
-            succeedWithoutTransaction(success);
+            recordSuccessWithoutTransaction(success);
         }
         return result;
     }
 
     /** Retries until the operation's deadline, so that the operation survives a short outage. */
-    private void succeedWithoutTransaction(End success) {
-        Duration limit = call.context()
+    private void recordSuccessWithoutTransaction(End success) {
+        Duration timeout = call.context()
                 .remaining()
                 .orElse(components.context().settings().lease());
-        long deadline = components.context().time().nanos() + limit.toNanos();
+        long deadline = components.context().time().nanos() + timeout.toNanos();
         Exception lastFailure = null;
         while (true) {
             try {
-                attempt.succeed(success);
+                attempt.commitSuccess(success);
             } catch (RuntimeException failure) {
                 lastFailure = failure;
             }
@@ -163,13 +163,13 @@ final class OutermostInterceptor implements JournaledInterceptor {
             }
             if (attempt.queryState(Attempt::isDecided)
                     || components.context().time().nanos() >= deadline
-                    || !pause()) {
+                    || !sleepBeforeRetry()) {
                 throw attempt.notCommittedError(lastFailure);
             }
         }
     }
 
-    private boolean pause() {
+    private boolean sleepBeforeRetry() {
         try {
             components.context().sleep(RETRY_DELAY);
             return true;
@@ -180,7 +180,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
     }
 
     /** The verdict in the journal decides the result, regardless of what the commit returned or threw. */
-    private Result afterOwnTransaction(Result result) {
+    private Result resolveResultFromVerdict(Result result) {
         try {
             attempt.resolveVerdict();
         } catch (RuntimeException journalFailure) {
@@ -213,7 +213,7 @@ final class OutermostInterceptor implements JournaledInterceptor {
     }
 
     @Override
-    public void ended() {
+    public void onEnded() {
         try {
             components
                     .attemptCloser()

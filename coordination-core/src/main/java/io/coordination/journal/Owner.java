@@ -30,9 +30,9 @@ final class Owner {
     /** The owner id. It is random, so that correctness does not depend on a node id. */
     final String id = new SecureNonces().hex().substring(0, 20);
 
-    final LongAdder recovered = new LongAdder();
-    final LongAdder storedResults = new LongAdder();
-    final LongAdder refused = new LongAdder();
+    final LongAdder recoveredCount = new LongAdder();
+    final LongAdder storedResultCount = new LongAdder();
+    final LongAdder refusedCount = new LongAdder();
 
     /**
      * One callback for each thread that waits for a guarded lock inside a transaction. Calling it rejects that waiter.
@@ -42,7 +42,7 @@ final class Owner {
     private final JournalContext context;
     private final OwnerLease lease;
     private final SerialTask heartbeat;
-    private final AtomicLong attempts = new AtomicLong();
+    private final AtomicLong attemptCounter = new AtomicLong();
     private final Map<String, CompletableFuture<Boolean>> activeAttempts = new ConcurrentHashMap<>();
 
     Owner(JournalContext context) {
@@ -61,22 +61,22 @@ final class Owner {
 
     private void sendHeartbeat() {
         heartbeat.requestAfter(context.settings().pollInterval());
-        renew();
+        renewLease();
     }
 
-    private void renew() {
+    private void renewLease() {
         Moment sentAt = context.time().now();
         try {
             context.journal().get().renew(id, context.settings().lease());
         } catch (RuntimeException failure) {
             synchronized (lease) {
-                lease.failed();
+                lease.onRenewalFailed();
             }
             throw failure;
         }
         Moment now = context.time().now();
         synchronized (lease) {
-            lease.renewed(sentAt, now);
+            lease.onRenewed(sentAt, now);
         }
     }
 
@@ -84,24 +84,24 @@ final class Owner {
      * Renews the lease if it has expired, because other instances would otherwise take over new work immediately.
      * Returns a marker for {@link #isLeaseHeldSince}.
      */
-    long holdLease() {
+    long ensureLeaseHeld() {
         Moment now = context.time().now();
         synchronized (lease) {
             if (lease.isHeld(now)) {
-                return lease.period();
+                return lease.generation();
             }
         }
         start();
-        renew();
+        renewLease();
         synchronized (lease) {
-            return lease.period();
+            return lease.generation();
         }
     }
 
-    boolean isLeaseHeldSince(long mark) {
+    boolean isLeaseHeldSince(long leaseMarker) {
         Moment now = context.time().now();
         synchronized (lease) {
-            return lease.isHeldSince(mark, now);
+            return lease.isHeldSince(leaseMarker, now);
         }
     }
 
@@ -118,26 +118,26 @@ final class Owner {
     boolean isOrphan(StoredAttempt attempt) {
         StoredStep root = attempt.root();
         String owner = root.progress().owner();
-        return (!root.isOwnerAlive() || owner.equals(id)) && mayTakeOver(Intent.attemptOf(root.id()), owner);
+        return (!root.isOwnerAlive() || owner.equals(id)) && mayTakeOver(Intent.attemptIdOf(root.id()), owner);
     }
 
-    /** Returns the id of a new attempt, which is active in this process until {@link #leave} is called. */
+    /** Returns the id of a new attempt, which is active in this process until {@link #deactivate} is called. */
     String newAttempt() {
-        String attempt = id + HexFormat.of().toHexDigits(attempts.incrementAndGet(), 12);
-        boolean unused = enter(attempt);
+        String attempt = id + HexFormat.of().toHexDigits(attemptCounter.incrementAndGet(), 12);
+        boolean unused = tryActivate(attempt);
         return attempt;
     }
 
     long startedAttemptCount() {
-        return attempts.get();
+        return attemptCounter.get();
     }
 
     /** Marks the attempt as active in this process. Returns false if it is already active. */
-    boolean enter(String attempt) {
+    boolean tryActivate(String attempt) {
         return activeAttempts.putIfAbsent(attempt, new CompletableFuture<>()) == null;
     }
 
-    void leave(String attempt) {
+    void deactivate(String attempt) {
         CompletableFuture<Boolean> completion = activeAttempts.remove(attempt);
         if (completion != null) {
             completion.complete(true);
@@ -150,7 +150,7 @@ final class Owner {
     }
 
     /** Marks an attempt as stuck while its rollback is still running in this process. */
-    void reportHanging(String rootId, Progress progress, String problem) {
+    void reportHangingRollback(String rootId, Progress progress, String problem) {
         log.warn("{} Its operation is stuck until the rollback ends.", problem);
         try {
             boolean unused =

@@ -10,52 +10,52 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnerLease {
 
-    private final long length;
+    private final long durationNanos;
 
     /** When the last confirmed renewal was sent; null before the first renewal. */
     private @Nullable Moment lastRenewalSentAt;
 
     /** The time since which all renewals have been confirmed promptly; null after a failure. */
-    private @Nullable Moment steadySince;
+    private @Nullable Moment stableSince;
 
-    private long period;
+    private long generation;
 
-    OwnerLease(Duration length) {
-        this.length = length.toNanos();
+    OwnerLease(Duration durationNanos) {
+        this.durationNanos = durationNanos.toNanos();
     }
 
-    void renewed(Moment sentAt, Moment now) {
+    void onRenewed(Moment sentAt, Moment now) {
         if (!isHeld(now)) {
-            period++;
+            generation++;
         }
-        if (steadySince == null || !wasRenewedWithin(length / 2, now)) {
-            steadySince = now;
+        if (stableSince == null || !wasRenewedWithin(durationNanos / 2, now)) {
+            stableSince = now;
         }
         if (lastRenewalSentAt == null || sentAt.nanos() > lastRenewalSentAt.nanos()) {
             lastRenewalSentAt = sentAt;
         }
     }
 
-    void failed() {
-        steadySince = null;
+    void onRenewalFailed() {
+        stableSince = null;
     }
 
     /** Whether the lease is still valid, with a margin of one tenth of its duration for clock drift. */
     boolean isHeld(Moment now) {
-        return wasRenewedWithin(length - length / 10, now);
+        return wasRenewedWithin(durationNanos - durationNanos / 10, now);
     }
 
     /** Returns a counter that is incremented whenever the lease is renewed after it expired. */
-    long period() {
-        return period;
+    long generation() {
+        return generation;
     }
 
     /**
      * Whether the lease has been held without interruption since the given generation began, so that no instance has
      * had a reason to consider this process dead.
      */
-    boolean isHeldSince(long since, Moment now) {
-        return period == since && isHeld(now);
+    boolean isHeldSince(long expectedGeneration, Moment now) {
+        return generation == expectedGeneration && isHeld(now);
     }
 
     /**
@@ -63,9 +63,9 @@ final class OwnerLease {
      * so other owners get half a lease duration to renew theirs.
      */
     boolean maySuspectOthers(Moment now) {
-        return steadySince != null
-                && wasRenewedWithin(length / 2, now)
-                && now.nanos() - steadySince.nanos() >= length / 2;
+        return stableSince != null
+                && wasRenewedWithin(durationNanos / 2, now)
+                && now.nanos() - stableSince.nanos() >= durationNanos / 2;
     }
 
     private boolean wasRenewedWithin(long nanos, Moment now) {

@@ -29,7 +29,7 @@ final class Recovery {
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
     /** The name of the operations in which the rollbacks of a takeover run. */
-    private static final String NAME = "recovery";
+    private static final String OPERATION_NAME = "recovery";
 
     private static final int PAGE_SIZE = 200;
 
@@ -39,30 +39,30 @@ final class Recovery {
     /** The maximum time that a caller waits for the rollbacks of other operations. */
     static final Duration CALLER_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final Duration SURVEY_LIFETIME = Duration.ofMinutes(2);
+    private static final Duration STATISTICS_MAX_AGE = Duration.ofMinutes(2);
 
     private final JournalContext context;
     private final Owner owner;
-    private final Definitions definitions;
+    private final DefinitionRegistry definitions;
     private final Takeover takeover;
-    private final SerialTask surveyTask;
+    private final SerialTask statisticsTask;
     private final SerialTask scanTask;
     private final SerialTask cleanupTask;
     private final Semaphore slots;
-    private final Set<String> started = ConcurrentHashMap.newKeySet();
+    private final Set<String> recoveriesInProgress = ConcurrentHashMap.newKeySet();
     private volatile boolean isRunning;
-    private volatile Journal.Survey survey = new Journal.Survey(Set.of(), 0, 0, 0);
-    private volatile @Nullable Long surveyedAtNanos;
-    private volatile boolean hasTriedSurvey;
+    private volatile Journal.Statistics statistics = new Journal.Statistics(Set.of(), 0, 0, 0);
+    private volatile @Nullable Long statisticsUpdatedAtNanos;
+    private volatile boolean hasQueriedStatistics;
     private String unknownCursor = "";
 
-    Recovery(JournalContext context, Owner owner, Definitions definitions, Takeover takeover) {
+    Recovery(JournalContext context, Owner owner, DefinitionRegistry definitions, Takeover takeover) {
         this.context = context;
         this.owner = owner;
         this.definitions = definitions;
         this.takeover = takeover;
         this.slots = new Semaphore(context.settings().recoveryConcurrency());
-        this.surveyTask = context.task("The statistics query of durable operations", this::survey);
+        this.statisticsTask = context.task("The statistics query of durable operations", this::statistics);
         this.scanTask = context.task("The recovery of durable operations", this::scan);
         this.cleanupTask = context.task("The cleanup of durable operations", this::cleanUp);
     }
@@ -80,44 +80,44 @@ final class Recovery {
     void poll() {
         if (isRunning && !definitions.isEmpty()) {
             owner.start();
-            surveyTask.request();
+            statisticsTask.request();
             scanTask.request();
             cleanupTask.requestAfter(context.settings().pollInterval());
         }
     }
 
-    Journal.Survey lastSurvey() {
-        return survey;
+    Journal.Statistics latestStatistics() {
+        return statistics;
     }
 
     /**
      * Whether the statistics are recent enough. The maximum age is at least the lease duration, because a long lease
      * makes polls less frequent.
      */
-    boolean isSurveyCurrent() {
-        Long surveyedAt = surveyedAtNanos;
-        long lifetime =
-                Math.max(SURVEY_LIFETIME.toNanos(), context.settings().lease().toNanos());
-        return surveyedAt != null && context.time().nanos() - surveyedAt <= lifetime;
+    boolean hasCurrentStatistics() {
+        Long updatedAt = statisticsUpdatedAtNanos;
+        long maxAge =
+                Math.max(STATISTICS_MAX_AGE.toNanos(), context.settings().lease().toNanos());
+        return updatedAt != null && context.time().nanos() - updatedAt <= maxAge;
     }
 
     /**
      * Whether the first statistics query is still pending. Until then, any lock may have an open attempt. A failed
      * query also ends this state, so that an outage does not cause all lock requests to be rejected.
      */
-    boolean awaitsFirstSurvey() {
-        return !hasTriedSurvey && isRunning && !definitions.isEmpty();
+    boolean isAwaitingFirstStatistics() {
+        return !hasQueriedStatistics && isRunning && !definitions.isEmpty();
     }
 
-    private void survey() {
+    private void statistics() {
         if (isRunning) {
-            surveyTask.requestAfter(context.settings().pollInterval());
+            statisticsTask.requestAfter(context.settings().pollInterval());
             try {
-                survey = context.journal().get().survey();
-                surveyedAtNanos = context.time().nanos();
-                definitions.addLockNames(survey.lockNames());
+                statistics = context.journal().get().survey();
+                statisticsUpdatedAtNanos = context.time().nanos();
+                definitions.addLockNames(statistics.lockNames());
             } finally {
-                hasTriedSurvey = true;
+                hasQueriedStatistics = true;
             }
         }
     }
@@ -133,10 +133,10 @@ final class Recovery {
     private void scan() {
         if (isRunning) {
             scanTask.requestAfter(context.settings().pollInterval());
-            String last = "";
+            String cursor = "";
             do {
-                last = scanPage(Progress.State.OPEN, last, PAGE_SIZE);
-            } while (!last.isEmpty() && isRunning);
+                cursor = scanPage(Progress.State.OPEN, cursor, PAGE_SIZE);
+            } while (!cursor.isEmpty() && isRunning);
             unknownCursor = scanPage(Progress.State.UNKNOWN, unknownCursor, UNKNOWN_PAGE_SIZE);
         }
     }
@@ -146,24 +146,24 @@ final class Recovery {
         // An attempt that ends during the query is not an orphan
         Set<String> activeAttempts = owner.activeAttemptIds();
         Map<String, String> page = context.journal().get().due(state, owner.id, after, size + activeAttempts.size());
-        String last = "";
+        String cursor = "";
         for (Map.Entry<String, String> root : page.entrySet()) {
-            last = root.getKey();
-            String attempt = Intent.attemptOf(last);
+            cursor = root.getKey();
+            String attempt = Intent.attemptIdOf(cursor);
             if (isRunning
                     && !activeAttempts.contains(attempt)
                     && owner.mayTakeOver(attempt, root.getValue())
-                    && started.add(attempt)) {
+                    && recoveriesInProgress.add(attempt)) {
                 slots.acquireUninterruptibly();
                 start(attempt);
             }
         }
-        return page.size() < size + activeAttempts.size() ? "" : last;
+        return page.size() < size + activeAttempts.size() ? "" : cursor;
     }
 
     private void start(String attempt) {
-        Runnable end = () -> {
-            started.remove(attempt);
+        Runnable releaseSlot = () -> {
+            recoveriesInProgress.remove(attempt);
             slots.release();
         };
         try {
@@ -173,27 +173,27 @@ final class Recovery {
                 } catch (InterruptedException | RuntimeException failure) {
                     log.debug("Failed to recover the attempt {}; a later scan will find it again", attempt, failure);
                 } finally {
-                    end.run();
+                    releaseSlot.run();
                 }
             });
         } catch (RuntimeException | Error ex) {
-            end.run();
+            releaseSlot.run();
             throw ex;
         }
     }
 
     /** Recovers the attempt in an operation with the original operation's key, ahead of any waiting operations. */
     private void recover(String id) throws InterruptedException {
-        StoredAttempt attempt = context.read(id);
+        StoredAttempt attempt = context.readAttempt(id);
         if (isRunning
                 && attempt.isOpen()
-                && !attempt.isWaiting()
+                && !attempt.isBackingOff()
                 && owner.isOrphan(attempt)
                 && takeover.closeWithoutRollback(attempt) == null) {
-            Operation<String> recovery = operation(() -> takeover.undoOrphan(attempt))
+            Operation<String> recovery = createRecoveryOperation(() -> takeover.undoOrphan(attempt))
                     .withPriority(Priority.CRITICAL)
                     // A rollback may wait for a row locked by a paused owner, and an interrupt cannot end that wait
-                    .withOptions(options -> options.withTimeout(timeoutOf(attempt))
+                    .withOptions(options -> options.withTimeout(recoveryTimeout(attempt))
                             .withInterrupt(false)
                             .withCancelGrace(Duration.ZERO)
                             .withOnAbandoned(OnAbandoned.RELEASE_SLOT));
@@ -202,16 +202,16 @@ final class Recovery {
         }
     }
 
-    private Duration timeoutOf(StoredAttempt attempt) {
+    private Duration recoveryTimeout(StoredAttempt attempt) {
         Duration total = attempt.stepsToUndo().stream()
                 .map(step -> step.intent().rollbackTimeout())
                 .reduce(context.settings().lease(), Duration::plus);
         return Collections.min(List.of(total, OperationOptions.LONGEST));
     }
 
-    private static <T extends @Nullable Object> Operation<T> operation(Callable<T> work) {
-        return Operation.<T>of(NAME, running -> {
-                    InterceptedCall call = InterceptedCall.of(running);
+    private static <T extends @Nullable Object> Operation<T> createRecoveryOperation(Callable<T> work) {
+        return Operation.<T>of(OPERATION_NAME, operationContext -> {
+                    InterceptedCall call = InterceptedCall.of(operationContext);
                     if (call != null) {
                         call.markAsRollback();
                     }
@@ -224,13 +224,13 @@ final class Recovery {
      * Recovers an orphaned attempt on behalf of a caller that needs its operation id. Returns whether the attempt is
      * now closed.
      */
-    boolean recoverFor(OperationContext caller, StoredAttempt attempt) throws InterruptedException {
+    boolean recoverForCaller(OperationContext caller, StoredAttempt attempt) throws InterruptedException {
         String problem = takeover.closeWithoutRollback(attempt);
         if (problem != null) {
             return problem.isEmpty();
         }
         try {
-            return runFor(caller, () -> takeover.undoOrphan(attempt))
+            return runOnWorker(caller, () -> takeover.undoOrphan(attempt))
                     .get(CALLER_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .isEmpty();
         } catch (ExecutionException | TimeoutException failure) {
@@ -243,11 +243,11 @@ final class Recovery {
     }
 
     /** Runs rollbacks on another thread, which has neither the transaction nor the user of the caller. */
-    private <T extends @Nullable Object> CompletableFuture<T> runFor(OperationContext caller, Callable<T> work) {
+    private <T extends @Nullable Object> CompletableFuture<T> runOnWorker(OperationContext caller, Callable<T> work) {
         CompletableFuture<T> result = new CompletableFuture<>();
         context.workers().execute(() -> {
             try {
-                result.complete(callInTurnOf(caller, work));
+                result.complete(callWithinOperation(caller, work));
             } catch (Exception | Error failure) {
                 result.completeExceptionally(failure);
             }
@@ -259,8 +259,8 @@ final class Recovery {
      * Runs the work as a nested operation of the caller, if there is one. A rollback may call operations while the
      * waiting caller occupies the only execution slot.
      */
-    static <T extends @Nullable Object> T callInTurnOf(@Nullable OperationContext caller, Callable<T> work)
+    static <T extends @Nullable Object> T callWithinOperation(@Nullable OperationContext caller, Callable<T> work)
             throws Exception {
-        return caller == null ? work.call() : caller.execute(operation(work));
+        return caller == null ? work.call() : caller.execute(createRecoveryOperation(work));
     }
 }

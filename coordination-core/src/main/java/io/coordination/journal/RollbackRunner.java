@@ -22,56 +22,56 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Runs the rollbacks of stored steps, using the arguments and results stored in the journal. */
-record RollbackRunner(JournalContext context, Owner owner, Definitions definitions) {
+record RollbackRunner(JournalContext context, Owner owner, DefinitionRegistry definitions) {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
     /** A step that this instance can undo. */
-    record Undoable(
+    record UndoableStep(
             StoredStep step,
             DurableRollback<List<@Nullable Object>> rollback,
             List<@Nullable Object> arguments,
             @Nullable Object result) {}
 
     /** Thrown when this instance cannot undo a step. The message gives the reason and the remedy. */
-    static final class UnreadableException extends Exception {
+    static final class UnreadableStepException extends Exception {
 
         private static final long serialVersionUID = 1L;
 
-        UnreadableException(String message, @Nullable Throwable cause) {
+        UnreadableStepException(String message, @Nullable Throwable cause) {
             super(message, cause);
         }
     }
 
     /** Reads the steps to undo, in rollback order. */
-    List<Undoable> read(StoredAttempt attempt) throws UnreadableException {
-        List<Undoable> steps = new ArrayList<>();
+    List<UndoableStep> read(StoredAttempt attempt) throws UnreadableStepException {
+        List<UndoableStep> steps = new ArrayList<>();
         for (StoredStep step : attempt.stepsToUndo()) {
             steps.add(read(step));
         }
         return steps;
     }
 
-    private Undoable read(StoredStep step) throws UnreadableException {
+    private UndoableStep read(StoredStep step) throws UnreadableStepException {
         String name = step.intent().name();
-        Definition definition = definitions.find(name);
+        DurableDefinition definition = definitions.find(name);
         DurableRollback<List<@Nullable Object>> rollback = definition == null ? null : definition.rollback();
         if (definition == null || rollback == null) {
-            throw new UnreadableException(
+            throw new UnreadableStepException(
                     "This version has no rollback for the operation \"" + name
                             + "\". Start a version that has one, or add the name to formerNames.",
                     null);
         }
         End end = step.end();
         try {
-            return new Undoable(
+            return new UndoableStep(
                     step,
                     rollback,
                     definition.readArguments(step.intent().arguments()),
                     definition.readResult(end == null ? "" : end.result()));
         } catch (RuntimeException ex) {
             // The message of the cause may quote arguments
-            throw new UnreadableException(
+            throw new UnreadableStepException(
                     "The stored arguments or result of the operation \"" + name
                             + "\" do not fit the types of this version. Start a version that can read them.",
                     ex);
@@ -84,16 +84,16 @@ record RollbackRunner(JournalContext context, Owner owner, Definitions definitio
      *
      * @param onTimeout notified of the timeout, on another thread
      */
-    String run(Undoable undoable, Map<Resource, Lease> held, int tries, Consumer<String> onTimeout) {
+    String run(UndoableStep undoable, Map<Resource, Lease> heldLeases, int tries, Consumer<String> onTimeout) {
         Intent intent = undoable.step().intent();
-        RollbackContext rollbackContext = contextOf(undoable, held, tries);
+        RollbackContext rollbackContext = createRollbackContext(undoable, heldLeases, tries);
         long startedAt = context.time().nanos();
 
         AtomicBoolean hasTimedOut = new AtomicBoolean();
-        List<Lease> leases = List.copyOf(held.values());
-        RollbackWatchdog watchdog = new RollbackWatchdog(context, owner, intent, (running, problem) -> {
+        List<Lease> leases = List.copyOf(heldLeases.values());
+        RollbackWatchdog watchdog = new RollbackWatchdog(context, owner, intent, (runningBody, problem) -> {
             hasTimedOut.set(true);
-            running.interrupt();
+            runningBody.interrupt();
             onTimeout.accept(problem);
         });
         Throwable failure = null;
@@ -122,7 +122,7 @@ record RollbackRunner(JournalContext context, Owner owner, Definitions definitio
         return failure == null ? "" : problem(intent.name(), failure);
     }
 
-    private static RollbackContext contextOf(Undoable undoable, Map<Resource, Lease> held, int tries) {
+    private static RollbackContext createRollbackContext(UndoableStep undoable, Map<Resource, Lease> heldLeases, int tries) {
         StoredStep step = undoable.step();
         Intent intent = step.intent();
         End end = step.end();
@@ -139,8 +139,8 @@ record RollbackRunner(JournalContext context, Owner owner, Definitions definitio
                 undoable.result(),
                 tries,
                 intent.locks().isEmpty()
-                        ? held.values().stream().findFirst().orElse(null)
-                        : held.get(intent.locks().get(0)),
+                        ? heldLeases.values().stream().findFirst().orElse(null)
+                        : heldLeases.get(intent.locks().get(0)),
                 intent.attemptId());
     }
 

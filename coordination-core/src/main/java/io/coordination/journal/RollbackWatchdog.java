@@ -20,20 +20,20 @@ final class RollbackWatchdog implements AutoCloseable {
      * The delay before the first deadlock check. A pool that is merely busy will have provided a connection to the
      * rollback within this time.
      */
-    private static final Duration REFUSAL_DELAY = Duration.ofSeconds(1);
+    private static final Duration DEADLOCK_CHECK_DELAY = Duration.ofSeconds(1);
 
     /** The check repeats, because other callers may take the freed connections first and then also wait for a lock. */
-    private static final Duration REFUSAL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration DEADLOCK_CHECK_INTERVAL = Duration.ofMillis(50);
 
-    private final RunningBody running = new RunningBody();
+    private final RunningBody runningBody = new RunningBody();
 
     private final JournalContext context;
     private final Owner owner;
     private final Intent step;
     private final Scheduler.Scheduled timeout;
-    private volatile Scheduler.@Nullable Scheduled check;
+    private volatile Scheduler.@Nullable Scheduled deadlockCheck;
     private volatile boolean isClosed;
-    private volatile long attempts = -1;
+    private volatile long lastAttemptCount = -1;
 
     /**
      * Starts monitoring.
@@ -45,27 +45,27 @@ final class RollbackWatchdog implements AutoCloseable {
         this.owner = owner;
         this.step = step;
         String problem = "The rollback of \"" + step.name() + "\" has not ended within " + step.rollbackTimeout() + ".";
-        this.timeout = context.after(step.rollbackTimeout(), () -> onTimeout.accept(running, problem));
-        this.check = context.after(REFUSAL_DELAY, this::freeConnections);
+        this.timeout = context.schedule(step.rollbackTimeout(), () -> onTimeout.accept(runningBody, problem));
+        this.deadlockCheck = context.schedule(DEADLOCK_CHECK_DELAY, this::checkForDeadlock);
     }
 
-    private void freeConnections() {
-        long previous = attempts;
-        attempts = owner.startedAttemptCount();
+    private void checkForDeadlock() {
+        long previousAttemptCount = lastAttemptCount;
+        lastAttemptCount = owner.startedAttemptCount();
         // As long as new operations are starting, connections are still being released
-        if (attempts == previous && !owner.waitersInTransactions.isEmpty() && isWaitingForConnection()) {
+        if (lastAttemptCount == previousAttemptCount && !owner.waitersInTransactions.isEmpty() && isWaitingForConnection()) {
             String reason =
                     "This caller waited within a transaction, while the rollback of " + LogText.of(step.operationId())
                             + " waited for a connection of the exhausted pool. Try again, and take the lock before the transaction.";
-            owner.waitersInTransactions.forEach(refuse -> refuse.accept(reason));
+            owner.waitersInTransactions.forEach(rejectWaiter -> rejectWaiter.accept(reason));
         }
         if (!isClosed) {
-            check = context.after(REFUSAL_INTERVAL, this::freeConnections);
+            deadlockCheck = context.schedule(DEADLOCK_CHECK_INTERVAL, this::checkForDeadlock);
         }
     }
 
     private boolean isWaitingForConnection() {
-        Throwable stack = running.stack();
+        Throwable stack = runningBody.stack();
         return stack != null
                 && Arrays.stream(stack.getStackTrace())
                         .anyMatch(frame -> frame.getMethodName().equals("getConnection"));
@@ -74,11 +74,11 @@ final class RollbackWatchdog implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        running.leave();
+        runningBody.leave();
         timeout.cancel();
-        Scheduler.Scheduled next = check;
-        if (next != null) {
-            next.cancel();
+        Scheduler.Scheduled scheduledCheck = deadlockCheck;
+        if (scheduledCheck != null) {
+            scheduledCheck.cancel();
         }
     }
 }

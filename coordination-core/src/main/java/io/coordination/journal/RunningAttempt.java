@@ -31,21 +31,21 @@ final class RunningAttempt {
     private final boolean retainsAbortsLongEnough;
     private final String operationId;
     private final Attempt state;
-    private final AtomicInteger positions = new AtomicInteger();
+    private final AtomicInteger positionCounter = new AtomicInteger();
     private final Map<String, BooleanSupplier> nestedOutcomes = new ConcurrentHashMap<>();
-    private volatile long leaseMark;
+    private volatile long leaseMarker;
 
     /** The transaction that contains the verdict; null if no verdict was written in a transaction. */
     private volatile Journal.@Nullable Transaction transaction;
 
     /** Whether the verdict was inserted successfully. The caller may commit even though the insert has failed. */
-    private volatile boolean isInserted;
+    private volatile boolean isVerdictInserted;
 
     private volatile String problem = "";
 
     final AttemptLocks locks;
 
-    RunningAttempt(JournalContext context, Owner owner, Definitions definitions, String operationId) {
+    RunningAttempt(JournalContext context, Owner owner, DefinitionRegistry definitions, String operationId) {
         this.journal = context.journal().get();
         this.owner = owner;
         this.retainsAbortsLongEnough = context.settings().retention().compareTo(MAX_TRANSACTION_PAUSE) >= 0;
@@ -65,7 +65,7 @@ final class RunningAttempt {
      * @param hasSucceeded reports whether the step and all its enclosing steps have succeeded
      */
     String addNestedStep(BooleanSupplier hasSucceeded) {
-        int position = positions.incrementAndGet();
+        int position = positionCounter.incrementAndGet();
         if (position > MAXIMUM_STEPS) {
             throw new DurableOperationException(
                     DurableOperationException.Reason.NOT_STORABLE,
@@ -73,7 +73,7 @@ final class RunningAttempt {
                             + " durable steps. Split it into several operations.",
                     null);
         }
-        String stepId = Intent.idOf(id, position);
+        String stepId = Intent.stepIdOf(id, position);
         nestedOutcomes.put(stepId, hasSucceeded);
         return stepId;
     }
@@ -87,19 +87,19 @@ final class RunningAttempt {
     @Nullable
     String begin(Intent intent) {
         if (intent.isRoot()) {
-            leaseMark = owner.holdLease();
+            leaseMarker = owner.ensureLeaseHeld();
         }
 
         updateState(attempt -> attempt.addIntent(intent));
-        String holder = journal.begin(intent, owner.id);
-        if (!holder.equals(intent.id())) {
+        String owningStepId = journal.begin(intent, owner.id);
+        if (!owningStepId.equals(intent.id())) {
             updateState(attempt -> attempt.discard(intent.id()));
-            return holder;
+            return owningStepId;
         }
         if (!intent.isRoot()) {
             // A takeover commits the verdict and then reads the steps, whereas this call writes the step and then reads
             // the verdict. At least one of them therefore sees the other's write.
-            readRoot();
+            refreshFromRootStep();
         }
         if (!queryState(attempt -> attempt.tryBegin(intent.id()))) {
             if (!intent.isRoot()) {
@@ -110,9 +110,9 @@ final class RunningAttempt {
         return null;
     }
 
-    void readRoot() {
+    void refreshFromRootStep() {
         StoredStep root = journal.step(rootId());
-        updateState(attempt -> attempt.read(root));
+        updateState(attempt -> attempt.onRootRead(root));
     }
 
     /**
@@ -125,14 +125,14 @@ final class RunningAttempt {
             return;
         }
         if (verdictTransaction == null || queryState(Attempt::verdict) != Attempt.Verdict.IN_TRANSACTION) {
-            readRoot();
-        } else if (isInserted && verdictTransaction.isCommitted()) {
-            updateState(attempt -> attempt.decided(true));
+            refreshFromRootStep();
+        } else if (isVerdictInserted && verdictTransaction.isCommitted()) {
+            updateState(attempt -> attempt.recordVerdict(true));
         } else if (!verdictTransaction.isCompleting() || journal.isEnding(rootId())) {
             throw notCommittedError(null);
         } else {
             StoredStep root = journal.step(rootId());
-            updateState(attempt -> attempt.readAfterTransaction(root));
+            updateState(attempt -> attempt.onRootReadAfterTransaction(root));
         }
     }
 
@@ -144,25 +144,25 @@ final class RunningAttempt {
     }
 
     /** Inserts the verdict in a transaction, which must not commit if this method throws. */
-    void succeedIn(Journal.Transaction verdictTransaction, End success) {
+    void recordSuccessIn(Journal.Transaction verdictTransaction, End success) {
         assignVerdictTo(verdictTransaction, success);
-        insert(verdictTransaction, success);
+        insertVerdict(verdictTransaction, success);
     }
 
     /**
-     * Like {@link #succeedIn}, for a transaction that commits immediately afterwards. If the verdict can be sent
+     * Like {@link #recordSuccessIn}, for a transaction that commits immediately afterwards. If the verdict can be sent
      * together with the commit, the transaction does not hold its connection any longer than usual.
      */
-    void succeedWithCommit(Journal.Transaction verdictTransaction, End success) {
+    void recordSuccessWithCommit(Journal.Transaction verdictTransaction, End success) {
         assignVerdictTo(verdictTransaction, success);
-        Consumer<Journal.Transaction.Commit> sent = commit -> {
-            isInserted = commit == Journal.Transaction.Commit.CONFIRMED;
+        Consumer<Journal.Transaction.Commit> onCommitResult = commit -> {
+            isVerdictInserted = commit == Journal.Transaction.Commit.CONFIRMED;
             if (commit == Journal.Transaction.Commit.UNANSWERED) {
                 updateState(Attempt::markUnanswered);
             }
         };
-        if (!retainsAbortsLongEnough || !verdictTransaction.endWithCommit(success, sent)) {
-            insert(verdictTransaction, success);
+        if (!retainsAbortsLongEnough || !verdictTransaction.endWithCommit(success, onCommitResult)) {
+            insertVerdict(verdictTransaction, success);
         }
     }
 
@@ -171,41 +171,41 @@ final class RunningAttempt {
         if (!queryState(attempt -> attempt.trySendSuccess(success, Attempt.Verdict.IN_TRANSACTION))) {
             throw notCommittedError(null);
         }
-        isInserted = false;
+        isVerdictInserted = false;
         transaction = verdictTransaction;
     }
 
-    private void insert(Journal.Transaction verdictTransaction, End success) {
+    private void insertVerdict(Journal.Transaction verdictTransaction, End success) {
         if (!verdictTransaction.end(success)) {
-            updateState(attempt -> attempt.decided(false));
+            updateState(attempt -> attempt.recordVerdict(false));
             throw notCommittedError(null);
         }
-        isInserted = true;
+        isVerdictInserted = true;
     }
 
     /** Commits the verdict separately. May be retried until the attempt is decided. */
-    void succeed(End success) {
-        readRootAfterPause();
+    void commitSuccess(End success) {
+        refreshIfLeaseWasLost();
         Object unused = queryState(attempt -> attempt.trySendSuccess(success, Attempt.Verdict.UNANSWERED));
         End verdict = queryState(Attempt::isDecided) ? null : journal.end(success);
-        if (verdict != null && owner.isLeaseHeldSince(leaseMark)) {
-            updateState(attempt -> attempt.decided(verdict.isSuccess()));
+        if (verdict != null && owner.isLeaseHeldSince(leaseMarker)) {
+            updateState(attempt -> attempt.recordVerdict(verdict.isSuccess()));
         } else if (verdict != null) {
             // After a pause longer than the retention period, an abort record would have been deleted along with the
             // root step
-            readRoot();
+            refreshFromRootStep();
         }
     }
 
-    private void readRootAfterPause() {
-        if (queryState(Attempt::hasBegun) && !owner.isLeaseHeldSince(leaseMark)) {
-            readRoot();
+    private void refreshIfLeaseWasLost() {
+        if (queryState(Attempt::hasBegun) && !owner.isLeaseHeldSince(leaseMarker)) {
+            refreshFromRootStep();
         }
     }
 
     void ensureNotAborted() {
         try {
-            readRootAfterPause();
+            refreshIfLeaseWasLost();
         } catch (RuntimeException failure) {
             throw DurableOperationException.unavailable(
                     "The operation " + operationId + " cannot commit after its lease has expired", failure);
@@ -231,7 +231,7 @@ final class RunningAttempt {
                         cause);
     }
 
-    void rollbackFailed(String name, Throwable failure) {
+    void onRollbackFailed(String name, Throwable failure) {
         problem = RollbackRunner.problem(name, failure);
     }
 
@@ -250,9 +250,9 @@ final class RunningAttempt {
         }
     }
 
-    void updateState(Consumer<Attempt> event) {
+    void updateState(Consumer<Attempt> update) {
         synchronized (state) {
-            event.accept(state);
+            update.accept(state);
         }
     }
 }

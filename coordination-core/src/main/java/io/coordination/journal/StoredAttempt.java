@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 record StoredAttempt(List<StoredStep> steps) {
 
     /** After this many consecutive rollbacks that reported no outcome, only an operator can trigger another retry. */
-    static final int MAXIMUM_CRASHES = 5;
+    static final int MAX_CRASHES = 5;
 
     /** The outcome for a call whose operation id is held by an existing step. */
     enum DuplicateOutcome {
@@ -57,12 +57,12 @@ record StoredAttempt(List<StoredStep> steps) {
     }
 
     /** Returns whether the last rollback has failed and its retry is not yet due. */
-    boolean isWaiting() {
+    boolean isBackingOff() {
         return !root().progress().isDue();
     }
 
     boolean hasCrashedTooOften() {
-        return root().progress().crashes() >= MAXIMUM_CRASHES;
+        return root().progress().crashes() >= MAX_CRASHES;
     }
 
     /** Returns the steps that must be rolled back if the attempt does not succeed, in reverse order. */
@@ -117,6 +117,6 @@ record StoredAttempt(List<StoredStep> steps) {
 
     private boolean isKept(StoredStep step) {
         End verdict = verdict();
-        return verdict != null && verdict.keeps(step.id());
+        return verdict != null && verdict.isStepKept(step.id());
     }
 }

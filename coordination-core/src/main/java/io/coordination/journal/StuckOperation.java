@@ -32,14 +32,14 @@ public record StuckOperation(
         StoredStep root = attempt.root();
         Progress progress = root.progress();
         return new StuckOperation(
-                Intent.attemptOf(root.id()),
+                Intent.attemptIdOf(root.id()),
                 root.intent().name(),
                 root.intent().operationId(),
                 attempt.stepsToUndo().stream().map(step -> step.intent().name()).toList(),
                 root.nodeId(),
                 root.startedAt(),
                 progress.tries(),
-                attempt.hasCrashedTooOften() && attempt.isWaiting() ? null : progress.dueIn(),
+                attempt.hasCrashedTooOften() && attempt.isBackingOff() ? null : progress.dueIn(),
                 progress.problem(),
                 progress.state() == Progress.State.UNKNOWN);
     }

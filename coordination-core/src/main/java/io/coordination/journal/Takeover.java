@@ -28,18 +28,18 @@ final class Takeover {
     /** The maximum wait for an additional lock of an attempt, or for an attempt that is ending in this process. */
     private static final Duration HOLDER_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration NEVER = Duration.ofDays(3_650);
-    private static final String BUSY = "Another instance or thread is working on it.";
+    private static final Duration INDEFINITE_DELAY = Duration.ofDays(3_650);
+    private static final String BUSY_MESSAGE = "Another instance or thread is working on it.";
 
     private final JournalContext context;
     private final Owner owner;
-    private final RollbackRunner rollbacks;
+    private final RollbackRunner rollbackRunner;
     private final ThreadLocal<Boolean> isAcquiring = ThreadLocal.withInitial(() -> false);
 
-    Takeover(JournalContext context, Owner owner, Definitions definitions) {
+    Takeover(JournalContext context, Owner owner, DefinitionRegistry definitions) {
         this.context = context;
         this.owner = owner;
-        this.rollbacks = new RollbackRunner(context, owner, definitions);
+        this.rollbackRunner = new RollbackRunner(context, owner, definitions);
     }
 
     static DurableOperationException unfinishedError(String subject, String operationId, String problem) {
@@ -69,33 +69,33 @@ final class Takeover {
             return "";
         }
         try {
-            Object unused = rollbacks.read(attempt);
+            Object unused = rollbackRunner.read(attempt);
             return null;
-        } catch (RollbackRunner.UnreadableException unreadable) {
+        } catch (RollbackRunner.UnreadableStepException unreadable) {
             return reportUnknown(attempt, attempt.root().progress(), unreadable);
         }
     }
 
     /** Rolls back an orphaned attempt. Does not wait for a busy lock, because its holder rolls the attempt back. */
     String undoOrphan(StoredAttempt attempt) throws InterruptedException {
-        Map<Resource, Lease> held = new LinkedHashMap<>();
+        Map<Resource, Lease> heldLeases = new LinkedHashMap<>();
         try {
             if (attempt.locks().isEmpty()) {
-                return undo(attempt, held, Duration.ZERO);
+                return undo(attempt, heldLeases, Duration.ZERO);
             }
-            if (!acquire(attempt.locks(), held, Duration.ZERO)) {
-                return BUSY;
+            if (!acquire(attempt.locks(), heldLeases, Duration.ZERO)) {
+                return BUSY_MESSAGE;
             }
             // Later attempts of the same holder are undone first
-            Unfinished remaining = undoAllUnder(held, Set.of());
+            UnfinishedAttempt remaining = undoOpenAttempts(heldLeases, Set.of());
             return remaining == null ? "" : remaining.problem();
         } finally {
-            release(held.values());
+            release(heldLeases.values());
         }
     }
 
     /** An attempt that is still open. */
-    record Unfinished(String operationId, String problem) {}
+    record UnfinishedAttempt(String operationId, String problem) {}
 
     /**
      * Rolls back the attempts that earlier holders of these locks have left open, whether or not their owners are
@@ -104,115 +104,115 @@ final class Takeover {
      * @param ownAttempts the attempts of the current holder, which are skipped
      */
     @Nullable
-    Unfinished undoAllUnder(Map<Resource, Lease> held, Set<String> ownAttempts) throws InterruptedException {
-        for (String id : attemptsUnder(held.keySet(), ownAttempts)) {
+    UnfinishedAttempt undoOpenAttempts(Map<Resource, Lease> heldLeases, Set<String> ownAttempts) throws InterruptedException {
+        for (String id : attemptsHoldingLocks(heldLeases.keySet(), ownAttempts)) {
             boolean isInactive = owner.awaitInactive(id, HOLDER_TIMEOUT);
-            StoredAttempt attempt = context.read(id);
+            StoredAttempt attempt = context.readAttempt(id);
             if (!attempt.isOpen()) {
                 continue;
             }
-            String problem = isInactive ? undoForHolder(attempt, held) : BUSY;
-            if (!problem.isEmpty() && context.read(id).isOpen()) {
-                return new Unfinished(attempt.root().intent().operationId(), problem);
+            String problem = isInactive ? undoForLockHolder(attempt, heldLeases) : BUSY_MESSAGE;
+            if (!problem.isEmpty() && context.readAttempt(id).isOpen()) {
+                return new UnfinishedAttempt(attempt.root().intent().operationId(), problem);
             }
         }
         return null;
     }
 
-    List<String> attemptsUnder(Collection<Resource> locks, Set<String> ownAttempts) {
-        return context.journal().get().attemptsUnder(locks).stream()
+    List<String> attemptsHoldingLocks(Collection<Resource> locks, Set<String> ownAttempts) {
+        return context.journal().get().attemptsHoldingLocks(locks).stream()
                 .filter(id -> !ownAttempts.contains(id))
                 .toList();
     }
 
-    private String undoForHolder(StoredAttempt attempt, Map<Resource, Lease> held) throws InterruptedException {
+    private String undoForLockHolder(StoredAttempt attempt, Map<Resource, Lease> heldLeases) throws InterruptedException {
         String problem = closeWithoutRollback(attempt);
         if (problem != null) {
             return problem;
         }
-        return attempt.isWaiting() ? attempt.root().progress().problem() : undo(attempt, held, HOLDER_TIMEOUT);
+        return attempt.isBackingOff() ? attempt.root().progress().problem() : undo(attempt, heldLeases, HOLDER_TIMEOUT);
     }
 
-    private String undo(StoredAttempt first, Map<Resource, Lease> alreadyHeld, Duration wait)
+    private String undo(StoredAttempt initialSnapshot, Map<Resource, Lease> alreadyHeld, Duration lockTimeout)
             throws InterruptedException {
-        String id = Intent.attemptOf(first.root().id());
-        if (!owner.enter(id)) {
-            return BUSY;
+        String id = Intent.attemptIdOf(initialSnapshot.root().id());
+        if (!owner.tryActivate(id)) {
+            return BUSY_MESSAGE;
         }
         // The claim is a compare-and-set against the progress that triggered this takeover
-        Progress observed = first.root().progress();
-        Map<Resource, Lease> held = new LinkedHashMap<>(alreadyHeld);
+        Progress observed = initialSnapshot.root().progress();
+        Map<Resource, Lease> heldLeases = new LinkedHashMap<>(alreadyHeld);
         try {
-            StoredAttempt attempt = first;
+            StoredAttempt attempt = initialSnapshot;
             while (attempt.isOpen()) {
-                if (!acquire(attempt.locks(), held, wait)) {
-                    return BUSY;
+                if (!acquire(attempt.locks(), heldLeases, lockTimeout)) {
+                    return BUSY_MESSAGE;
                 }
                 List<End> aborts = attempt.missingAborts();
                 if (aborts.isEmpty()) {
-                    return claimAndUndo(attempt, observed, held);
+                    return claimAndUndo(attempt, observed, heldLeases);
                 }
                 if (aborts.stream().map(context.journal().get()::end).anyMatch(Objects::isNull)) {
                     return reportOpenTransaction(attempt, observed);
                 }
-                attempt = context.read(id);
+                attempt = context.readAttempt(id);
             }
             if (attempt.steps().isEmpty()) {
                 // The owner had already deleted the attempt and its verdict, so the verdict inserted by this takeover
                 // must be deleted too
                 context.journal()
                         .get()
-                        .write(first.steps().stream()
+                        .write(initialSnapshot.steps().stream()
                                 .map(step -> new Change(step.intent(), Change.Kind.DELETE))
                                 .toList());
             }
             return "";
         } finally {
-            held.keySet().removeAll(alreadyHeld.keySet());
-            release(held.values());
-            owner.leave(id);
+            heldLeases.keySet().removeAll(alreadyHeld.keySet());
+            release(heldLeases.values());
+            owner.deactivate(id);
         }
     }
 
-    private String claimAndUndo(StoredAttempt attempt, Progress observed, Map<Resource, Lease> held) {
+    private String claimAndUndo(StoredAttempt attempt, Progress observed, Map<Resource, Lease> heldLeases) {
         Journal journal = context.journal().get();
         String rootId = attempt.root().id();
-        List<RollbackRunner.Undoable> steps;
+        List<RollbackRunner.UndoableStep> steps;
         try {
-            steps = rollbacks.read(attempt);
-        } catch (RollbackRunner.UnreadableException unreadable) {
+            steps = rollbackRunner.read(attempt);
+        } catch (RollbackRunner.UnreadableStepException unreadable) {
             return reportUnknown(attempt, observed, unreadable);
         }
         if (attempt.hasCrashedTooOften()) {
             String problem = "The last " + observed.crashes()
                     + " attempts to undo it reported no outcome, so the rollback may be crashing its instance."
                     + " Only an operator can start another attempt.";
-            return report(attempt, observed, observed.delayed(problem, NEVER));
+            return reportStuck(attempt, observed, observed.delayed(problem, INDEFINITE_DELAY));
         }
-        long leaseMark = owner.holdLease();
+        long leaseMarker = owner.ensureLeaseHeld();
         Progress claim = observed.claimedBy(owner.id);
         if (!steps.isEmpty() && !journal.replace(rootId, observed, claim)) {
-            return BUSY;
+            return BUSY_MESSAGE;
         }
         String problem = "";
-        for (RollbackRunner.Undoable step : steps) {
-            if (!owner.isLeaseHeldSince(leaseMark) && !isClaimed(rootId, claim)) {
-                return BUSY;
+        for (RollbackRunner.UndoableStep step : steps) {
+            if (!owner.isLeaseHeldSince(leaseMarker) && !isClaimed(rootId, claim)) {
+                return BUSY_MESSAGE;
             }
-            String failure = rollbacks.run(
-                    step, held, claim.tries(), timeoutProblem -> owner.reportHanging(rootId, claim, timeoutProblem));
+            String failure = rollbackRunner.run(
+                    step, heldLeases, claim.tries(), timeoutProblem -> owner.reportHangingRollback(rootId, claim, timeoutProblem));
             if (failure.isEmpty() && steps.size() > 1) {
                 journal.write(List.of(new Change(step.step().intent(), Change.Kind.UNDONE)));
             }
             problem = problem.isEmpty() ? failure : problem;
         }
         if (!problem.isEmpty()) {
-            return report(
+            return reportStuck(
                     attempt, claim, claim.released(problem, context.settings().backoff(claim.tries())));
         }
         journal.write(attempt.closingChanges());
         if (!steps.isEmpty()) {
-            owner.recovered.increment();
+            owner.recoveredCount.increment();
             log.info(
                     "The operation {} of the instance {} was left open, and has now been undone.",
                     attempt.root().intent().operationId(),
@@ -231,20 +231,20 @@ final class Takeover {
     private String reportOpenTransaction(StoredAttempt attempt, Progress observed) {
         Progress next = observed.withTryCounted();
         String problem = "A transaction of its owner is still open. The owner may be paused.";
-        return report(
+        return reportStuck(
                 attempt, observed, next.delayed(problem, context.settings().backoff(next.tries())));
     }
 
     private String reportUnknown(
-            StoredAttempt attempt, Progress observed, RollbackRunner.UnreadableException unreadable) {
+            StoredAttempt attempt, Progress observed, RollbackRunner.UnreadableStepException unreadable) {
         String problem = String.valueOf(unreadable.getMessage());
         log.debug("{}", problem, unreadable);
         return observed.state() == Progress.State.UNKNOWN
                 ? problem
-                : report(attempt, observed, observed.unknown(problem));
+                : reportStuck(attempt, observed, observed.unknown(problem));
     }
 
-    private String report(StoredAttempt attempt, Progress observed, Progress next) {
+    private String reportStuck(StoredAttempt attempt, Progress observed, Progress next) {
         if (context.journal().get().replace(attempt.root().id(), observed, next)) {
             log.warn("The operation {} is stuck. {}", attempt.root().intent().operationId(), next.problem());
         }
@@ -252,21 +252,21 @@ final class Takeover {
     }
 
     /** Acquires the missing leases. Returns false if one is not available. */
-    private boolean acquire(Set<Resource> locks, Map<Resource, Lease> held, Duration wait) throws InterruptedException {
+    private boolean acquire(Set<Resource> locks, Map<Resource, Lease> heldLeases, Duration lockTimeout) throws InterruptedException {
         DistributedLockManager manager = context.locks().get();
         isAcquiring.set(true);
         try {
             for (Resource lock : locks) {
-                if (!held.containsKey(lock)) {
+                if (!heldLeases.containsKey(lock)) {
                     LockOptions options = LockOptions.defaults()
                             .withLease(context.settings().lease())
-                            .withWaitAtMost(wait);
-                    held.put(lock, manager.acquire(lock, options));
+                            .withWaitAtMost(lockTimeout);
+                    heldLeases.put(lock, manager.acquire(lock, options));
                 }
             }
             return true;
-        } catch (LockNotAcquiredException refused) {
-            log.debug("A takeover could not acquire a lock", refused);
+        } catch (LockNotAcquiredException notAcquired) {
+            log.debug("A takeover could not acquire a lock", notAcquired);
             return false;
         } finally {
             isAcquiring.remove();

@@ -15,51 +15,51 @@ final class AsyncCall {
             CompletableFuture<Lease> acquisition, Function<? super Lease, ? extends CompletionStage<T>> body) {
         CompletableFuture<T> result = new CompletableFuture<>();
         propagateCancellation(result, acquisition);
-        acquisition.whenComplete((lease, refused) -> {
+        acquisition.whenComplete((lease, acquisitionFailure) -> {
             if (lease == null) {
-                result.completeExceptionally(refused);
+                result.completeExceptionally(acquisitionFailure);
                 return;
             }
             CompletableFuture<T> work;
             try {
                 work = body.apply(lease).toCompletableFuture();
-            } catch (RuntimeException | Error failed) {
-                work = CompletableFuture.failedFuture(failed);
+            } catch (RuntimeException | Error bodyFailure) {
+                work = CompletableFuture.failedFuture(bodyFailure);
             }
             propagateCancellation(result, work);
-            work.whenComplete((value, failure) -> finish(lease, value, failure, result));
+            work.whenComplete((value, failure) -> releaseAndComplete(lease, value, failure, result));
         });
         return result;
     }
 
-    private static void propagateCancellation(CompletableFuture<?> result, CompletableFuture<?> part) {
+    private static void propagateCancellation(CompletableFuture<?> result, CompletableFuture<?> target) {
         result.whenComplete((value, failure) -> {
             if (result.isCancelled()) {
-                part.cancel(true);
+                target.cancel(true);
             }
         });
     }
 
-    private static <T extends @Nullable Object> void finish(
+    private static <T extends @Nullable Object> void releaseAndComplete(
             Lease lease, T value, @Nullable Throwable failure, CompletableFuture<T> result) {
-        Throwable problem = failure;
+        Throwable effectiveFailure = failure;
         try {
             lease.ensureHeld();
         } catch (LeaseLostException lost) {
             if (failure == null) {
-                problem = lost;
+                effectiveFailure = lost;
             } else {
                 failure.addSuppressed(lost);
             }
         } catch (IllegalStateException closedByBody) {
             // The body may release the lease early.
         }
-        Throwable outcome = problem;
+        Throwable finalFailure = effectiveFailure;
         lease.closeAsync().thenRun(() -> {
-            if (outcome == null) {
+            if (finalFailure == null) {
                 result.complete(value);
             } else {
-                result.completeExceptionally(outcome);
+                result.completeExceptionally(finalFailure);
             }
         });
     }

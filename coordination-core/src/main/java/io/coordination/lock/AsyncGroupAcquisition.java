@@ -12,43 +12,43 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage added here is propagated to the result
 final class AsyncGroupAcquisition {
     private final BiFunction<Resource, LockOptions, CompletableFuture<Lease>> acquirer;
-    private final Map<Resource, Lease> held;
+    private final Map<Resource, Lease> heldLeases;
     private final GroupAcquisition group;
     private final CompletableFuture<Lease> result = new CompletableFuture<>();
-    private volatile @Nullable CompletableFuture<Lease> pending;
+    private volatile @Nullable CompletableFuture<Lease> pendingRequest;
     private volatile boolean isStopped;
 
     private AsyncGroupAcquisition(
             LockSet locks,
-            Map<Resource, Lease> held,
+            Map<Resource, Lease> heldLeases,
             TimeSource time,
             BiFunction<Resource, LockOptions, CompletableFuture<Lease>> acquirer) {
         this.acquirer = acquirer;
-        this.held = held;
-        this.group = new GroupAcquisition(locks, held.keySet(), time, this::stop);
+        this.heldLeases = heldLeases;
+        this.group = new GroupAcquisition(locks, heldLeases.keySet(), time, this::stop);
     }
 
     /**
      * Starts the acquisition.
      *
-     * @param held leases that are re-entered instead of acquired
+     * @param heldLeases leases that are re-entered instead of acquired
      * @param acquirer acquires one resource, like a manager's {@code acquireAsync}
      */
     static CompletableFuture<Lease> acquire(
             LockSet locks,
-            Map<Resource, Lease> held,
+            Map<Resource, Lease> heldLeases,
             TimeSource time,
             BiFunction<Resource, LockOptions, CompletableFuture<Lease>> acquirer) {
-        AsyncGroupAcquisition acquisition = new AsyncGroupAcquisition(locks, held, time, acquirer);
+        AsyncGroupAcquisition acquisition = new AsyncGroupAcquisition(locks, heldLeases, time, acquirer);
         acquisition.result.whenComplete((lease, failure) -> acquisition.stop());
-        acquisition.proceed();
+        acquisition.acquireRemaining();
         return acquisition.result;
     }
 
     /** Ends the wait. May be called from any thread. The leases are released once the pending request has ended. */
     private void stop() {
         isStopped = true;
-        CompletableFuture<Lease> request = pending;
+        CompletableFuture<Lease> request = pendingRequest;
         if (request != null) {
             request.cancel(false);
         }
@@ -58,19 +58,19 @@ final class AsyncGroupAcquisition {
      * Acquires the remaining resources. Requests that complete immediately are handled in a loop, because a chain of
      * 1,000 stages could overflow the stack.
      */
-    private void proceed() {
+    private void acquireRemaining() {
         try {
-            while (!group.hasAll()) {
-                CompletableFuture<Lease> request = pending == null ? request() : pending;
+            while (!group.isComplete()) {
+                CompletableFuture<Lease> request = pendingRequest == null ? request() : pendingRequest;
                 if (!request.isDone()) {
-                    request.whenComplete((lease, failure) -> proceed());
+                    request.whenComplete((lease, failure) -> acquireRemaining());
                     return;
                 }
-                pending = null;
+                pendingRequest = null;
                 group.add(request.join());
             }
             Lease combined = group.finish();
-            LeaseHandle.forEach(combined, LeaseHandle::storeHold);
+            LeaseHandle.forEach(combined, LeaseHandle::storeMinimumHold);
             if (!result.complete(combined)) {
                 Lease unused = group.releaseAll();
             }
@@ -85,7 +85,7 @@ final class AsyncGroupAcquisition {
         CompletableFuture<Lease> request = reentered == null
                 ? acquirer.apply(resource, group.nextOptions())
                 : CompletableFuture.completedFuture(reentered);
-        pending = request;
+        pendingRequest = request;
         if (isStopped) {
             request.cancel(false);
         }
@@ -96,7 +96,7 @@ final class AsyncGroupAcquisition {
      * Re-enters the caller's lease on the resource. Returns null if the caller holds no such lease, or has released it.
      */
     private @Nullable Lease reenter(Resource resource) {
-        Lease outer = held.get(resource);
+        Lease outer = heldLeases.get(resource);
         try {
             return outer == null ? null : outer.reenter();
         } catch (IllegalStateException released) {
@@ -105,15 +105,15 @@ final class AsyncGroupAcquisition {
     }
 
     private void fail(Throwable failure) {
-        LeaseLostException lost = failure instanceof CancellationException ? group.loss() : null;
-        Throwable explained =
-                failure instanceof LockNotAcquiredException refused ? group.translateFailure(refused) : failure;
-        Throwable outcome = lost == null ? explained : lost;
-        Lease closed = group.releaseAll();
+        LeaseLostException lost = failure instanceof CancellationException ? group.leaseLoss() : null;
+        Throwable translatedFailure =
+                failure instanceof LockNotAcquiredException notAcquired ? group.translateFailure(notAcquired) : failure;
+        Throwable finalFailure = lost == null ? translatedFailure : lost;
+        Lease releasedLeases = group.releaseAll();
         if (GroupAcquisition.isStoreFailure(failure)) {
-            result.completeExceptionally(outcome);
+            result.completeExceptionally(finalFailure);
         } else {
-            closed.closeAsync().thenRun(() -> result.completeExceptionally(outcome));
+            releasedLeases.closeAsync().thenRun(() -> result.completeExceptionally(finalFailure));
         }
     }
 }

@@ -37,7 +37,7 @@ final class BatchDispatcher {
     /**
      * After this time, a slow server in a cluster no longer delays the other responses of its batch, or the next batch.
      */
-    private static final long BATCH_COMPLETION_TIMEOUT = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long BATCH_COMPLETION_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Receives the outcome of calls. */
     interface Listener {
@@ -47,10 +47,10 @@ final class BatchDispatcher {
          *
          * @param failure the failure, or null if at least one request of the call got a response
          */
-        void ended(@Nullable Throwable failure);
+        void finished(@Nullable Throwable failure);
 
         /** Returns the cause to report to callers whose deadline has passed. */
-        Throwable timedOut();
+        Throwable onTimeout();
     }
 
     /** A batch whose call has returned before all its responses have arrived. */
@@ -58,7 +58,7 @@ final class BatchDispatcher {
 
     private final BatchSender sender;
     private final Limits limits;
-    private final Executor threads;
+    private final Executor executor;
     private final TimeSource time;
     private final Listener listener;
 
@@ -73,29 +73,29 @@ final class BatchDispatcher {
     // Guarded by the lock
     private final CallQueue queue;
     private final List<InFlightBatch> inFlightBatches = new ArrayList<>();
-    private int workers;
+    private int workerCount;
     private boolean isWorkerStarting;
     private boolean isClosed;
-    private long requests;
-    private long batches;
-    private long timeouts;
-    private long rejections;
+    private long requestCount;
+    private long batchCount;
+    private long timeoutCount;
+    private long rejectionCount;
 
     /**
      * Creates a dispatcher.
      *
-     * @param threads the executor, which must be able to run one more task concurrently than the batch limit
+     * @param executor the executor, which must be able to run one more task concurrently than the batch limit
      */
     BatchDispatcher(
             BatchSender sender,
             Limits limits,
-            Executor threads,
+            Executor executor,
             TimeSource time,
             Scheduler scheduler,
             Listener listener) {
         this.sender = sender;
         this.limits = limits;
-        this.threads = threads;
+        this.executor = executor;
         this.time = time;
         this.listener = listener;
         this.queue = new CallQueue(limits);
@@ -110,7 +110,7 @@ final class BatchDispatcher {
         try {
             long now = time.nanos();
             isAdded = !isClosed && queue.add(call, now);
-            rejections += isAdded ? 0 : 1;
+            rejectionCount += isAdded ? 0 : 1;
             needsWorker = reserveWorker(now);
         } finally {
             lock.unlock();
@@ -118,26 +118,26 @@ final class BatchDispatcher {
         if (isAdded) {
             alarm.ringNoLaterThan(caller.deadline);
         } else {
-            Throwable full = new RejectedExecutionException(
+            Throwable rejection = new RejectedExecutionException(
                     "More than " + limits.waiting() + " calls are waiting for the store, or the store is closed.");
-            listener.ended(full);
-            caller.reply.accept(StoreCall.unknown(call.kind, full));
+            listener.finished(rejection);
+            caller.responseHandler.accept(StoreCall.createUnknownAnswer(call.kind, rejection));
         }
         startWorker(needsWorker);
     }
 
-    boolean areRenewalsBehind() {
-        return locked(() -> queue.areRenewalsBehind(time.nanos()));
+    boolean hasOverdueRenewals() {
+        return withLock(() -> queue.hasOverdueRenewals(time.nanos()));
     }
 
     StoreCounts counts() {
-        return locked(() -> new StoreCounts(queue.size(), requests, batches, timeouts, rejections));
+        return withLock(() -> new StoreCounts(queue.size(), requestCount, batchCount, timeoutCount, rejectionCount));
     }
 
     /** Stops accepting calls, and waits up to one second for the responses to earlier calls. */
     void close() {
         try {
-            if (!locked(this::stop)) {
+            if (!withLock(this::stop)) {
                 drained.get(Math.min(limits.timeout().toNanos(), TimeUnit.SECONDS.toNanos(1)), TimeUnit.NANOSECONDS);
             }
         } catch (ExecutionException | TimeoutException delayed) {
@@ -159,36 +159,36 @@ final class BatchDispatcher {
      * all calls that have arrived by then.
      */
     private boolean reserveWorker(long now) {
-        if (isWorkerStarting || workers > limits.batches() || !queue.hasBatch(now)) {
+        if (isWorkerStarting || workerCount > limits.batches() || !queue.hasBatch(now)) {
             return false;
         }
         isWorkerStarting = true;
-        workers++;
+        workerCount++;
         return true;
     }
 
     private void startWorker(boolean isReserved) {
         try {
             if (isReserved) {
-                threads.execute(this::work);
+                executor.execute(this::runWorker);
             }
         } catch (RejectedExecutionException closed) {
             log.debug("Some store calls were still pending when the store was closed", closed);
         }
     }
 
-    private void work() {
-        for (Batch batch = take(true); batch != null; batch = take(false)) {
+    private void runWorker() {
+        for (Batch batch = takeBatch(true); batch != null; batch = takeBatch(false)) {
             List<SentCall> sent = sender.send(batch);
             CompletableFuture<?>[] pending = sent.stream()
-                    .map(SentCall::answer)
+                    .map(SentCall::response)
                     .filter(answer -> !answer.isDone())
                     .toArray(CompletableFuture<?>[]::new);
             if (pending.length == 0) {
-                dispatchReplies(recordAnswers(batch, sent));
+                dispatchReplies(recordResponses(batch, sent));
             } else {
-                InFlightBatch inFlight = new InFlightBatch(batch, sent, time.nanos() + BATCH_COMPLETION_TIMEOUT);
-                boolean unused = locked(() -> inFlightBatches.add(inFlight));
+                InFlightBatch inFlight = new InFlightBatch(batch, sent, time.nanos() + BATCH_COMPLETION_TIMEOUT_NANOS);
+                boolean unused = withLock(() -> inFlightBatches.add(inFlight));
                 alarm.ringNoLaterThan(inFlight.deadline());
                 Object unusedStage =
                         CompletableFuture.allOf(pending).whenComplete((ignored, failure) -> completeBatch(inFlight));
@@ -197,7 +197,7 @@ final class BatchDispatcher {
     }
 
     /** Returns the next batch, or null if this worker must stop. */
-    private @Nullable Batch take(boolean isFirst) {
+    private @Nullable Batch takeBatch(boolean isFirst) {
         Batch batch;
         boolean needsWorker;
         lock.lock();
@@ -206,12 +206,12 @@ final class BatchDispatcher {
             long now = time.nanos();
             batch = queue.take(now);
             if (batch == null) {
-                workers--;
+                workerCount--;
                 completeIfDrained();
                 return null;
             }
-            batches++;
-            requests += batch.calls().size();
+            batchCount++;
+            requestCount += batch.calls().size();
             needsWorker = sender.isBlocking() && reserveWorker(now);
         } finally {
             lock.unlock();
@@ -225,52 +225,52 @@ final class BatchDispatcher {
      * as they arrive.
      */
     private void completeBatch(InFlightBatch inFlight) {
-        if (!locked(() -> inFlightBatches.remove(inFlight))) {
+        if (!withLock(() -> inFlightBatches.remove(inFlight))) {
             return;
         }
         Map<Boolean, List<SentCall>> byDone = inFlight.sent().stream()
-                .collect(Collectors.partitioningBy(sent -> sent.answer().isDone()));
-        sendAndDispatch(recordAnswers(inFlight.batch(), byDone.getOrDefault(true, List.of())));
+                .collect(Collectors.partitioningBy(sent -> sent.response().isDone()));
+        sendAndDispatch(recordResponses(inFlight.batch(), byDone.getOrDefault(true, List.of())));
         for (SentCall delayed : byDone.getOrDefault(false, List.of())) {
-            Object unused = delayed.answer()
-                    .whenComplete((answer, failure) -> sendAndDispatch(recordAnswers(null, List.of(delayed))));
+            Object unused = delayed.response()
+                    .whenComplete((answer, failure) -> sendAndDispatch(recordResponses(null, List.of(delayed))));
         }
     }
 
     private void sendAndDispatch(List<Reply> replies) {
-        startWorker(locked(() -> reserveWorker(time.nanos())));
+        startWorker(withLock(() -> reserveWorker(time.nanos())));
         dispatchReplies(replies);
     }
 
     /**
      * Records responses, and returns the replies to dispatch.
      *
-     * @param ended the batch that releases its slot; null for a response that arrived after the slot was released
+     * @param finished the batch that releases its slot; null for a response that arrived after the slot was released
      */
-    private List<Reply> recordAnswers(@Nullable Batch ended, List<SentCall> answered) {
-        List<Object> answers = new ArrayList<>(answered.size());
+    private List<Reply> recordResponses(@Nullable Batch finished, List<SentCall> completedCalls) {
+        List<Object> responses = new ArrayList<>(completedCalls.size());
         Throwable failure = null;
         boolean hasSuccess = false;
-        for (SentCall sent : answered) {
+        for (SentCall sent : completedCalls) {
             try {
-                answers.add(Objects.requireNonNull(sent.answer().join(), "The store returned no response."));
+                responses.add(Objects.requireNonNull(sent.response().join(), "The store returned no response."));
                 hasSuccess = true;
             } catch (RuntimeException failed) {
                 failure =
                         failed instanceof CompletionException && failed.getCause() != null ? failed.getCause() : failed;
-                answers.add(StoreCall.unknown(sent.call().kind, failure));
+                responses.add(StoreCall.createUnknownAnswer(sent.call().kind, failure));
             }
         }
-        if (!answered.isEmpty()) {
-            listener.ended(hasSuccess ? null : failure);
+        if (!completedCalls.isEmpty()) {
+            listener.finished(hasSuccess ? null : failure);
         }
-        return locked(() -> {
-            List<Reply> replies = new ArrayList<>(answered.size());
-            for (int i = 0; i < answered.size(); i++) {
-                queue.onResponse(answered.get(i).call(), answers.get(i), replies);
+        return withLock(() -> {
+            List<Reply> replies = new ArrayList<>(completedCalls.size());
+            for (int i = 0; i < completedCalls.size(); i++) {
+                queue.onResponse(completedCalls.get(i).call(), responses.get(i), replies);
             }
-            if (ended != null) {
-                queue.onBatchReturned(ended);
+            if (finished != null) {
+                queue.onBatchReturned(finished);
             }
             completeIfDrained();
             return replies;
@@ -285,38 +285,38 @@ final class BatchDispatcher {
 
     private long tick() {
         long now = time.nanos();
-        locked(() -> inFlightBatches.stream()
+        withLock(() -> inFlightBatches.stream()
                         .filter(inFlight -> inFlight.deadline() <= now)
                         .toList())
                 .forEach(this::completeBatch);
-        if (locked(queue::nextDeadline) <= now) {
-            Throwable timeout = listener.timedOut();
-            dispatchReplies(locked(() -> {
+        if (withLock(queue::nextDeadline) <= now) {
+            Throwable timeout = listener.onTimeout();
+            dispatchReplies(withLock(() -> {
                 List<Reply> replies = new ArrayList<>();
                 queue.expire(now, timeout, replies);
-                timeouts += replies.size();
+                timeoutCount += replies.size();
                 return replies;
             }));
         }
-        return locked(() ->
+        return withLock(() ->
                 inFlightBatches.stream().mapToLong(InFlightBatch::deadline).reduce(queue.nextDeadline(), Math::min));
     }
 
     private static void dispatchReplies(List<Reply> replies) {
         for (Reply reply : replies) {
             try {
-                reply.caller().reply.accept(reply.answer());
+                reply.caller().responseHandler.accept(reply.response());
             } catch (RuntimeException | Error handlerFailure) {
                 log.error(
                         "The response {} could not be handled. Later steps still run."
                                 + " Please report this as a bug.",
-                        reply.answer(),
+                        reply.response(),
                         handlerFailure);
             }
         }
     }
 
-    private <T> T locked(Supplier<T> step) {
+    private <T> T withLock(Supplier<T> step) {
         lock.lock();
         try {
             return step.get();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class BatchSender {
 
     /** A call and the store's response to it. */
-    record SentCall(StoreCall call, CompletableFuture<?> answer) {}
+    record SentCall(StoreCall call, CompletableFuture<?> response) {}
 
     private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
 
@@ -44,14 +44,14 @@ final class BatchSender {
             AcquireAnswer granted =
                     reacquisition == null ? null : store.reacquire(calls.get(0).ticket, reacquisition.request());
             if (reacquisition != null && granted != null) {
-                return List.of(answered(calls.get(0), RELEASED), answered(reacquisition, granted));
+                return List.of(completedCall(calls.get(0), RELEASED), completedCall(reacquisition, granted));
             }
             if (batches == null) {
-                return List.of(answered(calls.get(0), sendSingle(calls.get(0))));
+                return List.of(completedCall(calls.get(0), sendSingle(calls.get(0))));
             }
-            List<? extends CompletableFuture<?>> answers = sendBatch(batches, batch);
+            List<? extends CompletableFuture<?>> responses = sendBatch(batches, batch);
             return IntStream.range(0, calls.size())
-                    .mapToObj(i -> new SentCall(calls.get(i), answers.get(i)))
+                    .mapToObj(i -> new SentCall(calls.get(i), responses.get(i)))
                     .toList();
         } catch (Exception | Error failure) {
             return calls.stream()
@@ -82,7 +82,7 @@ final class BatchSender {
         };
     }
 
-    private static SentCall answered(StoreCall call, Object answer) {
-        return new SentCall(call, CompletableFuture.completedFuture(answer));
+    private static SentCall completedCall(StoreCall call, Object response) {
+        return new SentCall(call, CompletableFuture.completedFuture(response));
     }
 }

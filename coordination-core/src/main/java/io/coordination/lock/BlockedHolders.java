@@ -33,10 +33,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockedHolders implements LongWaits {
 
-    private static final long LONG_WAIT = TimeUnit.MILLISECONDS.toNanos(1500);
+    private static final long LONG_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
 
     private final TimeSource time;
-    private final Function<Resource, @Nullable Grant> grants;
+    private final Function<Resource, @Nullable Grant> grantLookup;
     private final Alarm alarm;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
@@ -49,31 +49,31 @@ final class BlockedHolders implements LongWaits {
     /** The registration of a blocked thread, which that thread must close. */
     final class BlockedThread implements AutoCloseable {
         private final Thread thread = RunningBody.thread();
-        private final long longWaitAt = time.nanos() + LONG_WAIT;
+        private final long longWaitAt = time.nanos() + LONG_WAIT_NANOS;
         private final Wait wait;
         private final Waiter waiter;
-        private final Consumer<Refusal> refuse;
+        private final Consumer<Refusal> refusalCallback;
 
-        private BlockedThread(Wait wait, Waiter waiter, Consumer<Refusal> refuse) {
+        private BlockedThread(Wait wait, Waiter waiter, Consumer<Refusal> refusalCallback) {
             this.wait = wait;
             this.waiter = waiter;
-            this.refuse = refuse;
+            this.refusalCallback = refusalCallback;
         }
 
         @Override
         public void close() {
-            boolean unused = locked(() -> remove(this));
+            boolean unused = withLock(() -> remove(this));
         }
     }
 
     /**
      * Creates the tracker.
      *
-     * @param grants returns the current grant of a resource in this manager
+     * @param grantLookup returns the current grant of a resource in this manager
      */
-    BlockedHolders(TimeSource time, Scheduler scheduler, Function<Resource, @Nullable Grant> grants) {
+    BlockedHolders(TimeSource time, Scheduler scheduler, Function<Resource, @Nullable Grant> grantLookup) {
         this.time = time;
-        this.grants = grants;
+        this.grantLookup = grantLookup;
         this.alarm = new Alarm(scheduler, this::checkLongWaits);
     }
 
@@ -82,17 +82,17 @@ final class BlockedHolders implements LongWaits {
      *
      * @param waiter provides the caller and the deadline, and is done when the wait has ended
      * @param wanted the wait ends when the thread acquires any one of these resources
-     * @param refuse aborts the wait unless it has already ended; called at most once, on any thread
+     * @param refusalCallback aborts the wait unless it has already ended; called at most once, on any thread
      */
-    BlockedThread add(Waiter waiter, List<Resource> wanted, Consumer<Refusal> refuse) {
-        long deadline = waiter.since.micros() + waiter.options.waitNanos() / 1000;
+    BlockedThread add(Waiter waiter, List<Resource> wanted, Consumer<Refusal> refusalCallback) {
+        long deadline = waiter.startedAt.micros() + waiter.options.waitNanos() / 1000;
         List<Runnable> refusals = new ArrayList<>();
-        BlockedThread added = locked(() -> {
+        BlockedThread added = withLock(() -> {
             BlockedThread blocked =
-                    new BlockedThread(new Wait(waiter.holder, nextWaitNumber++, deadline, wanted), waiter, refuse);
+                    new BlockedThread(new Wait(waiter.holder, nextWaitNumber++, deadline, wanted), waiter, refusalCallback);
             byThread.put(blocked.thread, blocked);
             shortWaits.put(blocked.wait, blocked);
-            breakDeadlocks(List.of(blocked.wait), this::holdsInFrames, 1, refusals);
+            breakDeadlocks(List.of(blocked.wait), this::findHoldsInFrames, 1, refusals);
             return blocked;
         });
         refusals.forEach(Runnable::run);
@@ -105,32 +105,32 @@ final class BlockedHolders implements LongWaits {
     }
 
     @Override
-    public void onLongWait(Runnable listener) {
+    public void addListener(Runnable listener) {
         listeners.add(listener);
     }
 
     @Override
-    public List<Wait> all() {
-        return locked(() -> List.copyOf(longWaits.keySet()));
+    public List<Wait> list() {
+        return withLock(() -> List.copyOf(longWaits.keySet()));
     }
 
     @Override
-    public List<Hold> holdsOf(Resource resource) {
-        return locked(() -> longWaits.isEmpty() ? List.of() : longHolds(resource));
+    public List<Hold> findHolds(Resource resource) {
+        return withLock(() -> longWaits.isEmpty() ? List.of() : findLongHolds(resource));
     }
 
     @Override
-    public void refuseVictim(Deadlock deadlock) {
-        locked(() -> takeVictim(deadlock)).run();
+    public void abortVictim(Deadlock deadlock) {
+        withLock(() -> removeVictim(deadlock)).run();
     }
 
     private long checkLongWaits() {
         List<Wait> newLongWaits = new ArrayList<>();
         List<Runnable> refusals = new ArrayList<>();
-        long next = locked(() -> {
-            long due = moveLongWaits(newLongWaits);
+        long next = withLock(() -> {
+            long due = promoteLongWaits(newLongWaits);
             // A thread may wait for its own earlier handle, which another thread closes
-            breakDeadlocks(newLongWaits, this::longHolds, 2, refusals);
+            breakDeadlocks(newLongWaits, this::findLongHolds, 2, refusals);
             return due;
         });
         refusals.forEach(Runnable::run);
@@ -144,7 +144,7 @@ final class BlockedHolders implements LongWaits {
      * Moves the waits that have become long to {@code longWaits}, and adds them to the given list. Returns the time at
      * which the next wait becomes long.
      */
-    private long moveLongWaits(List<Wait> moved) {
+    private long promoteLongWaits(List<Wait> moved) {
         long now = time.nanos();
         for (var element = shortWaits.values().iterator(); element.hasNext(); ) {
             BlockedThread blocked = element.next();
@@ -159,11 +159,11 @@ final class BlockedHolders implements LongWaits {
     }
 
     private void breakDeadlocks(
-            List<Wait> from, Function<Resource, List<Hold>> holdsOf, int minThreads, List<Runnable> refusals) {
+            List<Wait> startWaits, Function<Resource, List<Hold>> holdsOf, int minThreads, List<Runnable> refusals) {
         List<Deadlock> found;
         // Search again, because a lease with several holders can be part of several cycles
         do {
-            found = DeadlockSearch.from(from, holdsOf).stream()
+            found = DeadlockSearch.findDeadlocks(startWaits, holdsOf).stream()
                     .filter(element -> element.holds().stream()
                                     .map(Hold::holder)
                                     .distinct()
@@ -174,7 +174,7 @@ final class BlockedHolders implements LongWaits {
                 // Leases and waits can end during a search. If all of them still exist, they existed at the same time.
                 if (deadlock.holds().stream()
                         .allMatch(hold -> holdsOf.apply(hold.resource()).contains(hold))) {
-                    refusals.add(takeVictim(deadlock));
+                    refusals.add(removeVictim(deadlock));
                 }
             }
         } while (!found.isEmpty());
@@ -184,9 +184,9 @@ final class BlockedHolders implements LongWaits {
      * Removes the victim, so that later searches do not see it. Returns the action that aborts its wait, which must run
      * outside the lock.
      */
-    private Runnable takeVictim(Deadlock deadlock) {
+    private Runnable removeVictim(Deadlock deadlock) {
         BlockedThread victim = shortWaits.getOrDefault(deadlock.victim(), longWaits.get(deadlock.victim()));
-        return victim != null && remove(victim) ? () -> victim.refuse.accept(Refusal.deadlocked(deadlock)) : () -> {};
+        return victim != null && remove(victim) ? () -> victim.refusalCallback.accept(Refusal.deadlocked(deadlock)) : () -> {};
     }
 
     private boolean remove(BlockedThread blocked) {
@@ -194,13 +194,13 @@ final class BlockedHolders implements LongWaits {
         return shortWaits.remove(blocked.wait) != null || longWaits.remove(blocked.wait) != null;
     }
 
-    private List<Hold> holdsInFrames(Resource resource) {
-        Grant grant = validGrant(resource);
+    private List<Hold> findHoldsInFrames(Resource resource) {
+        Grant grant = findValidGrant(resource);
         return grant == null ? List.of() : holds(resource, grant.frames().holders());
     }
 
-    private List<Hold> longHolds(Resource resource) {
-        Grant grant = validGrant(resource);
+    private List<Hold> findLongHolds(Resource resource) {
+        Grant grant = findValidGrant(resource);
         if (grant == null) {
             return List.of();
         }
@@ -212,8 +212,8 @@ final class BlockedHolders implements LongWaits {
                 .toList();
     }
 
-    private @Nullable Grant validGrant(Resource resource) {
-        Grant grant = grants.apply(resource);
+    private @Nullable Grant findValidGrant(Resource resource) {
+        Grant grant = grantLookup.apply(resource);
         return grant == null || grant.hasEnded() || grant.tenure.isExpired(time.now()) ? null : grant;
     }
 
@@ -228,7 +228,7 @@ final class BlockedHolders implements LongWaits {
         return holds;
     }
 
-    private <T> T locked(Supplier<T> action) {
+    private <T> T withLock(Supplier<T> action) {
         lock.lock();
         try {
             return action.get();

@@ -16,38 +16,38 @@ final class BlockingGroupAcquisition {
     private BlockingGroupAcquisition() {}
 
     static Lease acquire(LockSet locks, TimeSource time, Acquirer acquirer) throws InterruptedException {
-        RunningBody waiting = new RunningBody();
-        GroupAcquisition group = new GroupAcquisition(locks, Set.of(), time, waiting::interrupt);
+        RunningBody waitingThread = new RunningBody();
+        GroupAcquisition group = new GroupAcquisition(locks, Set.of(), time, waitingThread::interrupt);
         try {
-            acquireEach(group, acquirer, waiting);
+            acquireEach(group, acquirer, waitingThread);
             return group.finish();
         } catch (InterruptedException interrupted) {
-            LeaseLostException lost = group.loss();
+            LeaseLostException lost = group.leaseLoss();
             Lease unused = group.releaseAll();
             if (lost != null) {
                 throw lost;
             }
             throw interrupted;
         } catch (RuntimeException | Error failure) {
-            Lease closed = group.releaseAll();
+            Lease releasedLeases = group.releaseAll();
             if (!GroupAcquisition.isStoreFailure(failure)) {
-                closed.closeAndWait();
+                releasedLeases.closeAndWait();
             }
-            if (failure instanceof LockNotAcquiredException refused) {
-                throw group.translateFailure(refused);
+            if (failure instanceof LockNotAcquiredException notAcquired) {
+                throw group.translateFailure(notAcquired);
             }
             throw failure;
         }
     }
 
-    private static void acquireEach(GroupAcquisition group, Acquirer acquirer, RunningBody waiting)
+    private static void acquireEach(GroupAcquisition group, Acquirer acquirer, RunningBody waitingThread)
             throws InterruptedException {
         try {
-            while (!group.hasAll()) {
+            while (!group.isComplete()) {
                 group.add(acquirer.acquire(group.nextResource(), group.nextOptions()));
             }
         } finally {
-            waiting.leave();
+            waitingThread.leave();
         }
     }
 }

@@ -46,7 +46,7 @@ final class CallQueue {
     record Batch(Kind kind, List<StoreCall> calls, @Nullable StoreCall reacquisition) {}
 
     /** A response to deliver to a caller once the queue's lock has been released. */
-    record Reply(Caller caller, Object answer) {}
+    record Reply(Caller caller, Object response) {}
 
     private final Limits limits;
     private final WaitingRenewals renewals = new WaitingRenewals();
@@ -62,7 +62,7 @@ final class CallQueue {
     /** The callers that await a reply, sorted by deadline. */
     private final Queue<Caller> callers = new ArrayDeque<>();
 
-    private int unfinished;
+    private int unfinishedCalls;
     private int renewalBatches;
     private int otherBatches;
 
@@ -75,7 +75,7 @@ final class CallQueue {
      * because their number is bounded by the number of leases.
      */
     boolean add(StoreCall call, long now) {
-        if (call.kind != Kind.RENEW && unfinished >= limits.waiting()) {
+        if (call.kind != Kind.RENEW && unfinishedCalls >= limits.waiting()) {
             return false;
         }
         removeAnsweredCallers();
@@ -97,10 +97,10 @@ final class CallQueue {
             previous.merge(call);
             return;
         }
-        unfinished++;
+        unfinishedCalls++;
         lastCallByResource.put(call.resource, call);
         if (previous == null) {
-            ready(call.kind).add(call);
+            readyQueue(call.kind).add(call);
         } else {
             previous.next = call;
         }
@@ -128,8 +128,8 @@ final class CallQueue {
             List<StoreCall> calls = kind == Kind.RENEW ? renewals.take(limits.batchSize()) : takeReady(kind);
             if (!calls.isEmpty()) {
                 calls.forEach(call -> call.isSent = true);
-                countBatch(kind, 1);
-                return new Batch(kind, calls, calls.size() == 1 ? reacquisitionAfter(calls.get(0)) : null);
+                adjustBatchCount(kind, 1);
+                return new Batch(kind, calls, calls.size() == 1 ? findReacquisitionAfter(calls.get(0)) : null);
             }
         }
         return null;
@@ -139,7 +139,7 @@ final class CallQueue {
         if (renewalBatches + otherBatches > limits.batches()) {
             return null;
         }
-        if (renewals.areBehind(now) || (renewals.size() > 0 && renewalBatches == 0)) {
+        if (renewals.isBehindSchedule(now) || (renewals.size() > 0 && renewalBatches == 0)) {
             return Kind.RENEW;
         }
         if (otherBatches >= limits.batches()) {
@@ -154,10 +154,10 @@ final class CallQueue {
     }
 
     private List<StoreCall> takeReady(Kind kind) {
-        Queue<StoreCall> ready = ready(kind);
+        Queue<StoreCall> readyQueue = readyQueue(kind);
         List<StoreCall> calls = new ArrayList<>();
-        while (!ready.isEmpty() && calls.size() < limits.batchSize()) {
-            StoreCall call = ready.remove();
+        while (!readyQueue.isEmpty() && calls.size() < limits.batchSize()) {
+            StoreCall call = readyQueue.remove();
             if (kind == Kind.ACQUIRE && call.latestCaller().isAnswered) {
                 // The call has timed out, or was granted together with the preceding release
                 finish(call);
@@ -168,7 +168,7 @@ final class CallQueue {
         return calls;
     }
 
-    private static @Nullable StoreCall reacquisitionAfter(StoreCall call) {
+    private static @Nullable StoreCall findReacquisitionAfter(StoreCall call) {
         StoreCall next = call.next;
         return call.kind == Kind.RELEASE && next != null && next.kind == Kind.ACQUIRE && !next.latestCaller().isAnswered
                 ? next
@@ -177,17 +177,17 @@ final class CallQueue {
 
     /** Frees the slot of a batch. Some of its responses may still arrive. */
     void onBatchReturned(Batch batch) {
-        countBatch(batch.kind(), -1);
+        adjustBatchCount(batch.kind(), -1);
     }
 
     /** Called when the store has responded to a call. */
-    void onResponse(StoreCall call, Object answer, List<Reply> replies) {
+    void onResponse(StoreCall call, Object response, List<Reply> replies) {
         finish(call);
-        addReplies(call, answer, replies);
-        StoreCall duplicate = isOutcomeOfRenewal(answer) ? renewals.removeDuplicate(call) : null;
+        addReplies(call, response, replies);
+        StoreCall duplicate = isRenewalOutcome(response) ? renewals.removeDuplicate(call) : null;
         if (duplicate != null) {
             finish(duplicate);
-            addReplies(duplicate, answer, replies);
+            addReplies(duplicate, response, replies);
         }
     }
 
@@ -196,7 +196,7 @@ final class CallQueue {
         while (nextDeadline() <= now) {
             Caller caller = callers.remove();
             caller.isAnswered = true;
-            replies.add(new Reply(caller, StoreCall.unknown(caller.kind, cause)));
+            replies.add(new Reply(caller, StoreCall.createUnknownAnswer(caller.kind, cause)));
         }
     }
 
@@ -216,13 +216,13 @@ final class CallQueue {
         return size() == 0 && renewalBatches + otherBatches == 0;
     }
 
-    boolean areRenewalsBehind(long now) {
-        return renewals.areBehind(now);
+    boolean hasOverdueRenewals(long now) {
+        return renewals.isBehindSchedule(now);
     }
 
     /** Returns the number of requests waiting to be sent, plus the acquisitions and releases in flight. */
     int size() {
-        return unfinished + renewals.size();
+        return unfinishedCalls + renewals.size();
     }
 
     private void finish(StoreCall call) {
@@ -231,41 +231,41 @@ final class CallQueue {
         }
         call.isDone = true;
         if (call.kind != Kind.RENEW) {
-            unfinished--;
+            unfinishedCalls--;
             StoreCall next = call.next;
             if (next == null) {
                 lastCallByResource.remove(call.resource);
             } else {
-                ready(next.kind).add(next);
+                readyQueue(next.kind).add(next);
             }
         }
     }
 
-    private static void addReplies(StoreCall call, Object answer, List<Reply> replies) {
-        boolean deliverAfterTimeout = answer instanceof AcquireAnswer.Granted
-                || answer instanceof AcquireAnswer.PermitGranted
-                || isOutcomeOfRenewal(answer);
+    private static void addReplies(StoreCall call, Object response, List<Reply> replies) {
+        boolean deliverAfterTimeout = response instanceof AcquireAnswer.Granted
+                || response instanceof AcquireAnswer.PermitGranted
+                || isRenewalOutcome(response);
         for (Caller caller : call.callers) {
             if (!caller.isAnswered || (deliverAfterTimeout && caller == call.latestCaller())) {
                 caller.isAnswered = true;
-                replies.add(new Reply(caller, answer));
+                replies.add(new Reply(caller, response));
             }
         }
     }
 
-    private static boolean isOutcomeOfRenewal(Object answer) {
-        return answer instanceof RenewAnswer.Renewed || answer instanceof RenewAnswer.NotHeld;
+    private static boolean isRenewalOutcome(Object response) {
+        return response instanceof RenewAnswer.Renewed || response instanceof RenewAnswer.NotHeld;
     }
 
-    private Queue<StoreCall> ready(Kind kind) {
+    private Queue<StoreCall> readyQueue(Kind kind) {
         return kind == Kind.ACQUIRE ? acquisitions : releases;
     }
 
-    private void countBatch(Kind kind, int change) {
+    private void adjustBatchCount(Kind kind, int delta) {
         if (kind == Kind.RENEW) {
-            renewalBatches += change;
+            renewalBatches += delta;
         } else {
-            otherBatches += change;
+            otherBatches += delta;
         }
     }
 }

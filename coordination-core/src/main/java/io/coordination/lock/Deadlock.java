@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  */
 public record Deadlock(Wait victim, List<Hold> holds) {
 
-    private static final int MAXIMUM_SHOWN = 10;
+    private static final int MAX_DISPLAYED_HOLDS = 10;
 
     public Deadlock {
         holds = List.copyOf(holds);
@@ -71,7 +71,7 @@ public record Deadlock(Wait victim, List<Hold> holds) {
     /** Returns a human-readable description, which is truncated for a long cycle. */
     @Override
     public String toString() {
-        String shown = holds.stream().limit(MAXIMUM_SHOWN).map(Hold::toString).collect(Collectors.joining("; "));
-        return holds.size() > MAXIMUM_SHOWN ? shown + "; and " + (holds.size() - MAXIMUM_SHOWN) + " more" : shown;
+        String shown = holds.stream().limit(MAX_DISPLAYED_HOLDS).map(Hold::toString).collect(Collectors.joining("; "));
+        return holds.size() > MAX_DISPLAYED_HOLDS ? shown + "; and " + (holds.size() - MAX_DISPLAYED_HOLDS) + " more" : shown;
     }
 }

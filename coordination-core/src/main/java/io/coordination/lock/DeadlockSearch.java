@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeadlockSearch {
 
-    private final Function<Resource, List<Hold>> holdsOf;
+    private final Function<Resource, List<Hold>> holdsLookup;
     private final Map<Wait, Node> waits = new HashMap<>();
     private final Map<Resource, Node> resources = new HashMap<>();
     private final List<Node> nodes = new ArrayList<>();
@@ -56,30 +56,30 @@ public final class DeadlockSearch {
         }
     }
 
-    private DeadlockSearch(Function<Resource, List<Hold>> holdsOf) {
-        this.holdsOf = holdsOf;
+    private DeadlockSearch(Function<Resource, List<Hold>> holdsLookup) {
+        this.holdsLookup = holdsLookup;
     }
 
     /**
      * {@return the deadlocks that these waits are part of, or queue behind} The caller must confirm that the holds of a
      * deadlock existed at the same time.
      *
-     * @param holdsOf returns the blocked holders of a resource; called once per resource
+     * @param holdsLookup returns the blocked holders of a resource; called once per resource
      */
-    public static List<Deadlock> from(Collection<Wait> waits, Function<Resource, List<Hold>> holdsOf) {
-        DeadlockSearch search = new DeadlockSearch(holdsOf);
-        waits.forEach(search::nodeOf);
-        search.explore();
+    public static List<Deadlock> findDeadlocks(Collection<Wait> waits, Function<Resource, List<Hold>> holdsLookup) {
+        DeadlockSearch search = new DeadlockSearch(holdsLookup);
+        waits.forEach(search::getOrCreateNode);
+        search.buildGraph();
         search.propagateFreeNodes();
-        return search.deadlocks();
+        return search.findDeadlocks();
     }
 
-    private Node nodeOf(Wait wait) {
+    private Node getOrCreateNode(Wait wait) {
         return waits.computeIfAbsent(wait, key -> register(new Node(wait, List.of())));
     }
 
-    private Node nodeOf(Resource resource) {
-        return resources.computeIfAbsent(resource, key -> register(new Node(null, holdsOf.apply(resource))));
+    private Node getOrCreateNode(Resource resource) {
+        return resources.computeIfAbsent(resource, key -> register(new Node(null, holdsLookup.apply(resource))));
     }
 
     private Node register(Node node) {
@@ -87,12 +87,12 @@ public final class DeadlockSearch {
         return node;
     }
 
-    private void explore() {
+    private void buildGraph() {
         for (int i = 0; i < nodes.size(); i++) {
             Node node = nodes.get(i);
-            node.holds.forEach(hold -> node.addBlocker(nodeOf(hold.holder())));
+            node.holds.forEach(hold -> node.addBlocker(getOrCreateNode(hold.holder())));
             for (Resource wanted : node.wait == null ? List.<Resource>of() : node.wait.wanted()) {
-                Node resource = nodeOf(wanted);
+                Node resource = getOrCreateNode(wanted);
                 node.addBlocker(resource);
                 if (!resource.isStuck()) {
                     break;
@@ -117,7 +117,7 @@ public final class DeadlockSearch {
      * Finds the deadlocks among the stuck nodes, using two passes as in Kosaraju's algorithm. Each deadlock contains
      * one start node of the first pass; every other start node waits behind a later one.
      */
-    private List<Deadlock> deadlocks() {
+    private List<Deadlock> findDeadlocks() {
         Set<Node> seen = new HashSet<>();
         List<Node> starts = new ArrayList<>();
         for (Node node : nodes) {
@@ -130,24 +130,24 @@ public final class DeadlockSearch {
         List<Deadlock> found = new ArrayList<>();
         for (Node start : starts) {
             if (!findReachable(start, current -> current.blocked, seen).isEmpty()) {
-                found.add(deadlockOf(start));
+                found.add(toDeadlock(start));
             }
         }
         return found;
     }
 
-    private Deadlock deadlockOf(Node member) {
-        Wait victim = holdsFrom(member).stream()
+    private Deadlock toDeadlock(Node member) {
+        Wait victim = collectReachableHolds(member).stream()
                 .map(Hold::holder)
                 .min(Wait.BY_DEADLINE)
                 .orElseThrow();
-        return new Deadlock(victim, holdsFrom(nodeOf(victim)));
+        return new Deadlock(victim, collectReachableHolds(getOrCreateNode(victim)));
     }
 
-    private List<Hold> holdsFrom(Node start) {
+    private List<Hold> collectReachableHolds(Node start) {
         return findReachable(start, current -> current.blockers, new HashSet<>()).stream()
                 .flatMap(node -> node.holds.stream())
-                .filter(hold -> nodeOf(hold.holder()).isStuck())
+                .filter(hold -> getOrCreateNode(hold.holder()).isStuck())
                 .toList();
     }
 

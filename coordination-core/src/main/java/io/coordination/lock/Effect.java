@@ -44,7 +44,7 @@ sealed interface Effect {
     record Waiting(Waiter waiter) implements Effect {}
 
     /** Report that the caller has stopped waiting. */
-    record GaveUp(Waiter waiter, Moment at) implements Effect {}
+    record WaitAbandoned(Waiter waiter, Moment at) implements Effect {}
 
     /**
      * Report that a lease is at risk because a renewal has failed or got no response. The cause is null if there was no
@@ -52,7 +52,7 @@ sealed interface Effect {
      */
     record AtRisk(Grant grant, @Nullable Throwable cause) implements GrantEffect {}
 
-    record HeldLong(Grant grant) implements GrantEffect {}
+    record LongHoldWarning(Grant grant) implements GrantEffect {}
 
     /** Report that the lease has expired before the store confirmed the minimum hold. */
     record HoldUnconfirmed(Grant grant) implements GrantEffect {}

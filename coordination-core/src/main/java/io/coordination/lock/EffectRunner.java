@@ -27,20 +27,20 @@ final class EffectRunner {
     private final LockCounters counters;
     private final WarningLimit riskWarnings;
     private final WarningLimit deadlockWarnings;
-    private final Function<Resource, Stripe> stripes;
+    private final Function<Resource, Stripe> stripeResolver;
 
     EffectRunner(
             LeaseStore store,
             List<LockObserver> observers,
             LockCounters counters,
-            Function<Resource, Stripe> stripes,
+            Function<Resource, Stripe> stripeResolver,
             TimeSource time) {
         this.riskWarnings = new WarningLimit(time);
         this.deadlockWarnings = new WarningLimit(time);
         this.store = store;
         this.observers = new Observers<>(observers);
         this.counters = counters;
-        this.stripes = stripes;
+        this.stripeResolver = stripeResolver;
     }
 
     void run(Effect effect) {
@@ -48,7 +48,7 @@ final class EffectRunner {
             return;
         }
         if (effect instanceof Effect.Acquire acquire) {
-            requestLease(acquire.request(), answer -> onAcquireResponse(acquire.request(), answer));
+            requestLease(acquire.request(), response -> onAcquireResponse(acquire.request(), response));
         } else if (effect instanceof Effect.Renew renew) {
             renew(renew.request());
         } else if (effect instanceof Effect.Release release) {
@@ -58,24 +58,24 @@ final class EffectRunner {
         } else if (effect instanceof Effect.DeliverGrant deliverGrant) {
             deliverGrant(deliverGrant.grant());
         } else if (effect instanceof Effect.Refuse refuse) {
-            counters.waiterSettled();
+            counters.onWaitEnded();
             reject(refuse.waiter(), refuse.refusal(), refuse.at());
         } else if (effect instanceof Effect.Waiting waiting) {
             Waiter waiter = waiting.waiter();
             log.debug("{} waits for {} with ticket {}", waiter.holder, waiter.resource, waiter.ticket);
             observers.tell(observer -> observer.waiting(waiter.resource));
-        } else if (effect instanceof Effect.GaveUp gaveUp) {
-            counters.waiterSettled();
+        } else if (effect instanceof Effect.WaitAbandoned gaveUp) {
+            counters.onWaitEnded();
             log.debug("{} no longer waits for {}", gaveUp.waiter().holder, gaveUp.waiter().resource);
-            notAcquired(gaveUp.waiter(), null, gaveUp.at());
-        } else if (effect instanceof Effect.AtRisk atRisk) {
-            atRisk(atRisk.grant(), atRisk.cause());
-        } else if (effect instanceof Effect.HeldLong heldLong) {
-            heldLong(heldLong.grant());
+            reportNotAcquired(gaveUp.waiter(), null, gaveUp.at());
+        } else if (effect instanceof Effect.AtRisk atRiskReport) {
+            atRiskReport(atRiskReport.grant(), atRiskReport.cause());
+        } else if (effect instanceof Effect.LongHoldWarning longHoldWarning) {
+            longHoldWarning(longHoldWarning.grant());
         } else if (effect instanceof Effect.HoldUnconfirmed unconfirmed) {
-            holdUnconfirmed(unconfirmed.grant());
-        } else if (effect instanceof Effect.Ended ended) {
-            ended(ended.grant());
+            warnHoldUnconfirmed(unconfirmed.grant());
+        } else if (effect instanceof Effect.Ended grantEnd) {
+            grantEnd(grantEnd.grant());
         }
     }
 
@@ -89,57 +89,57 @@ final class EffectRunner {
         }
     }
 
-    private void onAcquireResponse(LeaseRequest request, AcquireAnswer answer) {
-        log.trace("Store response to {}: {}", request, answer);
+    private void onAcquireResponse(LeaseRequest request, AcquireAnswer response) {
+        log.trace("Store response to {}: {}", request, response);
         // Always run a step, even if no waiter is left here, because a late grant must be released.
-        stripes.apply(request.resource()).step(request.resource(), (lock, now) -> {
-            lock.onAcquireResponse(request, answer, now);
+        stripeResolver.apply(request.resource()).step(request.resource(), (lock, now) -> {
+            lock.onAcquireResponse(request, response, now);
             return lock;
         });
     }
 
     private void renew(LeaseRequest request) {
         try {
-            store.renew(request, answer -> onRenewResponse(request, answer));
+            store.renew(request, response -> onRenewResponse(request, response));
         } catch (RuntimeException failure) {
             onRenewResponse(request, new RenewAnswer.Unknown(failure));
         }
     }
 
-    private void onRenewResponse(LeaseRequest request, RenewAnswer answer) {
-        log.trace("Store response to renewal {}: {}", request, answer);
-        stripes.apply(request.resource())
-                .stepIfPresent(request.resource(), (lock, now) -> lock.onRenewResponse(request, answer, now));
+    private void onRenewResponse(LeaseRequest request, RenewAnswer response) {
+        log.trace("Store response to renewal {}: {}", request, response);
+        stripeResolver.apply(request.resource())
+                .stepIfPresent(request.resource(), (lock, now) -> lock.onRenewResponse(request, response, now));
     }
 
     private void release(Resource resource, Ticket ticket) {
         try {
-            store.release(resource, ticket, answer -> onReleaseResponse(resource, ticket, answer));
+            store.release(resource, ticket, response -> onReleaseResponse(resource, ticket, response));
         } catch (RuntimeException failure) {
             onReleaseResponse(resource, ticket, new ReleaseAnswer.Unknown(failure));
         }
     }
 
-    private void onReleaseResponse(Resource resource, Ticket ticket, ReleaseAnswer answer) {
-        log.trace("Store response to release of {}: {}", ticket, answer);
-        stripes.apply(resource).stepIfPresent(resource, (lock, now) -> lock.onReleaseResponse(ticket, answer, now));
+    private void onReleaseResponse(Resource resource, Ticket ticket, ReleaseAnswer response) {
+        log.trace("Store response to release of {}: {}", ticket, response);
+        stripeResolver.apply(resource).stepIfPresent(resource, (lock, now) -> lock.onReleaseResponse(ticket, response, now));
     }
 
     // ---- waiters
 
-    void permitsRequested(Resource lock, int permits) {
-        observers.tell(observer -> observer.permitsRequested(lock, permits));
+    void reportPermitsRequested(Resource lock, int permits) {
+        observers.tell(observer -> observer.onPermitsRequested(lock, permits));
     }
 
     private void deliverGrant(Grant grant) {
         Waiter waiter = grant.waiter;
-        counters.waiterSettled();
+        counters.onWaitEnded();
         if (log.isDebugEnabled()) {
             log.debug("{} granted to {} with token {}", waiter.resource, waiter.holder, grant.token());
         }
         if (!observers.isEmpty()) {
             observers.tell(observer -> observer.acquired(
-                    waiter.resource, grant.token(), between(waiter.since, grant.grantedAt), waiter.isReported));
+                    waiter.resource, grant.token(), elapsedBetween(waiter.startedAt, grant.grantedAt), waiter.isReported));
         }
         waiter.complete(grant);
     }
@@ -149,29 +149,29 @@ final class EffectRunner {
         log.debug("Lock {} was not granted to {}: {}", waiter.resource, waiter.holder, refusal);
         if (refusal.deadlock() != null) {
             // Log the cycle, because tryAcquire and skipped calls throw no exception that would show it
-            log.atLevel(deadlockWarnings.isAllowed() ? Level.WARN : Level.DEBUG)
-                    .log("{}", refusal.toMessage(waiter.resource, between(waiter.since, at)));
-            observers.tell(observer -> observer.deadlocked(waiter.resource));
+            log.atLevel(deadlockWarnings.tryAcquire() ? Level.WARN : Level.DEBUG)
+                    .log("{}", refusal.toMessage(waiter.resource, elapsedBetween(waiter.startedAt, at)));
+            observers.tell(observer -> observer.onDeadlock(waiter.resource));
         }
-        notAcquired(waiter, refusal.reason(), at);
+        reportNotAcquired(waiter, refusal.reason(), at);
         boolean isStoreUnavailable = refusal.reason() == LockNotAcquiredException.Reason.STORE_UNAVAILABLE;
         waiter.complete(isStoreUnavailable ? refusal.withBottleneck(store.bottleneck()) : refusal);
     }
 
-    private void notAcquired(Waiter waiter, LockNotAcquiredException.@Nullable Reason reason, Moment at) {
+    private void reportNotAcquired(Waiter waiter, LockNotAcquiredException.@Nullable Reason reason, Moment at) {
         observers.tell(observer ->
-                observer.notAcquired(waiter.resource, between(waiter.since, at), waiter.isReported, reason));
+                observer.notAcquired(waiter.resource, elapsedBetween(waiter.startedAt, at), waiter.isReported, reason));
     }
 
-    private static Duration between(Moment from, Moment to) {
+    private static Duration elapsedBetween(Moment from, Moment to) {
         return Duration.ofNanos(Math.max(0, to.nanos() - from.nanos()));
     }
 
     // ---- holders
 
-    private void atRisk(Grant grant, @Nullable Throwable cause) {
+    private void atRiskReport(Grant grant, @Nullable Throwable cause) {
         String bottleneck = store.bottleneck();
-        log.atLevel(riskWarnings.isAllowed() ? Level.WARN : Level.DEBUG)
+        log.atLevel(riskWarnings.tryAcquire() ? Level.WARN : Level.DEBUG)
                 .setCause(cause)
                 .log(
                         "The lease on {} with token {} is at risk: its renewal {}."
@@ -183,25 +183,25 @@ final class EffectRunner {
         observers.tell(observer -> observer.atRisk(grant.waiter.resource, grant.token()));
     }
 
-    private void heldLong(Grant grant) {
+    private void longHoldWarning(Grant grant) {
         log.warn(
                 "The lease on {} with token {} has been held by {} for half of its maximum hold of {},"
                         + " after which it ends. Shorten the work, or raise maximum-hold.",
                 grant.waiter.resource,
                 grant.token(),
                 grant.waiter.holder,
-                grant.hold().effectiveMaximumHold());
+                grant.holdOptions().effectiveMaximumHold());
     }
 
-    private void holdUnconfirmed(Grant grant) {
-        log.atLevel(riskWarnings.isAllowed() ? Level.WARN : Level.DEBUG)
+    private void warnHoldUnconfirmed(Grant grant) {
+        log.atLevel(riskWarnings.tryAcquire() ? Level.WARN : Level.DEBUG)
                 .log(
                         "The store did not confirm the minimum hold of {} before its lease expired. Another instance may take the lock"
                                 + " early. Check the connection to the store.",
                         grant.waiter.resource);
     }
 
-    private void ended(Grant grant) {
+    private void grantEnd(Grant grant) {
         Waiter waiter = grant.waiter;
         LeaseLoss loss = grant.loss();
         if (loss != null) {

@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class Grant implements WaitOutcome {
 
-    private static final AtomicIntegerFieldUpdater<Grant> HANDLES =
+    private static final AtomicIntegerFieldUpdater<Grant> HANDLES_UPDATER =
             AtomicIntegerFieldUpdater.newUpdater(Grant.class, "handles");
 
     final Waiter waiter;
     final Tenure tenure;
     final Moment grantedAt;
 
-    private final short handOver;
+    private final short handOverCount;
 
-    /** The number of open handles. Updated only through {@link #HANDLES}. */
+    /** The number of open handles. Updated only through {@link #HANDLES_UPDATER}. */
     private volatile int handles = 1;
 
     /** The end time on the monotonic clock. Written before the state that marks the grant as ended. */
@@ -59,11 +59,11 @@ final class Grant implements WaitOutcome {
      * The outermost open frame of the acquiring thread, or null if there is none. Read only when the manager closes.
      */
     @Nullable
-    RunningBody work;
+    RunningBody runningBody;
 
     Grant(Waiter waiter, Tenure tenure, Moment grantedAt) {
         this.waiter = waiter;
-        this.handOver = tenure.handOvers();
+        this.handOverCount = tenure.handOvers();
         this.tenure = tenure;
         this.grantedAt = grantedAt;
     }
@@ -76,7 +76,7 @@ final class Grant implements WaitOutcome {
     }
 
     FencingToken token() {
-        return tenure.token(handOver);
+        return tenure.token(handOverCount);
     }
 
     LossListeners lossListeners() {
@@ -133,7 +133,7 @@ final class Grant implements WaitOutcome {
     /** Opens another handle. Returns false if the last handle has already been closed. */
     boolean openHandle() {
         int open = handles;
-        while (open > 0 && !HANDLES.compareAndSet(this, open, open + 1)) {
+        while (open > 0 && !HANDLES_UPDATER.compareAndSet(this, open, open + 1)) {
             open = handles;
         }
         return open > 0;
@@ -141,7 +141,7 @@ final class Grant implements WaitOutcome {
 
     /** Closes a handle. Returns true if it was the last one. */
     boolean closeHandle() {
-        return HANDLES.decrementAndGet(this) == 0;
+        return HANDLES_UPDATER.decrementAndGet(this) == 0;
     }
 
     /** Returns the time, on the monotonic clock, at which the lock needs its next step. */
@@ -161,44 +161,44 @@ final class Grant implements WaitOutcome {
 
     /** Returns whether only the minimum hold remains, and it needs no further renewal. */
     boolean isHoldDelegatedToStore() {
-        return storedHold != null && hasEnded() && !storedHold.needsRenewals();
+        return storedHold != null && hasEnded() && !storedHold.isRenewalNeeded();
     }
 
     /**
      * Whether the lease can be passed directly to the next waiter. A lease that was extended for a minimum hold is not
      * handed over, because it would last too long if the next holder crashed.
      */
-    boolean mayHandOverTo(Waiter next, Moment now) {
-        return (storedHold == null || storedHold.requestedUntil() == 0) && tenure.mayHandOverTo(next, now);
+    boolean canHandOverTo(Waiter next, Moment now) {
+        return (storedHold == null || storedHold.requestedUntil() == 0) && tenure.canHandOverTo(next, now);
     }
 
-    LeaseRequest renewal(Duration length, Moment now) {
-        return new LeaseRequest(waiter.resource, tenure.ticket, length, waiter.holder, now);
+    LeaseRequest createRenewalRequest(Duration duration, Moment now) {
+        return new LeaseRequest(waiter.resource, tenure.ticket, duration, waiter.holder, now);
     }
 
     /** Returns the time until which other waiters are excluded, even if this grant has ended. */
     long minimumHoldEnd() {
-        return holdSince() + hold().minimumHold().toNanos();
+        return holdStart() + holdOptions().minimumHold().toNanos();
     }
 
     long maximumHoldEnd() {
-        return holdSince() + hold().effectiveMaximumHold().toNanos();
+        return holdStart() + holdOptions().effectiveMaximumHold().toNanos();
     }
 
     long maximumHoldMidpoint() {
-        return holdSince() + hold().effectiveMaximumHold().toNanos() / 2;
+        return holdStart() + holdOptions().effectiveMaximumHold().toNanos() / 2;
     }
 
     /** Returns the options that define the minimum and maximum hold. */
-    LockOptions hold() {
+    LockOptions holdOptions() {
         return changedHold == null ? waiter.options : changedHold.holdOptions;
     }
 
-    private long holdSince() {
+    private long holdStart() {
         return changedHold == null ? grantedAt.nanos() : changedHold.since;
     }
 
-    boolean hasOneHandle() {
+    boolean hasSingleHandle() {
         return handles == 1;
     }
 }

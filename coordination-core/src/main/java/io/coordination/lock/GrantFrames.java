@@ -17,7 +17,7 @@ final class GrantFrames {
     interface Entry {
 
         /** Returns false if the frame's handle was closed early. */
-        boolean keepsGrant();
+        boolean isHoldingGrant();
     }
 
     void add(Thread thread, Entry frame) {
@@ -39,7 +39,7 @@ final class GrantFrames {
         List<Thread> holders = new ArrayList<>(1);
         synchronized (this) {
             byThread.forEach((thread, frames) -> {
-                if (frames.stream().anyMatch(Entry::keepsGrant)) {
+                if (frames.stream().anyMatch(Entry::isHoldingGrant)) {
                     holders.add(thread);
                 }
             });

@@ -18,7 +18,7 @@ final class GrantTerminator {
         }
     }
 
-    static void lose(Grant grant, LeaseLoss.Reason reason, Moment now, Queue<Effect> effects) {
+    static void markLost(Grant grant, LeaseLoss.Reason reason, Moment now, Queue<Effect> effects) {
         if (!grant.hasEnded()) {
             grant.markLost(reason, now);
             effects.add(new Effect.Ended(grant));

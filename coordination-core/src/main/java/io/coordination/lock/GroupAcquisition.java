@@ -27,7 +27,7 @@ final class GroupAcquisition {
     private final List<Runnable> lossListenerRemovals = new ArrayList<>();
 
     /** The maximum wait of the most recent request. */
-    private long nanosLeft;
+    private long remainingNanos;
 
     /**
      * Creates the tracker.
@@ -43,10 +43,10 @@ final class GroupAcquisition {
         this.startedAt = time.nanos();
         this.waitNanos = locks.waitAtMost().toNanos();
         this.interruptsWhenLost = locks.interruptsWhenLost();
-        this.nanosLeft = waitNanos;
+        this.remainingNanos = waitNanos;
     }
 
-    boolean hasAll() {
+    boolean isComplete() {
         return acquired.size() == locks.resources().size();
     }
 
@@ -58,30 +58,30 @@ final class GroupAcquisition {
     LockOptions nextOptions() {
         if (waitNanos > 0 && !acquired.isEmpty()) {
             // Never zero, because a single attempt waits for the store's response even past the deadline
-            nanosLeft = Math.max(1, waitNanos - (time.nanos() - startedAt));
+            remainingNanos = Math.max(1, waitNanos - (time.nanos() - startedAt));
         }
-        LockOptions options = locks.options().get(acquired.size()).withWaitAtMost(Duration.ofNanos(nanosLeft));
+        LockOptions options = locks.options().get(acquired.size()).withWaitAtMost(Duration.ofNanos(remainingNanos));
         return interruptsWhenLost ? options.withOnLost(OnLost.INTERRUPT) : options;
     }
 
     /** Adds the lease of the next resource. */
     void add(Lease lease) {
         acquired.put(nextResource(), lease);
-        if (!hasAll()) {
-            watch(lease);
+        if (!isComplete()) {
+            watchForLoss(lease);
         }
     }
 
-    private void watch(Lease lease) {
+    private void watchForLoss(Lease lease) {
         if (lease instanceof LeaseHandle handle) {
             // The listener must be removable, because a grant accepts a limited number of listeners and may be
             // re-entered in a loop
             LossListeners listeners = handle.grant().lossListeners();
-            Consumer<LeaseLoss> listener = loss -> lease.onLost(ignored -> onLoss.run());
+            Consumer<LeaseLoss> listener = leaseLoss -> lease.onLost(ignored -> onLoss.run());
             listeners.add(listener);
             lossListenerRemovals.add(() -> listeners.remove(listener));
         } else {
-            lease.onLost(loss -> onLoss.run());
+            lease.onLost(leaseLoss -> onLoss.run());
         }
     }
 
@@ -112,7 +112,7 @@ final class GroupAcquisition {
 
     /** Returns the loss that ended the wait, or null if no lease was lost. */
     @Nullable
-    LeaseLostException loss() {
+    LeaseLostException leaseLoss() {
         try {
             new LeaseGroup(acquired).throwIfLost();
             return null;
@@ -125,15 +125,15 @@ final class GroupAcquisition {
      * Returns the exception for the caller. A store that had only the last part of the wait to respond does not count
      * as unavailable; otherwise the caller might proceed without its locks even though the store works.
      */
-    LockNotAcquiredException translateFailure(LockNotAcquiredException refused) {
-        if (isStoreFailure(refused) && refused.getCause() instanceof TimeoutException && nanosLeft < waitNanos / 2) {
+    LockNotAcquiredException translateFailure(LockNotAcquiredException notAcquired) {
+        if (isStoreFailure(notAcquired) && notAcquired.getCause() instanceof TimeoutException && remainingNanos < waitNanos / 2) {
             Refusal busy = Refusal.busy(null)
                     .withBottleneck("The preceding locks in the same call (" + acquired.size() + " of "
                             + locks.resources().size()
                             + ") took most of that time. Raise wait-at-most, or lock fewer resources in one call.");
-            return new LockNotAcquiredException(refused.resource(), busy, Duration.ofNanos(time.nanos() - startedAt));
+            return new LockNotAcquiredException(notAcquired.resource(), busy, Duration.ofNanos(time.nanos() - startedAt));
         }
-        return refused;
+        return notAcquired;
     }
 
     /**
@@ -141,7 +141,7 @@ final class GroupAcquisition {
      * the exception.
      */
     static boolean isStoreFailure(Throwable failure) {
-        return failure instanceof LockNotAcquiredException refused
-                && refused.reason() == LockNotAcquiredException.Reason.STORE_UNAVAILABLE;
+        return failure instanceof LockNotAcquiredException notAcquired
+                && notAcquired.reason() == LockNotAcquiredException.Reason.STORE_UNAVAILABLE;
     }
 }

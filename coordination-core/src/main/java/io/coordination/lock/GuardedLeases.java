@@ -15,11 +15,11 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
      *
      * @param lease a handle or a group of handles; the caller must release it if this method throws
      */
-    void await(Lease lease) throws InterruptedException {
-        CompletableFuture<?> check = check(lease);
+    void awaitCheck(Lease lease) throws InterruptedException {
+        CompletableFuture<?> guardCheck = guardCheck(lease);
         try {
-            if (check != null) {
-                check.get();
+            if (guardCheck != null) {
+                guardCheck.get();
             }
         } catch (ExecutionException failure) {
             throw failure.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(failure);
@@ -27,13 +27,13 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
     }
 
     /** Blocks until the waiter has an outcome. The guard may refuse the waiter in the meantime. */
-    WaitOutcome outcomeOf(Waiter waiter, BiConsumer<Waiter, Refusal> refuse)
+    WaitOutcome awaitOutcome(Waiter waiter, BiConsumer<Waiter, Refusal> refusalCallback)
             throws InterruptedException, ExecutionException {
-        if (guard == null || waiter.isDone() || !guard.guards(waiter.resource.name())) {
+        if (guard == null || waiter.isDone() || !guard.isGuarded(waiter.resource.name())) {
             return waiter.get();
         }
         Runnable endWait =
-                guard.waits(reason -> refuse.accept(waiter, Refusal.busy(null).withBottleneck(reason)));
+                guard.onWaitStarted(reason -> refusalCallback.accept(waiter, Refusal.busy(null).withBottleneck(reason)));
         try {
             return waiter.get();
         } finally {
@@ -46,11 +46,11 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
      * lease.
      */
     void complete(CompletableFuture<Lease> result, LeaseHandle lease, Consumer<LeaseHandle> onReady) {
-        CompletableFuture<?> check = check(lease);
-        if (check == null) {
+        CompletableFuture<?> guardCheck = guardCheck(lease);
+        if (guardCheck == null) {
             complete(result, lease, onReady, null);
         } else {
-            Object unused = check.whenComplete((done, failure) -> complete(result, lease, onReady, failure));
+            Object unused = guardCheck.whenComplete((done, failure) -> complete(result, lease, onReady, failure));
         }
     }
 
@@ -70,7 +70,7 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
         }
     }
 
-    private @Nullable CompletableFuture<?> check(Lease lease) {
+    private @Nullable CompletableFuture<?> guardCheck(Lease lease) {
         if (guard == null) {
             return null;
         }
@@ -82,8 +82,8 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
     }
 
     private static boolean needsCheck(LeaseGuard guard, Lease lease) {
-        return guard.guards(lease.resource().name())
+        return guard.isGuarded(lease.resource().name())
                 && lease instanceof LeaseHandle handle
-                && handle.grant().hasOneHandle();
+                && handle.grant().hasSingleHandle();
     }
 }

@@ -15,7 +15,7 @@ final class HoldLimit {
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
     /** Lock names may contain ids, so no warnings are logged beyond this many names. */
-    private static final int MAXIMUM_WARNINGS = 100;
+    private static final int MAX_WARNED_NAMES = 100;
 
     private final Duration maxLease;
     private final Set<String> warnedNames = ConcurrentHashMap.newKeySet();
@@ -32,7 +32,7 @@ final class HoldLimit {
     void warnIfExceeded(Grant grant, Duration minimumHold) {
         String name = grant.waiter.requested.name();
         if (minimumHold.compareTo(maxRenewal(grant)) > 0
-                && warnedNames.size() < MAXIMUM_WARNINGS
+                && warnedNames.size() < MAX_WARNED_NAMES
                 && warnedNames.add(name)) {
             log.warn(
                     "The lock {} has a minimum hold of {}, but the store keeps it for only {} after this instance has stopped or crashed."

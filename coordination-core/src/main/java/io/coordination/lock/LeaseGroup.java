@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /** Combines the leases of a {@link LockSet} into one lease, which is held only while all of them are. */
 final class LeaseGroup implements Lease {
-    private static final List<LeaseState> WORST_FIRST =
+    private static final List<LeaseState> STATES_BY_SEVERITY =
             List.of(LeaseState.LOST, LeaseState.RELEASED, LeaseState.AT_RISK, LeaseState.HELD);
 
     private final Map<Resource, Lease> byResource;
@@ -51,7 +51,7 @@ final class LeaseGroup implements Lease {
     public LeaseState state() {
         return leases.stream()
                 .map(Lease::state)
-                .min(Comparator.comparingInt(WORST_FIRST::indexOf))
+                .min(Comparator.comparingInt(STATES_BY_SEVERITY::indexOf))
                 .orElseThrow();
     }
 
@@ -120,20 +120,20 @@ final class LeaseGroup implements Lease {
             }
         } catch (RuntimeException | Error failure) {
             try {
-                leave(frames);
+                closeFrames(frames);
             } catch (LeaseLostException lost) {
                 failure.addSuppressed(lost);
             }
             throw failure;
         }
         ThreadFrames.setCurrent(frames.getFirst(), this);
-        return () -> leave(frames);
+        return () -> closeFrames(frames);
     }
 
     @Override
     public Runnable attach() {
         Deque<LeaseFrame> frames = new ArrayDeque<>();
-        LeaseHandle.forEach(this, lease -> frames.push(lease.push(OnLost.REPORT)));
+        LeaseHandle.forEach(this, lease -> frames.push(lease.pushFrame(OnLost.REPORT)));
         if (frames.size() < leases.size()) {
             // The application has wrapped some leases, so use the default implementation
             frames.forEach(LeaseFrame::leave);
@@ -144,7 +144,7 @@ final class LeaseGroup implements Lease {
     }
 
     /** Closes all frames, even if one of them reports a loss. */
-    private static void leave(Deque<LeaseFrame> frames) {
+    private static void closeFrames(Deque<LeaseFrame> frames) {
         LeaseLostException firstLoss = null;
         for (LeaseFrame frame : frames) {
             try {

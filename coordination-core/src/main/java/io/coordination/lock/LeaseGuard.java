@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 public interface LeaseGuard {
 
     /** {@return whether leases with this lock name need a check} Called for each acquisition, so it must be fast. */
-    boolean guards(String name);
+    boolean isGuarded(String name);
 
     /**
      * Returns a future that completes when the leases may be used. If it fails, the leases are released and the caller
@@ -24,7 +24,7 @@ public interface LeaseGuard {
     /**
      * Called when the current thread starts to block on a guarded lock. Returns an action to run when the wait ends.
      *
-     * @param refuse ends the wait as busy, with an explanation for the exception message
+     * @param refusalCallback ends the wait as busy, with an explanation for the exception message
      */
-    Runnable waits(Consumer<String> refuse);
+    Runnable onWaitStarted(Consumer<String> refusalCallback);
 }

@@ -39,7 +39,7 @@ final class LeaseHandle implements Lease {
     private static final long CONFIRMATION_TIMEOUT = TimeUnit.SECONDS.toNanos(2);
 
     private final Grant grant;
-    private final Manager manager;
+    private final ManagerContext manager;
 
     /** Set to 1 once closed. Updated only through {@link #CLOSED}. */
     private volatile int closed;
@@ -50,17 +50,17 @@ final class LeaseHandle implements Lease {
     /**
      * The parts of a manager that its handles use.
      *
-     * @param callbacks wraps a task on the calling thread so that it later runs on the executor for user callbacks
+     * @param callbackDispatcher wraps a task on the calling thread so that it later runs on the executor for user callbacks
      */
-    record Manager(
+    record ManagerContext(
             TimeSource time,
             Function<Resource, Stripe> stripes,
             ThreadFrames frames,
             WorkListeners workListeners,
             HoldLimit holdLimit,
-            UnaryOperator<Runnable> callbacks) {}
+            UnaryOperator<Runnable> callbackDispatcher) {}
 
-    LeaseHandle(Grant grant, Manager manager) {
+    LeaseHandle(Grant grant, ManagerContext manager) {
         this.grant = grant;
         this.manager = manager;
     }
@@ -140,7 +140,7 @@ final class LeaseHandle implements Lease {
     public void onLost(Consumer<? super LeaseLoss> listener) {
         Objects.requireNonNull(listener, "listener");
         Runnable callback =
-                manager.callbacks.apply(() -> notifyListener(listener, Objects.requireNonNull(grant.loss())));
+                manager.callbackDispatcher.apply(() -> notifyListener(listener, Objects.requireNonNull(grant.loss())));
         grant.lossListeners().add(loss -> callback.run());
     }
 
@@ -162,7 +162,7 @@ final class LeaseHandle implements Lease {
      * Writes the minimum hold time to the store. Called when the caller receives the lease or, for several locks, when
      * it has all of them.
      */
-    void storeHold() {
+    void storeMinimumHold() {
         Duration minimumHold = grant.waiter.options.minimumHold();
         if (!minimumHold.isZero()) {
             step((lock, now) -> lock.storeHold(grant, manager.holdLimit.maxRenewal(grant), now));
@@ -184,15 +184,15 @@ final class LeaseHandle implements Lease {
     public LeaseFrame enter() {
         ensureHeld();
         prepareCallingThread();
-        return push(grant.waiter.options.onLost());
+        return pushFrame(grant.waiter.options.onLost());
     }
 
     @Override
     public Runnable attach() {
-        return push(OnLost.REPORT)::leave;
+        return pushFrame(OnLost.REPORT)::leave;
     }
 
-    LeaseFrame push(OnLost onLost) {
+    LeaseFrame pushFrame(OnLost onLost) {
         // From now on, only a LeaseFrame identifies the holding thread: a lease that outlives its frame belongs to
         // asynchronous work
         grant.isFrameless = false;
@@ -203,7 +203,7 @@ final class LeaseHandle implements Lease {
     public void close() {
         if (closeHandle()) {
             manager.stripes.apply(resource()).step(resource(), grant, (lock, ended, now) -> {
-                lock.released(ended, now);
+                lock.onReleased(ended, now);
                 return lock;
             });
         }
@@ -220,7 +220,7 @@ final class LeaseHandle implements Lease {
     }
 
     /** Like {@link #closeUnused}, but also ends the minimum hold of a grant that has already ended. */
-    void closeWithoutHold() {
+    void closeAndEndMinimumHold() {
         if (closeHandle() || grant.hasEnded()) {
             step((lock, now) -> lock.giveUp(grant.waiter, now));
         }
@@ -228,7 +228,7 @@ final class LeaseHandle implements Lease {
 
     @Override
     public boolean closeAndWait() {
-        CompletableFuture<Boolean> confirmation = closeForConfirmation();
+        CompletableFuture<Boolean> confirmation = closeAndGetConfirmation();
         try {
             return confirmation.get(CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
@@ -244,13 +244,13 @@ final class LeaseHandle implements Lease {
 
     @Override
     public CompletableFuture<Boolean> closeAsync() {
-        CompletableFuture<Boolean> confirmation = closeForConfirmation();
+        CompletableFuture<Boolean> confirmation = closeAndGetConfirmation();
         if (confirmation.isDone()) {
             return confirmation.copy();
         }
         // The caller's stages must not run on the store's threads
         CompletableFuture<Boolean> result = new CompletableFuture<>();
-        Runnable callback = manager.callbacks.apply(() -> result.complete(confirmation.join()));
+        Runnable callback = manager.callbackDispatcher.apply(() -> result.complete(confirmation.join()));
         Object unused = withTimeout(confirmation).thenRun(callback).exceptionally(rejected -> {
             result.complete(confirmation.join());
             return null;
@@ -262,11 +262,11 @@ final class LeaseHandle implements Lease {
         return Callbacks.completeOnTimeout(confirmation, false, CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
     }
 
-    private CompletableFuture<Boolean> closeForConfirmation() {
+    private CompletableFuture<Boolean> closeAndGetConfirmation() {
         Stripe stripe = manager.stripes.apply(resource());
         if (closeHandle()) {
             return stripe.step(resource(), grant, (lock, ended, now) -> {
-                lock.released(ended, now);
+                lock.onReleased(ended, now);
                 return lock.confirmation(ended);
             });
         }

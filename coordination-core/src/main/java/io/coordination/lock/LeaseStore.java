@@ -48,7 +48,7 @@ public interface LeaseStore {
      * Returns false if the store knows, without a remote call, that a resource is held or has waiters. The result is a
      * hint for choosing a permit, and may be wrong.
      */
-    default boolean seemsFree(Resource resource) {
+    default boolean isProbablyFree(Resource resource) {
         return true;
     }
 

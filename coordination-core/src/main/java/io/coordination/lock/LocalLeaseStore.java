@@ -25,7 +25,7 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
     private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
 
     private final TimeSource time;
-    private final HybridClock bases = new HybridClock();
+    private final HybridClock tokenClock = new HybridClock();
     private final ConcurrentHashMap<Resource, LocalRecord> records = new ConcurrentHashMap<>();
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
     private final int initialSweepThreshold;
@@ -46,23 +46,23 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
         // The wall clock only seeds the token, and the request has just read it
         Moment now = new Moment(time.nanos(), request.sentAt().micros());
-        Permit first = request.permit();
-        reply.accept(first == null ? acquireSingle(request, now) : search(request, first, now));
+        Permit firstPermit = request.permit();
+        reply.accept(firstPermit == null ? acquireSingle(request, now) : searchFreePermit(request, firstPermit, now));
     }
 
     private AcquireAnswer acquireSingle(LeaseRequest request, Moment now) {
-        return withRecord(request.resource(), now, record -> record.acquire(request, now, bases));
+        return withRecord(request.resource(), now, record -> record.acquire(request, now, tokenClock));
     }
 
-    private AcquireAnswer search(LeaseRequest request, Permit first, Moment now) {
-        for (int steps = 0; steps < first.limit(); steps++) {
-            Permit permit = first.plus(steps);
-            LeaseRequest single = request.only(permit);
+    private AcquireAnswer searchFreePermit(LeaseRequest request, Permit firstPermit, Moment now) {
+        for (int steps = 0; steps < firstPermit.limit(); steps++) {
+            Permit permit = firstPermit.plus(steps);
+            LeaseRequest permitRequest = request.only(permit);
             Optional<AcquireAnswer> answer = withRecord(
-                    single.resource(),
+                    permitRequest.resource(),
                     now,
-                    record -> record.isAvailableTo(single.ticket(), now)
-                            ? Optional.of(record.acquire(single, now, bases))
+                    record -> record.isAvailableTo(permitRequest.ticket(), now)
+                            ? Optional.of(record.acquire(permitRequest, now, tokenClock))
                             : Optional.empty());
             if (answer.orElse(null) instanceof AcquireAnswer.Granted granted) {
                 return new AcquireAnswer.PermitGranted(permit, granted);
@@ -71,7 +71,7 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
         return new AcquireAnswer.NoFreePermit();
     }
 
-    private <T> T withRecord(Resource resource, Moment now, Function<LocalRecord, T> step) {
+    private <T> T withRecord(Resource resource, Moment now, Function<LocalRecord, T> action) {
         while (true) {
             LocalRecord record = records.get(resource);
             if (record == null) {
@@ -80,7 +80,7 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
             }
             synchronized (record) {
                 if (!record.isEvicted) {
-                    return step.apply(record);
+                    return action.apply(record);
                 }
             }
         }
@@ -143,7 +143,7 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
                 record = records.computeIfAbsent(waiter.resource, resource -> new LocalRecord());
             }
             synchronized (record) {
-                return record.tryAcquire(waiter, now, bases);
+                return record.tryAcquire(waiter, now, tokenClock);
             }
         }
 

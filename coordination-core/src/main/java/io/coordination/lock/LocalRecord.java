@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 final class LocalRecord {
 
     /** How long a free lease is reserved for the first waiter once it has been woken. */
-    static final long RESERVATION = Duration.ofMillis(250).toNanos();
+    static final long RESERVATION_TIMEOUT = Duration.ofMillis(250).toNanos();
 
     /** How long a waiter keeps its place in the queue after its retry is due. */
     private static final long WAITER_GRACE_PERIOD = Duration.ofSeconds(1).toNanos();
 
     private @Nullable Ticket owner;
     private @Nullable Holder holder;
-    private long base;
+    private long tokenBase;
     private long leaseEnd;
 
     /**
@@ -33,19 +33,19 @@ final class LocalRecord {
     /** Waiting requests, with the time at which each one expires. */
     private final TreeMap<Ticket, Long> queue = new TreeMap<>();
 
-    AcquireAnswer acquire(LeaseRequest request, Moment now, HybridClock bases) {
+    AcquireAnswer acquire(LeaseRequest request, Moment now, HybridClock tokenClock) {
         expire(now);
         Ticket ticket = request.ticket();
         if (owns(ticket)) {
             extend(request.lease(), now);
-            return granted(request);
+            return grantedResponse(request);
         }
-        if (isFree() && isNext(ticket, now)) {
+        if (isFree() && isNextInLine(ticket, now)) {
             queue.remove(ticket);
-            grant(ticket, request.holder(), request.lease(), now, bases);
-            return granted(request);
+            grant(ticket, request.holder(), request.lease(), now, tokenClock);
+            return grantedResponse(request);
         }
-        long retryAt = isFree() ? freeSince + RESERVATION : leaseEnd;
+        long retryAt = isFree() ? freeSince + RESERVATION_TIMEOUT : leaseEnd;
         queue.put(ticket, retryAt + WAITER_GRACE_PERIOD);
         Duration remaining = Duration.ofNanos(Math.max(0, retryAt - now.nanos()));
         return new AcquireAnswer.Busy(remaining, isFree() || holder == null ? null : holder.toString());
@@ -54,16 +54,16 @@ final class LocalRecord {
     /** Whether {@link #acquire} would grant the lease. */
     boolean isAvailableTo(Ticket ticket, Moment now) {
         expire(now);
-        return owns(ticket) || (isFree() && isNext(ticket, now));
+        return owns(ticket) || (isFree() && isNextInLine(ticket, now));
     }
 
     /** See {@link FastPath#tryAcquire}. */
-    long tryAcquire(Waiter waiter, Moment now, HybridClock bases) {
+    long tryAcquire(Waiter waiter, Moment now, HybridClock tokenClock) {
         if (isEvicted || !isFree() || !queue.isEmpty()) {
             return 0;
         }
-        grant(waiter.ticket, waiter.holder, waiter.options.lease(), now, bases);
-        return base;
+        grant(waiter.ticket, waiter.holder, waiter.options.lease(), now, tokenClock);
+        return tokenBase;
     }
 
     /** See {@link FastPath#tryRelease}. */
@@ -118,14 +118,14 @@ final class LocalRecord {
     }
 
     /** Whether no earlier ticket is waiting. A waiter that does not retry within its reservation loses its place. */
-    boolean isNext(Ticket ticket, Moment now) {
+    boolean isNextInLine(Ticket ticket, Moment now) {
         while (!queue.isEmpty()) {
             Ticket first = queue.firstKey();
             if (first.compareTo(ticket) >= 0) {
                 return true;
             }
             if (now.nanos()
-                    < Math.min(freeSince + RESERVATION, queue.firstEntry().getValue())) {
+                    < Math.min(freeSince + RESERVATION_TIMEOUT, queue.firstEntry().getValue())) {
                 return false;
             }
             queue.remove(first);
@@ -134,10 +134,10 @@ final class LocalRecord {
         return true;
     }
 
-    private void grant(Ticket ticket, Holder newHolder, Duration lease, Moment now, HybridClock bases) {
+    private void grant(Ticket ticket, Holder newHolder, Duration lease, Moment now, HybridClock tokenClock) {
         owner = ticket;
         holder = newHolder;
-        base = bases.next(now.micros());
+        tokenBase = tokenClock.next(now.micros());
         leaseEnd = 0;
         extend(lease, now);
     }
@@ -154,8 +154,8 @@ final class LocalRecord {
         }
     }
 
-    private AcquireAnswer.Granted granted(LeaseRequest request) {
-        return new AcquireAnswer.Granted(base, request.sentAt(), hasOtherWaiters(request.ticket()));
+    private AcquireAnswer.Granted grantedResponse(LeaseRequest request) {
+        return new AcquireAnswer.Granted(tokenBase, request.sentAt(), hasOtherWaiters(request.ticket()));
     }
 
     private boolean hasOtherWaiters(Ticket ticket) {

@@ -11,9 +11,9 @@ final class LockCounters {
 
     private final int maximumWaiting;
     private final int maximumResources;
-    private final AtomicInteger waiting = new AtomicInteger();
-    private final AtomicInteger entries = new AtomicInteger();
-    private final Queue<CompletableFuture<@Nullable Void>> awaitingIdle = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger waiterCount = new AtomicInteger();
+    private final AtomicInteger resourceCount = new AtomicInteger();
+    private final Queue<CompletableFuture<@Nullable Void>> idleFutures = new ConcurrentLinkedQueue<>();
     private volatile boolean shuttingDown;
 
     LockCounters(int maximumWaiting, int maximumResources) {
@@ -33,33 +33,33 @@ final class LockCounters {
         if (!hasResourceCapacity()) {
             return Refusal.FULL;
         }
-        if (waiting.incrementAndGet() > maximumWaiting) {
-            waiting.decrementAndGet();
+        if (waiterCount.incrementAndGet() > maximumWaiting) {
+            waiterCount.decrementAndGet();
             return Refusal.FULL;
         }
         return null;
     }
 
     boolean hasResourceCapacity() {
-        return entries.get() < maximumResources;
+        return resourceCount.get() < maximumResources;
     }
 
-    void waiterSettled() {
-        waiting.decrementAndGet();
+    void onWaitEnded() {
+        waiterCount.decrementAndGet();
     }
 
-    void entryAdded() {
-        entries.incrementAndGet();
+    void onResourceAdded() {
+        resourceCount.incrementAndGet();
     }
 
-    void entryRemoved() {
-        if (entries.decrementAndGet() == 0) {
+    void onResourceRemoved() {
+        if (resourceCount.decrementAndGet() == 0) {
             notifyIdle();
         }
     }
 
     private void notifyIdle() {
-        for (CompletableFuture<?> next = awaitingIdle.poll(); next != null; next = awaitingIdle.poll()) {
+        for (CompletableFuture<?> next = idleFutures.poll(); next != null; next = idleFutures.poll()) {
             next.complete(null);
         }
     }
@@ -71,8 +71,8 @@ final class LockCounters {
     /** Returns a future that completes when no lock is held or awaited. */
     CompletableFuture<@Nullable Void> whenIdle() {
         CompletableFuture<@Nullable Void> idle = new CompletableFuture<>();
-        awaitingIdle.add(idle);
-        if (entries.get() == 0) {
+        idleFutures.add(idle);
+        if (resourceCount.get() == 0) {
             notifyIdle();
         }
         return idle;

@@ -36,7 +36,7 @@ public final class LockManagerBuilder {
     UnaryOperator<Runnable> decorator = UnaryOperator.identity();
     LockOptions defaultOptions = LockOptions.defaults();
     Map<String, LockOptions> namedOptions = Map.of();
-    UnaryOperator<String> keyOfName = UnaryOperator.identity();
+    UnaryOperator<String> optionsKeyMapper = UnaryOperator.identity();
     int maximumWaiting = 10_000;
     int maximumResources = 100_000;
 
@@ -126,11 +126,11 @@ public final class LockManagerBuilder {
     /**
      * Like {@link #namedOptions(Map)}, for options that apply to several spellings of a name.
      *
-     * @param keyOf maps a resource name to its key in {@code value}; called on any thread, and must not block
+     * @param keyMapper maps a resource name to its key in {@code value}; called on any thread, and must not block
      */
-    public LockManagerBuilder namedOptions(Map<String, LockOptions> value, UnaryOperator<String> keyOf) {
+    public LockManagerBuilder namedOptions(Map<String, LockOptions> value, UnaryOperator<String> keyMapper) {
         namedOptions = Map.copyOf(value);
-        keyOfName = Objects.requireNonNull(keyOf, "keyOf");
+        optionsKeyMapper = Objects.requireNonNull(keyMapper, "keyOf");
         return this;
     }
 
@@ -184,7 +184,7 @@ public final class LockManagerBuilder {
      * {@return the registry of a manager's long-waiting threads, for detecting deadlocks between instances} Empty if
      * the manager is a wrapper, or was not created by a {@code LockManagerBuilder}.
      */
-    public static Optional<LongWaits> longWaitsOf(DistributedLockManager manager) {
+    public static Optional<LongWaits> findLongWaits(DistributedLockManager manager) {
         return manager instanceof StripedLockManager built ? Optional.of(built.blockedHolders) : Optional.empty();
     }
 

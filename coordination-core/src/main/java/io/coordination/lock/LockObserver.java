@@ -15,7 +15,7 @@ public interface LockObserver {
      * A caller has requested one of several permits. If it acquires one, later events name the
      * {@linkplain Permit#resource() resource of that permit}.
      */
-    default void permitsRequested(Resource lock, int permits) {}
+    default void onPermitsRequested(Resource lock, int permits) {}
 
     /** An acquisition has to wait. Exactly one of {@link #acquired} and {@link #notAcquired} follows. */
     default void waiting(Resource resource) {}
@@ -31,7 +31,7 @@ public interface LockObserver {
             Resource resource, Duration waited, boolean contended, LockNotAcquiredException.@Nullable Reason reason) {}
 
     /** An acquisition was aborted to break a deadlock; {@link #notAcquired} follows. */
-    default void deadlocked(Resource resource) {}
+    default void onDeadlock(Resource resource) {}
 
     /** A renewal failed or got no response. */
     default void atRisk(Resource resource, FencingToken token) {}

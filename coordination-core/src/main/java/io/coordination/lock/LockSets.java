@@ -29,8 +29,8 @@ public final class LockSets {
     /**
      * Closes a lease without waiting for its minimum hold times, so that the caller can acquire the same locks again.
      */
-    public static void closeWithoutHold(Lease lease) {
-        LeaseHandle.forEach(lease, LeaseHandle::closeWithoutHold);
+    public static void closeAndEndMinimumHold(Lease lease) {
+        LeaseHandle.forEach(lease, LeaseHandle::closeAndEndMinimumHold);
         lease.close();
     }
 }

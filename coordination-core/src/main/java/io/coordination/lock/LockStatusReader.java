@@ -39,11 +39,11 @@ record LockStatusReader(
     List<Acquisition> acquisitions(Resource resource, int maximum) {
         List<Acquisition> found = new ArrayList<>();
         long now = time.nanos();
-        Function<Waiter, Acquisition> waiting = candidate -> new Acquisition(
-                candidate.holder,
-                candidate.thread,
+        Function<Waiter, Acquisition> waiting = waiter -> new Acquisition(
+                waiter.holder,
+                waiter.thread,
                 false,
-                Duration.ofNanos(Math.max(0, now - candidate.since.nanos())));
+                Duration.ofNanos(Math.max(0, now - waiter.startedAt.nanos())));
         Object unused = stripes.apply(resource).read(resource, lock -> {
             Grant grant = lock.held();
             if (grant != null && !grant.hasEnded() && maximum > 0) {
@@ -65,14 +65,14 @@ record LockStatusReader(
         allStripes.forEach(stripe -> stripe.forEach((resource, lock) -> {
             Grant grant = lock.held();
             if (grant != null && grant.waiter.options.permits() > 1 && !(grant.waiter instanceof Placeholder)) {
-                count(grant.waiter, 1, 0, found);
+                addToCounts(grant.waiter, 1, 0, found);
             }
         }));
-        permits.locks().forEach(lock -> permits.callers(lock).forEach(caller -> count(caller, 0, 1, found)));
+        permits.locks().forEach(lock -> permits.callers(lock).forEach(caller -> addToCounts(caller, 0, 1, found)));
         return List.copyOf(found.values());
     }
 
-    private static void count(Waiter caller, int held, int waiting, Map<Resource, PermitStatus> found) {
+    private static void addToCounts(Waiter caller, int held, int waiting, Map<Resource, PermitStatus> found) {
         found.merge(
                 caller.requested,
                 new PermitStatus(caller.requested, caller.options.permits(), held, waiting),
@@ -85,7 +85,7 @@ record LockStatusReader(
 
     private LockStatus status(Resource resource, ResourceLock lock) {
         Grant grant = lock.held();
-        AcquireAnswer.Busy busy = lock.heldElsewhere();
+        AcquireAnswer.Busy busy = lock.remoteHolder();
         return new LockStatus(
                 resource,
                 grant == null || grant.waiter instanceof Placeholder ? null : held(grant, time.now()),

@@ -13,14 +13,14 @@ public interface LongWaits {
     /**
      * Registers a listener that is called whenever waits exceed the threshold. The listener must not block or throw.
      */
-    void onLongWait(Runnable listener);
+    void addListener(Runnable listener);
 
     /** {@return the long waits, oldest first} */
-    List<Deadlock.Wait> all();
+    List<Deadlock.Wait> list();
 
     /** {@return the holders of a resource on this instance that are currently in a long wait} */
-    List<Deadlock.Hold> holdsOf(Resource resource);
+    List<Deadlock.Hold> findHolds(Resource resource);
 
     /** Ends the victim's wait with a {@link LockDeadlockException}. Does nothing if that wait has already ended. */
-    void refuseVictim(Deadlock deadlock);
+    void abortVictim(Deadlock deadlock);
 }

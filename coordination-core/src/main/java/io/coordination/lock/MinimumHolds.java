@@ -24,39 +24,39 @@ final class MinimumHolds {
     private MinimumHolds() {}
 
     /** Called when the work begins, or when the holder has changed its minimum hold time. */
-    static void begin(Grant held, Duration maxRenewal, Moment now, Queue<Effect> effects) {
-        if (held.hasEnded()) {
+    static void begin(Grant grant, Duration maxRenewal, Moment now, Queue<Effect> effects) {
+        if (grant.hasEnded()) {
             return;
         }
-        if (held.storedHold == null && held.minimumHoldEnd() > now.nanos()) {
-            held.storedHold = new StoredHold(held.tenure, maxRenewal, now);
+        if (grant.storedHold == null && grant.minimumHoldEnd() > now.nanos()) {
+            grant.storedHold = new StoredHold(grant.tenure, maxRenewal, now);
         }
-        if (held.storedHold != null) {
-            held.storedHold.endAt(held.minimumHoldEnd(), now);
-            tick(held, now, effects);
+        if (grant.storedHold != null) {
+            grant.storedHold.endAt(grant.minimumHoldEnd(), now);
+            tick(grant, now, effects);
         }
     }
 
-    static void tick(Grant held, Moment now, Queue<Effect> effects) {
-        StoredHold hold = held.storedHold;
+    static void tick(Grant grant, Moment now, Queue<Effect> effects) {
+        StoredHold hold = grant.storedHold;
         if (hold != null && hold.due() <= now.nanos()) {
             if (hold.confirmation == null) {
                 hold.confirmation = new CompletableFuture<>();
             }
-            effects.add(new Effect.Renew(held.renewal(hold.attempt(now), now)));
+            effects.add(new Effect.Renew(grant.createRenewalRequest(hold.startAttempt(now), now)));
         }
     }
 
-    static void onRenewAnswer(Grant held, LeaseRequest request, RenewAnswer answer, Queue<Effect> effects) {
-        StoredHold hold = held.storedHold;
+    static void onRenewAnswer(Grant grant, LeaseRequest request, RenewAnswer answer, Queue<Effect> effects) {
+        StoredHold hold = grant.storedHold;
         if (hold == null) {
             return;
         }
         if (answer instanceof RenewAnswer.Renewed renewed) {
-            hold.renewed(request, renewed);
+            hold.onRenewed(request, renewed);
         }
         if (hold.isConfirmed() || hold.isCoveredBy(request)) {
-            confirm(hold, effects);
+            completeConfirmation(hold, effects);
         }
     }
 
@@ -85,16 +85,16 @@ final class MinimumHolds {
      * Called when the lease has expired for its holder. Returns whether the store may still be keeping the lock for the
      * minimum hold, which a release would cut short.
      */
-    static boolean outlastsLease(Grant expired, Moment now, Queue<Effect> effects) {
+    static boolean onLeaseExpired(Grant expired, Moment now, Queue<Effect> effects) {
         StoredHold hold = expired.storedHold;
-        if (hold == null || !hold.fitsInStore(now)) {
+        if (hold == null || !hold.canStoreKeepRemainder(now)) {
             return false;
         }
-        if (hold.needsRenewals()) {
+        if (hold.isRenewalNeeded()) {
             effects.add(new Effect.HoldUnconfirmed(expired));
         }
         hold.hasExpired = true;
-        confirm(hold, effects);
+        completeConfirmation(hold, effects);
         return true;
     }
 
@@ -115,7 +115,7 @@ final class MinimumHolds {
             hold.retryUnlessOutstanding(now);
             tick(idleGrant, now, effects);
         }
-        return hold == null || !hold.needsRenewals();
+        return hold == null || !hold.isRenewalNeeded();
     }
 
     /**
@@ -126,11 +126,11 @@ final class MinimumHolds {
         if (released == null || released.storedHold == null) {
             return 0;
         }
-        confirm(released.storedHold, effects);
+        completeConfirmation(released.storedHold, effects);
         return released.storedHold.requestedUntil();
     }
 
-    private static void confirm(StoredHold hold, Queue<Effect> effects) {
+    private static void completeConfirmation(StoredHold hold, Queue<Effect> effects) {
         if (hold.confirmation != null) {
             effects.add(new Effect.Confirm(hold.confirmation, hold.isConfirmed()));
             hold.confirmation = null;

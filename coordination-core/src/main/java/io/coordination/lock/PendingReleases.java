@@ -28,8 +28,8 @@ final class PendingReleases {
     /** @param confirmation completes with the store's first response, or when the release is abandoned */
     private record PendingRelease(
             Effect.Release effect,
-            long until,
-            long nextAttempt,
+            long expiresAt,
+            long nextAttemptAt,
             long retryInterval,
             CompletableFuture<Boolean> confirmation) {}
 
@@ -44,20 +44,20 @@ final class PendingReleases {
 
     /** @param minimumHoldEnd the time until which the store may keep the lease for a minimum hold */
     void begin(Ticket ticket, Duration lease, long minimumHoldEnd, Moment now) {
-        long until = Math.max(now.nanos(), minimumHoldEnd) + lease.toNanos();
+        long expiresAt = Math.max(now.nanos(), minimumHoldEnd) + lease.toNanos();
         PendingRelease existing = find(ticket);
         if (existing != null) {
             pending.remove(existing);
-            until = Math.max(until, existing.until);
+            expiresAt = Math.max(expiresAt, existing.expiresAt);
         } else if (pending.size() == MAX_PENDING) {
-            PendingRelease first = Collections.min(pending, Comparator.comparingLong(PendingRelease::until));
+            PendingRelease first = Collections.min(pending, Comparator.comparingLong(PendingRelease::expiresAt));
             pending.remove(first);
             effects.add(new Effect.Confirm(first.confirmation, false));
         }
         Effect.Release effect = new Effect.Release(resource, ticket);
         long retryInterval = lease.toNanos() / 10;
         CompletableFuture<Boolean> confirmation = existing == null ? new CompletableFuture<>() : existing.confirmation;
-        pending.add(new PendingRelease(effect, until, now.nanos() + retryInterval, retryInterval, confirmation));
+        pending.add(new PendingRelease(effect, expiresAt, now.nanos() + retryInterval, retryInterval, confirmation));
         effects.add(effect);
     }
 
@@ -91,27 +91,27 @@ final class PendingReleases {
 
     void tick(Moment now) {
         pending.removeIf(release ->
-                release.until <= now.nanos() && effects.add(new Effect.Confirm(release.confirmation, false)));
+                release.expiresAt <= now.nanos() && effects.add(new Effect.Confirm(release.confirmation, false)));
         pending.replaceAll(release -> {
-            if (release.nextAttempt > now.nanos()) {
+            if (release.nextAttemptAt > now.nanos()) {
                 return release;
             }
             effects.add(release.effect);
             return new PendingRelease(
                     release.effect,
-                    release.until,
+                    release.expiresAt,
                     now.nanos() + release.retryInterval,
                     release.retryInterval,
                     release.confirmation);
         });
     }
 
-    long due() {
-        long due = Long.MAX_VALUE;
+    long nextDueAt() {
+        long nextDueAt = Long.MAX_VALUE;
         for (PendingRelease release : pending) {
-            due = Math.min(due, Math.min(release.until, release.nextAttempt));
+            nextDueAt = Math.min(nextDueAt, Math.min(release.expiresAt, release.nextAttemptAt));
         }
-        return due;
+        return nextDueAt;
     }
 
     boolean isEmpty() {

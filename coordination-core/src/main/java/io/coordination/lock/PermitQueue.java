@@ -43,14 +43,14 @@ final class PermitQueue {
      * What this process knows about the permits. The methods are called while the queue's lock is held, and must not
      * block.
      */
-    interface View {
+    interface PermitState {
 
         /** Returns false if the permit is known to be held or waited for. */
-        boolean seemsFree(Permit permit);
+        boolean isProbablyFree(Permit permit);
 
         /** Returns the reason why a placeholder has no grant, or null if the store has not responded yet. */
         @Nullable
-        Refusal lastAnswer(Placeholder placeholder);
+        Refusal lastRefusal(Placeholder placeholder);
     }
 
     /** The effects of a step, which are executed in order after the step. */
@@ -80,7 +80,7 @@ final class PermitQueue {
 
     private final Resource lock;
     private final Tickets tickets;
-    private final View view;
+    private final PermitState permitState;
     private final Effects effects;
     final Waiters callers = new Waiters();
     private int nonWaitingCallers;
@@ -90,20 +90,20 @@ final class PermitQueue {
     private final Map<Placeholder, Boolean> placeholders = new LinkedHashMap<>();
 
     /** The permit numbers that have a search or a placeholder. */
-    private final BitSet requested = new BitSet();
+    private final BitSet requestedPermits = new BitSet();
 
     /** The permit numbers that were found busy since the last grant. */
-    private final BitSet missed = new BitSet();
+    private final BitSet busyPermits = new BitSet();
 
     private boolean isSaturated;
-    private @Nullable Refusal lastMiss;
-    private long requeueDue = Alarm.NEVER;
+    private @Nullable Refusal lastSearchRefusal;
+    private long nextRequeueAt = Alarm.NEVER;
     private long requeuedAt = Long.MIN_VALUE;
 
-    PermitQueue(Resource lock, Tickets tickets, View view, Effects effects) {
+    PermitQueue(Resource lock, Tickets tickets, PermitState permitState, Effects effects) {
         this.lock = lock;
         this.tickets = tickets;
-        this.view = view;
+        this.permitState = permitState;
         this.effects = effects;
     }
 
@@ -122,9 +122,9 @@ final class PermitQueue {
         }
     }
 
-    void giveUp(Waiter caller, Moment now) {
+    void cancel(Waiter caller, Moment now) {
         if (remove(caller)) {
-            effects.report(new Effect.GaveUp(caller, now));
+            effects.report(new Effect.WaitAbandoned(caller, now));
         }
     }
 
@@ -142,33 +142,33 @@ final class PermitQueue {
         Permit first = Objects.requireNonNull(search.permit());
         boolean isAwaited = searches.remove(search.ticket()) != null;
         if (isAwaited) {
-            requested.clear(first.number());
+            requestedPermits.clear(first.number());
         }
-        if (answer instanceof AcquireAnswer.PermitGranted found) {
-            found(search.only(found.permit()), found.permit(), found.lease(), isAwaited);
+        if (answer instanceof AcquireAnswer.PermitGranted permitFound) {
+            permitFound(search.only(permitFound.permit()), permitFound.permit(), permitFound.lease(), isAwaited);
         } else if (answer instanceof AcquireAnswer.Granted granted) {
-            found(search.only(first), first, granted, isAwaited);
+            permitFound(search.only(first), first, granted, isAwaited);
         } else if (!isAwaited) {
             effects.forward(search.only(first), answer);
         } else if (answer instanceof AcquireAnswer.NoFreePermit) {
-            lastMiss = busy(first.limit());
-            missed.set(0, first.limit());
+            lastSearchRefusal = busyRefusal(first.limit());
+            busyPermits.set(0, first.limit());
         } else if (answer instanceof AcquireAnswer.Unknown unknown) {
             // Placeholders retry with a backoff
-            lastMiss = Refusal.storeUnavailable(unknown.cause());
-            missed.set(0, first.limit());
+            lastSearchRefusal = Refusal.storeUnavailable(unknown.cause());
+            busyPermits.set(0, first.limit());
             effects.withdraw(search.only(first));
         } else {
-            lastMiss = busy(first.limit());
-            missed.set(first.number());
+            lastSearchRefusal = busyRefusal(first.limit());
+            busyPermits.set(first.number());
             effects.withdraw(search.only(first));
         }
     }
 
-    private void found(LeaseRequest request, Permit permit, AcquireAnswer.Granted granted, boolean isAwaited) {
+    private void permitFound(LeaseRequest request, Permit permit, AcquireAnswer.Granted granted, boolean isAwaited) {
         Waiter first = callers.queue.peek();
         if (isAwaited && first != null && isEligible(first, permit, request.lease())) {
-            serve(first);
+            dequeueServed(first);
             effects.adopt(request, granted, first);
         } else {
             effects.forward(request, granted);
@@ -184,14 +184,14 @@ final class PermitQueue {
             // The placeholder is already leaving, which releases its grant
             return;
         }
-        requested.clear(placeholder.permit.number());
+        requestedPermits.clear(placeholder.permit.number());
         Waiter first = callers.queue.peek();
         if (outcome instanceof Refusal refusal) {
             refuseAll(refusal, now);
         } else if (first != null
                 && isEligible(first, placeholder.permit, placeholder.options.lease())
                 && first.options.renew() == placeholder.options.renew()) {
-            serve(first);
+            dequeueServed(first);
             // Add placeholders first, so that a fast holder finds the next one to hand over to
             addPlaceholders(now);
             effects.reassign((Grant) outcome, first);
@@ -203,12 +203,12 @@ final class PermitQueue {
     /**
      * Handles timeouts and requests the permits that the callers need. Returns the time at which the next step is due.
      */
-    long settle(Moment now) {
-        while (searchDue() <= now.nanos()) {
+    long advance(Moment now) {
+        while (searchDeadline() <= now.nanos()) {
             onSearchResponse(
                     oldestSearch(), new AcquireAnswer.Unknown(new TimeoutException("no response from the store")));
         }
-        for (Waiter expired : callers.takeTimedOut(now)) {
+        for (Waiter expired : callers.removeTimedOut(now)) {
             nonWaitingCallers -= expired.isSingleAttempt() ? 1 : 0;
             effects.report(new Effect.Refuse(expired, refusal(expired), now));
         }
@@ -227,11 +227,11 @@ final class PermitQueue {
             requeue(now);
             addPlaceholders(now);
         }
-        return Math.min(Math.min(callers.due(), searchDue()), requeueDue);
+        return Math.min(Math.min(callers.due(), searchDeadline()), nextRequeueAt);
     }
 
     boolean isIdle() {
-        return callers.queue.isEmpty() && requested.isEmpty();
+        return callers.queue.isEmpty() && requestedPermits.isEmpty();
     }
 
     // ---- rules
@@ -245,9 +245,9 @@ final class PermitQueue {
                 && caller.options.lease().equals(lease);
     }
 
-    private void serve(Waiter first) {
+    private void dequeueServed(Waiter first) {
         remove(first);
-        missed.clear();
+        busyPermits.clear();
     }
 
     private boolean remove(Waiter caller) {
@@ -258,7 +258,7 @@ final class PermitQueue {
 
     private void search(Moment now) {
         Waiter first = callers.queue.peek();
-        while (first != null && searches.size() < callers.queue.size() + missed.cardinality()) {
+        while (first != null && searches.size() < callers.queue.size() + busyPermits.cardinality()) {
             Ticket ticket = tickets.next(now);
             Permit permit = nextUntriedPermit(first, ticket);
             if (permit == null) {
@@ -270,7 +270,7 @@ final class PermitQueue {
             }
             LeaseRequest search =
                     new LeaseRequest(permit.resource(), ticket, first.options.lease(), first.holder, now, permit);
-            requested.set(permit.number());
+            requestedPermits.set(permit.number());
             searches.put(ticket, search);
             effects.search(search);
         }
@@ -287,8 +287,8 @@ final class PermitQueue {
         Permit fallback = null;
         for (int steps = 0; steps < limit; steps++) {
             Permit permit = start.plus(steps);
-            if (!requested.get(permit.number()) && !missed.get(permit.number())) {
-                if (view.seemsFree(permit)) {
+            if (!requestedPermits.get(permit.number()) && !busyPermits.get(permit.number())) {
+                if (permitState.isProbablyFree(permit)) {
                     return permit;
                 }
                 fallback = permit;
@@ -303,9 +303,9 @@ final class PermitQueue {
         }
         Waiter first = callers.queue.element();
         int limit = first.options.permits();
-        for (int number = requested.nextClearBit(0); number < limit; number = requested.nextClearBit(number)) {
+        for (int number = requestedPermits.nextClearBit(0); number < limit; number = requestedPermits.nextClearBit(number)) {
             Placeholder placeholder = new Placeholder(new Permit(lock, number, limit), first, now);
-            requested.set(number);
+            requestedPermits.set(number);
             placeholders.put(placeholder, false);
             effects.join(placeholder);
         }
@@ -317,7 +317,7 @@ final class PermitQueue {
      */
     private void requeue(Moment now) {
         Ticket first = callers.queue.element().ticket;
-        requeueDue = Alarm.NEVER;
+        nextRequeueAt = Alarm.NEVER;
         if (placeholders.isEmpty()
                 || placeholders.keySet().iterator().next().callerTicket.equals(first)) {
             return;
@@ -330,7 +330,7 @@ final class PermitQueue {
                     .toList()
                     .forEach(this::leave);
         }
-        requeueDue = requeuedAt + REQUEUE_INTERVAL;
+        nextRequeueAt = requeuedAt + REQUEUE_INTERVAL;
     }
 
     /**
@@ -339,9 +339,9 @@ final class PermitQueue {
      */
     private void removePlaceholders() {
         isSaturated = false;
-        missed.clear();
-        lastMiss = null;
-        requeueDue = Alarm.NEVER;
+        busyPermits.clear();
+        lastSearchRefusal = null;
+        nextRequeueAt = Alarm.NEVER;
         answeredPlaceholders().toList().forEach(this::leave);
     }
 
@@ -351,7 +351,7 @@ final class PermitQueue {
 
     private void leave(Placeholder placeholder) {
         placeholders.remove(placeholder);
-        requested.clear(placeholder.permit.number());
+        requestedPermits.clear(placeholder.permit.number());
         effects.leave(placeholder);
     }
 
@@ -360,31 +360,31 @@ final class PermitQueue {
     }
 
     /** A response that takes longer than the lease is useless. */
-    private long searchDue() {
+    private long searchDeadline() {
         return searches.isEmpty()
                 ? Alarm.NEVER
                 : oldestSearch().sentAt().nanos() + oldestSearch().lease().toNanos();
     }
 
     private Refusal refusal(Waiter caller) {
-        List<Refusal> answers = placeholders.keySet().stream()
+        List<Refusal> refusals = placeholders.keySet().stream()
                 .limit(REFUSAL_SAMPLE_SIZE)
-                .map(view::lastAnswer)
+                .map(permitState::lastRefusal)
                 .filter(Objects::nonNull)
                 .toList();
-        if (answers.isEmpty() && lastMiss != null) {
-            return lastMiss;
+        if (refusals.isEmpty() && lastSearchRefusal != null) {
+            return lastSearchRefusal;
         }
-        if (answers.isEmpty() && !caller.isSingleAttempt() && !searches.isEmpty()) {
+        if (refusals.isEmpty() && !caller.isSingleAttempt() && !searches.isEmpty()) {
             return Refusal.storeUnavailable(new TimeoutException("no response before the wait timed out"));
         }
-        return answers.stream()
+        return refusals.stream()
                 .filter(answer -> answer.cause() != null)
                 .findFirst()
-                .orElseGet(() -> busy(caller.options.permits()));
+                .orElseGet(() -> busyRefusal(caller.options.permits()));
     }
 
-    private static Refusal busy(int limit) {
+    private static Refusal busyRefusal(int limit) {
         return Refusal.busy("other callers, one for each of its " + limit + " permits");
     }
 

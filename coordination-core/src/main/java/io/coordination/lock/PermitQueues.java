@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class PermitQueues {
 
     /** The parts of a manager that its queues use. */
-    record Manager(
+    record ManagerContext(
             TimeSource time,
             Scheduler scheduler,
             Tickets tickets,
@@ -31,10 +31,10 @@ final class PermitQueues {
             EffectRunner runner,
             Function<Resource, Stripe> stripes) {}
 
-    private final Manager manager;
+    private final ManagerContext manager;
     private final Map<Resource, ActiveQueue> queues = new ConcurrentHashMap<>();
 
-    PermitQueues(Manager manager) {
+    PermitQueues(ManagerContext manager) {
         this.manager = manager;
     }
 
@@ -58,8 +58,8 @@ final class PermitQueues {
      * Called when the caller stops waiting. It has no handle on a grant that may have arrived in the meantime, so such
      * a grant is released.
      */
-    void giveUp(Waiter caller) {
-        stepIfPresent(caller.resource, (queue, now) -> queue.giveUp(caller, now));
+    void cancel(Waiter caller) {
+        updateIfPresent(caller.resource, (queue, now) -> queue.cancel(caller, now));
         caller.thenAccept(outcome -> {
             if (outcome instanceof Grant grant) {
                 release(grant.waiter);
@@ -68,7 +68,7 @@ final class PermitQueues {
     }
 
     void refuse(Waiter caller, Refusal refusal) {
-        stepIfPresent(caller.resource, (queue, now) -> queue.refuse(caller, refusal, now));
+        updateIfPresent(caller.resource, (queue, now) -> queue.refuse(caller, refusal, now));
     }
 
     void shutDown() {
@@ -89,7 +89,7 @@ final class PermitQueues {
         return active == null ? List.of() : active.stepper.take(nanos -> List.copyOf(active.queue.callers.queue));
     }
 
-    private void stepIfPresent(Resource lock, BiConsumer<PermitQueue, Moment> step) {
+    private void updateIfPresent(Resource lock, BiConsumer<PermitQueue, Moment> step) {
         ActiveQueue active = queues.get(lock);
         if (active != null) {
             active.step(step);
@@ -100,7 +100,7 @@ final class PermitQueues {
         manager.stripes.apply(waiter.resource).stepIfPresent(waiter.resource, (lock, now) -> lock.giveUp(waiter, now));
     }
 
-    private void stepLock(Resource permit, BiConsumer<ResourceLock, Moment> step) {
+    private void updateLock(Resource permit, BiConsumer<ResourceLock, Moment> step) {
         manager.stripes.apply(permit).step(permit, (lock, now) -> {
             step.accept(lock, now);
             return lock;
@@ -110,7 +110,7 @@ final class PermitQueues {
     /**
      * One queue, from its first caller until it becomes idle. Late responses from the store still reach it after that.
      */
-    private final class ActiveQueue implements PermitQueue.View, PermitQueue.Effects {
+    private final class ActiveQueue implements PermitQueue.PermitState, PermitQueue.Effects {
 
         private final Resource lock;
         private final PermitQueue queue;
@@ -121,8 +121,8 @@ final class PermitQueues {
         ActiveQueue(Resource lock) {
             this.lock = lock;
             this.queue = new PermitQueue(lock, manager.tickets, this, this);
-            this.stepper = new Stepper(manager.time, manager.scheduler, nanos -> settle());
-            manager.counters.entryAdded();
+            this.stepper = new Stepper(manager.time, manager.scheduler, nanos -> advance());
+            manager.counters.onResourceAdded();
         }
 
         /** Returns false if this queue has ended. */
@@ -146,27 +146,27 @@ final class PermitQueues {
             stepper.act(nanos -> step.accept(queue, manager.time.now()));
         }
 
-        private long settle() {
-            long due = queue.settle(manager.time.now());
+        private long advance() {
+            long due = queue.advance(manager.time.now());
             if (hasCallers && !hasEnded && queue.isIdle()) {
                 hasEnded = true;
                 queues.remove(lock, this);
                 stepper.afterwards(stepper::close);
-                stepper.afterwards(manager.counters::entryRemoved);
+                stepper.afterwards(manager.counters::onResourceRemoved);
             }
             return due;
         }
 
         @Override
-        public boolean seemsFree(Permit permit) {
+        public boolean isProbablyFree(Permit permit) {
             Resource resource = permit.resource();
             Boolean isHeld = manager.stripes.apply(resource).read(resource, permitLock -> permitLock.held() != null);
-            return !Boolean.TRUE.equals(isHeld) && manager.store.seemsFree(resource);
+            return !Boolean.TRUE.equals(isHeld) && manager.store.isProbablyFree(resource);
         }
 
         @Override
-        public @Nullable Refusal lastAnswer(Placeholder placeholder) {
-            return manager.stripes.apply(placeholder.resource).read(placeholder.resource, ResourceLock::lastAnswer);
+        public @Nullable Refusal lastRefusal(Placeholder placeholder) {
+            return manager.stripes.apply(placeholder.resource).read(placeholder.resource, ResourceLock::lastRefusal);
         }
 
         @Override
@@ -178,19 +178,19 @@ final class PermitQueues {
 
         @Override
         public void adopt(LeaseRequest request, AcquireAnswer.Granted granted, Waiter caller) {
-            serve(caller, request.resource(), (permit, holder, now) -> permit.adopt(request, granted, holder, now));
+            handOverTo(caller, request.resource(), (permit, holder, now) -> permit.adopt(request, granted, holder, now));
         }
 
         @Override
         public void reassign(Grant placeholderGrant, Waiter caller) {
-            serve(
+            handOverTo(
                     caller,
                     placeholderGrant.waiter.resource,
                     (permit, holder, now) -> permit.reassign(placeholderGrant, holder, now));
         }
 
         /** If the lease has ended in the meantime, the caller is queued again. */
-        private void serve(Waiter caller, Resource permit, Stripe.Step<Waiter, Boolean> handOver) {
+        private void handOverTo(Waiter caller, Resource permit, Stripe.Step<Waiter, Boolean> handOver) {
             Waiter holder = new Waiter(caller, permit);
             holder.thenAccept(caller::complete);
             stepper.afterwards(() -> {
@@ -202,23 +202,23 @@ final class PermitQueues {
 
         @Override
         public void withdraw(LeaseRequest request) {
-            stepper.afterwards(() -> stepLock(request.resource(), (permit, now) -> permit.withdraw(request, now)));
+            stepper.afterwards(() -> updateLock(request.resource(), (permit, now) -> permit.withdraw(request, now)));
         }
 
         @Override
         public void forward(LeaseRequest request, AcquireAnswer answer) {
             stepper.afterwards(() ->
-                    stepLock(request.resource(), (permit, now) -> permit.onAcquireResponse(request, answer, now)));
+                    updateLock(request.resource(), (permit, now) -> permit.onAcquireResponse(request, answer, now)));
         }
 
         @Override
         public void join(Placeholder placeholder) {
-            placeholder.firstAnswer.thenRun(() -> step((unusedQueue, now) -> queue.onPlaceholderResponse(placeholder)));
+            placeholder.firstResponse.thenRun(() -> step((unusedQueue, now) -> queue.onPlaceholderResponse(placeholder)));
             placeholder.thenAccept(
                     outcome -> step((unusedQueue, now) -> queue.onPlaceholderEnded(placeholder, outcome, now)));
             stepper.afterwards(() -> {
                 if (manager.counters.hasResourceCapacity()) {
-                    stepLock(placeholder.resource, (permit, now) -> permit.acquire(placeholder, now));
+                    updateLock(placeholder.resource, (permit, now) -> permit.acquire(placeholder, now));
                 } else {
                     placeholder.complete(Refusal.FULL);
                 }

@@ -19,7 +19,7 @@ final class Placeholder extends Waiter {
     final Ticket callerTicket;
 
     /** Completes if the first attempt ends without a grant. */
-    final CompletableFuture<Boolean> firstAnswer = new CompletableFuture<>();
+    final CompletableFuture<Boolean> firstResponse = new CompletableFuture<>();
 
     Placeholder(Permit permit, Waiter caller, Moment now) {
         super(
@@ -42,7 +42,7 @@ final class Placeholder extends Waiter {
         } else if (effect instanceof Effect.Refuse refuse) {
             placeholder.complete(refuse.refusal());
         } else if (effect instanceof Effect.Waiting) {
-            placeholder.firstAnswer.complete(true);
+            placeholder.firstResponse.complete(true);
         }
         return true;
     }

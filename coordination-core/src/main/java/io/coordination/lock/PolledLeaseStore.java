@@ -122,7 +122,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     @Override
     public @Nullable LeaseBatches batches() {
         LeaseBatches batches = store.batches();
-        return batches == null ? null : new WatchedBatches(batches);
+        return batches == null ? null : new TrackingBatches(batches);
     }
 
     @Override
@@ -135,7 +135,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
             for (Resource free : poll.free(List.copyOf(awaited.keySet()))) {
                 // A woken waiter retries, and is added again if the store rejects it
                 awaited.remove(free);
-                wakeUps.mayBeFree(free);
+                wakeUps.notifyLocalListeners(free);
             }
         } catch (Exception e) {
             log.debug("Polling for free locks failed; retrying in one second", e);
@@ -145,11 +145,11 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
         }
     }
 
-    private final class WatchedBatches implements LeaseBatches {
+    private final class TrackingBatches implements LeaseBatches {
 
         private final LeaseBatches batches;
 
-        WatchedBatches(LeaseBatches batches) {
+        TrackingBatches(LeaseBatches batches) {
             this.batches = batches;
         }
 

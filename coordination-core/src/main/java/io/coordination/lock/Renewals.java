@@ -9,46 +9,46 @@ final class Renewals {
 
     private Renewals() {}
 
-    static void tick(Grant held, Moment now, Queue<Effect> effects) {
-        Tenure current = held.tenure;
-        if (held.waiter.options.renew() && !held.isHoldDelegatedToStore() && current.renewalDue() <= now.nanos()) {
-            if (current.renewalSent(now)) {
-                markAtRisk(held, null, effects);
+    static void tick(Grant grant, Moment now, Queue<Effect> effects) {
+        Tenure tenure = grant.tenure;
+        if (grant.waiter.options.renew() && !grant.isHoldDelegatedToStore() && tenure.renewalDue() <= now.nanos()) {
+            if (tenure.onRenewalSent(now)) {
+                markAtRisk(grant, null, effects);
             }
-            effects.add(new Effect.Renew(held.renewal(current.lease, now)));
+            effects.add(new Effect.Renew(grant.createRenewalRequest(tenure.lease, now)));
         }
-        MinimumHolds.tick(held, now, effects);
-        if (!held.hasEnded() && !held.warnedAboutLongHold && held.maximumHoldMidpoint() <= now.nanos()) {
-            held.warnedAboutLongHold = true;
-            effects.add(new Effect.HeldLong(held));
+        MinimumHolds.tick(grant, now, effects);
+        if (!grant.hasEnded() && !grant.warnedAboutLongHold && grant.maximumHoldMidpoint() <= now.nanos()) {
+            grant.warnedAboutLongHold = true;
+            effects.add(new Effect.LongHoldWarning(grant));
         }
     }
 
-    static void onResponse(Grant held, LeaseRequest request, RenewAnswer answer, Moment now, Queue<Effect> effects) {
+    static void onResponse(Grant grant, LeaseRequest request, RenewAnswer answer, Moment now, Queue<Effect> effects) {
         // Any other renewal belongs to a minimum hold
-        if (held.waiter.options.renew() && request.lease().equals(held.tenure.lease)) {
-            onLeaseResponse(held, request, answer, now, effects);
+        if (grant.waiter.options.renew() && request.lease().equals(grant.tenure.lease)) {
+            onLeaseResponse(grant, request, answer, now, effects);
         }
-        MinimumHolds.onRenewAnswer(held, request, answer, effects);
+        MinimumHolds.onRenewAnswer(grant, request, answer, effects);
     }
 
     private static void onLeaseResponse(
-            Grant held, LeaseRequest request, RenewAnswer answer, Moment now, Queue<Effect> effects) {
+            Grant grant, LeaseRequest request, RenewAnswer answer, Moment now, Queue<Effect> effects) {
         if (answer instanceof RenewAnswer.Renewed renewed) {
-            held.tenure.renewed(renewed, now);
-            if (!held.hasEnded()) {
-                held.setAtRisk(false);
+            grant.tenure.onRenewed(renewed, now);
+            if (!grant.hasEnded()) {
+                grant.setAtRisk(false);
             }
-        } else if (answer instanceof RenewAnswer.Unknown unknown && !held.tenure.isRenewedAfter(request.sentAt())) {
-            held.tenure.renewalFailed();
-            markAtRisk(held, unknown.cause(), effects);
+        } else if (answer instanceof RenewAnswer.Unknown unknown && !grant.tenure.isRenewedAfter(request.sentAt())) {
+            grant.tenure.onRenewalFailed();
+            markAtRisk(grant, unknown.cause(), effects);
         }
     }
 
-    private static void markAtRisk(Grant held, @Nullable Throwable cause, Queue<Effect> effects) {
-        if (!held.hasEnded()) {
-            held.setAtRisk(true);
-            effects.add(new Effect.AtRisk(held, cause));
+    private static void markAtRisk(Grant grant, @Nullable Throwable cause, Queue<Effect> effects) {
+        if (!grant.hasEnded()) {
+            grant.setAtRisk(true);
+            effects.add(new Effect.AtRisk(grant, cause));
         }
     }
 }

@@ -21,8 +21,8 @@ public record Resource(String name, String key) {
             throw new IllegalArgumentException(
                     "A lock name must have at least one visible character, but was \"" + escape(name) + "\".");
         }
-        requireText("name", name);
-        requireText("key", key);
+        requireValidText("name", name);
+        requireValidText("key", key);
         if (name.length() + key.length() > LONGEST) {
             throw new IllegalArgumentException("A lock name and its key must have at most " + LONGEST
                     + " characters together, but \"" + escape(name) + "\" has " + name.length() + " and its key "
@@ -39,7 +39,7 @@ public record Resource(String name, String key) {
         return new Resource(name, key);
     }
 
-    private static void requireText(String part, String text) {
+    private static void requireValidText(String part, String text) {
         boolean hasSurrogates = false;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -62,12 +62,12 @@ final class ResourceLock {
             effects.add(new Effect.Refuse(waiter, Refusal.SHUT_DOWN, now));
             return waiter;
         }
-        long base = fastPath != null && isIdle() ? fastPath.tryAcquire(waiter, now) : 0;
-        if (base != 0) {
-            grantTo(waiter, new Tenure(waiter.ticket, waiter.options.lease(), base, now), now);
+        long tokenBase = fastPath != null && isIdle() ? fastPath.tryAcquire(waiter, now) : 0;
+        if (tokenBase != 0) {
+            grantTo(waiter, new Tenure(waiter.ticket, waiter.options.lease(), tokenBase, now), now);
             return waiter;
         }
-        waiter.isNextToHolder = grant != null && waiters.queue.isEmpty();
+        waiter.isFirstBehindHolder = grant != null && waiters.queue.isEmpty();
         waiters.add(waiter);
         if (grant == null && storeRequest == null) {
             requestFromStore(waiter, now);
@@ -87,7 +87,7 @@ final class ResourceLock {
     void giveUp(Waiter waiter, Moment now) {
         expireIfDue(now);
         if (waiters.queue.remove(waiter)) {
-            effects.add(new Effect.GaveUp(waiter, now));
+            effects.add(new Effect.WaitAbandoned(waiter, now));
             withdrawIfNoWaiters(now);
         } else if (grant != null && grant.waiter == waiter) {
             // No work was done under this grant, so its minimum hold does not apply.
@@ -105,14 +105,14 @@ final class ResourceLock {
         Tenure newTenure = Tenure.of(request, granted, now);
         if (grant != null && grant.hasEnded() && !newTenure.isExpired(now)) {
             // The store no longer keeps the previous grant's minimum hold.
-            end(grant.tenure, now);
+            endTenure(grant.tenure, now);
         }
         if (grant != null || newTenure.isExpired(now)) {
             withdraw(request, now);
             return false;
         }
         grantTo(waiter, newTenure, now);
-        refuse(waiters.take(Waiter::isSingleAttempt), refusal(), now);
+        refuse(waiters.removeMatching(Waiter::isSingleAttempt), refusal(), now);
         if (storeRequest != null) {
             releases.begin(storeRequest.ticket, storeRequest.lease, now);
             storeRequest = null;
@@ -124,11 +124,11 @@ final class ResourceLock {
     }
 
     /** Reassigns an unused grant to another waiter. Returns false if the grant has ended. */
-    boolean reassign(Grant unused, Waiter waiter, Moment now) {
+    boolean reassign(Grant unusedGrant, Waiter waiter, Moment now) {
         expireIfDue(now);
-        boolean isHeld = grant == unused && !unused.hasEnded();
+        boolean isHeld = grant == unusedGrant && !unusedGrant.hasEnded();
         if (isHeld) {
-            grantTo(waiter, unused.tenure, now);
+            grantTo(waiter, unusedGrant.tenure, now);
         }
         return isHeld;
     }
@@ -154,7 +154,7 @@ final class ResourceLock {
             onRenewResponse(request, new RenewAnswer.NotHeld(), now);
         } else if (storeRequest != null && storeRequest.isOutstanding(request)) {
             storeRequest.onNotGranted(answer, now);
-            afterFailedAttempt(now);
+            onAttemptFailed(now);
         }
     }
 
@@ -165,10 +165,10 @@ final class ResourceLock {
             return;
         }
         if (answer instanceof RenewAnswer.NotHeld) {
-            lose(held, LeaseLoss.Reason.TAKEN, now);
+            handleLoss(held, LeaseLoss.Reason.TAKEN, now);
         } else {
             Renewals.onResponse(held, request, answer, now, effects);
-            leaveIfShuttingDown(now);
+            dropGrantIfShuttingDown(now);
         }
     }
 
@@ -186,30 +186,30 @@ final class ResourceLock {
         MinimumHolds.begin(held, maxRenewal, now, effects);
     }
 
-    void released(Grant ended, Moment now) {
+    void onReleased(Grant endedGrant, Moment now) {
         expireIfDue(now);
-        if (grant != ended || ended.hasEnded()) {
+        if (grant != endedGrant || endedGrant.hasEnded()) {
             return;
         }
-        GrantTerminator.release(ended, now, effects);
-        if (ended.minimumHoldEnd() <= now.nanos()) {
-            handOverOrRelease(ended, now);
+        GrantTerminator.release(endedGrant, now, effects);
+        if (endedGrant.minimumHoldEnd() <= now.nanos()) {
+            handOverOrRelease(endedGrant, now);
         } else {
-            MinimumHolds.onWorkEnded(ended, now, effects);
-            leaveIfShuttingDown(now);
+            MinimumHolds.onWorkEnded(endedGrant, now, effects);
+            dropGrantIfShuttingDown(now);
         }
     }
 
-    private void handOverOrRelease(Grant ended, Moment now) {
-        Tenure current = ended.tenure;
+    private void handOverOrRelease(Grant endedGrant, Moment now) {
+        Tenure tenure = endedGrant.tenure;
         Waiter next = waiters.queue.peek();
-        if (next != null && ended.mayHandOverTo(next, now)) {
-            current.handOver();
-            grantTo(waiters.queue.remove(), current, now);
-        } else if (next == null && fastPath != null && fastPath.tryRelease(resource, current.ticket)) {
+        if (next != null && endedGrant.canHandOverTo(next, now)) {
+            tenure.handOver();
+            grantTo(waiters.queue.remove(), tenure, now);
+        } else if (next == null && fastPath != null && fastPath.tryRelease(resource, tenure.ticket)) {
             grant = null;
         } else {
-            end(current, now);
+            endTenure(tenure, now);
         }
     }
 
@@ -236,7 +236,7 @@ final class ResourceLock {
         if (held == null) {
             return null;
         }
-        lose(held, LeaseLoss.Reason.REVOKED, now);
+        handleLoss(held, LeaseLoss.Reason.REVOKED, now);
         return new LeaseLoss(resource, held.token(), held.waiter.holder, LeaseLoss.Reason.REVOKED);
     }
 
@@ -245,8 +245,8 @@ final class ResourceLock {
         refuseTimedOutWaiters(now);
         releases.tick(now);
         if (storeRequest != null && storeRequest.isOutstanding() && storeRequest.due() <= now.nanos()) {
-            storeRequest.failed(new TimeoutException("no answer from the store"), now);
-            afterFailedAttempt(now);
+            storeRequest.onFailed(new TimeoutException("no answer from the store"), now);
+            onAttemptFailed(now);
         } else {
             attemptIfDue(now);
         }
@@ -258,15 +258,15 @@ final class ResourceLock {
     void shutDown(Moment now) {
         expireIfDue(now);
         isShuttingDown = true;
-        refuse(waiters.take(waiter -> true), Refusal.SHUT_DOWN, now);
-        leaveIfShuttingDown(now);
+        refuse(waiters.removeMatching(waiter -> true), Refusal.SHUT_DOWN, now);
+        dropGrantIfShuttingDown(now);
     }
 
     // ---- queries
 
     /** Returns when the next {@link #tick} is needed, on the monotonic clock, or {@link Long#MAX_VALUE} if never. */
     long due() {
-        long due = Math.min(releases.due(), waiters.due());
+        long due = Math.min(releases.nextDueAt(), waiters.due());
         due = storeRequest == null ? due : Math.min(due, storeRequest.due());
         return grant == null ? due : Math.min(due, grant.nextStepAt());
     }
@@ -284,18 +284,18 @@ final class ResourceLock {
      * Returns a future that completes when the store has responded to the release or minimum hold of a grant, or
      * immediately if neither is pending.
      */
-    CompletableFuture<Boolean> confirmation(Grant ended) {
-        return grant == ended ? MinimumHolds.confirmation(ended) : releases.confirmation(ended.tenure.ticket);
+    CompletableFuture<Boolean> confirmation(Grant endedGrant) {
+        return grant == endedGrant ? MinimumHolds.confirmation(endedGrant) : releases.confirmation(endedGrant.tenure.ticket);
     }
 
     /** Returns the reason why the waiters have no grant, or null if the store has not responded yet. */
     @Nullable
-    Refusal lastAnswer() {
-        return grant == null && (storeRequest == null || !storeRequest.wasAnswered()) ? null : refusal();
+    Refusal lastRefusal() {
+        return grant == null && (storeRequest == null || !storeRequest.hasResponse()) ? null : refusal();
     }
 
     /** Returns the holder in another process that the store last reported, or null if it is unknown. */
-    AcquireAnswer.@Nullable Busy heldElsewhere() {
+    AcquireAnswer.@Nullable Busy remoteHolder() {
         return storeRequest == null ? null : storeRequest.lastBusy();
     }
 
@@ -304,7 +304,7 @@ final class ResourceLock {
     private void requestFromStore(Waiter first, Moment now) {
         StoreRequest request = new StoreRequest(first);
         storeRequest = request;
-        effects.add(new Effect.Acquire(request.attempt(resource, first.holder, now)));
+        effects.add(new Effect.Acquire(request.startAttempt(resource, first.holder, now)));
     }
 
     private void attemptIfDue(Moment now) {
@@ -313,12 +313,12 @@ final class ResourceLock {
                 && storeRequest != null
                 && !storeRequest.isOutstanding()
                 && storeRequest.due() <= now.nanos()) {
-            effects.add(new Effect.Acquire(storeRequest.attempt(resource, first.holder, now)));
+            effects.add(new Effect.Acquire(storeRequest.startAttempt(resource, first.holder, now)));
         }
     }
 
-    private void afterFailedAttempt(Moment now) {
-        refuse(waiters.take(Waiter::isSingleAttempt), refusal(), now);
+    private void onAttemptFailed(Moment now) {
+        refuse(waiters.removeMatching(Waiter::isSingleAttempt), refusal(), now);
         waiters.reportAllWaiting(effects);
         attemptIfDue(now);
     }
@@ -338,23 +338,23 @@ final class ResourceLock {
             // A released ticket is never reused.
             first.ticket = tickets.next(now);
             storeRequest = new StoreRequest(first);
-            storeRequest.failed(new TimeoutException("the grant arrived after its lease had expired"), now);
-            afterFailedAttempt(now);
+            storeRequest.onFailed(new TimeoutException("the grant arrived after its lease had expired"), now);
+            onAttemptFailed(now);
         } else if (!first.options.lease().equals(request.lease())) {
             // The lease was requested by an earlier waiter, which needed a different duration and has left.
-            end(newTenure, now);
+            endTenure(newTenure, now);
         } else {
             grantTo(waiters.queue.remove(), newTenure, now);
         }
     }
 
-    private void grantTo(Waiter waiter, Tenure current, Moment now) {
-        grant = new Grant(waiter, current, now);
+    private void grantTo(Waiter waiter, Tenure tenure, Moment now) {
+        grant = new Grant(waiter, tenure, now);
         effects.add(new Effect.DeliverGrant(grant));
     }
 
     /** Releases the lease and requests a new lease for the next waiter. */
-    private void end(Tenure endedTenure, Moment now) {
+    private void endTenure(Tenure endedTenure, Moment now) {
         releases.begin(endedTenure.ticket, endedTenure.lease, MinimumHolds.end(grant, effects), now);
         clearGrant(now);
     }
@@ -373,20 +373,20 @@ final class ResourceLock {
      */
     void expireIfDue(Moment now) {
         if (grant != null && grant.tenure.isExpired(now)) {
-            lose(grant, LeaseLoss.Reason.EXPIRED, now);
+            handleLoss(grant, LeaseLoss.Reason.EXPIRED, now);
         }
     }
 
-    private void lose(Grant held, LeaseLoss.Reason reason, Moment now) {
-        GrantTerminator.lose(held, reason, now, effects);
-        if (reason != LeaseLoss.Reason.EXPIRED || !MinimumHolds.outlastsLease(held, now, effects)) {
-            end(held.tenure, now);
+    private void handleLoss(Grant held, LeaseLoss.Reason reason, Moment now) {
+        GrantTerminator.markLost(held, reason, now, effects);
+        if (reason != LeaseLoss.Reason.EXPIRED || !MinimumHolds.onLeaseExpired(held, now, effects)) {
+            endTenure(held.tenure, now);
         } else if (isShuttingDown || MinimumHolds.mayHaveElapsed(held, now)) {
             clearGrant(now);
         }
     }
 
-    private void leaveIfShuttingDown(Moment now) {
+    private void dropGrantIfShuttingDown(Moment now) {
         if (isShuttingDown && grant != null && grant.hasEnded() && MinimumHolds.onShutdown(grant, now, effects)) {
             grant = null;
         }
@@ -396,14 +396,14 @@ final class ResourceLock {
         if (held.hasEnded() && held.minimumHoldEnd() <= now.nanos()) {
             handOverOrRelease(held, now);
         } else if (!held.hasEnded() && held.maximumHoldEnd() <= now.nanos()) {
-            lose(held, LeaseLoss.Reason.MAXIMUM_HOLD, now);
+            handleLoss(held, LeaseLoss.Reason.MAXIMUM_HOLD, now);
         } else {
             Renewals.tick(held, now, effects);
         }
     }
 
     void refuseTimedOutWaiters(Moment now) {
-        List<Waiter> timedOut = waiters.takeTimedOut(now);
+        List<Waiter> timedOut = waiters.removeTimedOut(now);
         if (!timedOut.isEmpty()) {
             refuse(timedOut, grant == null && storeRequest != null ? storeRequest.refusalOnTimeout() : refusal(), now);
         }

@@ -35,45 +35,45 @@ public final class SharedWakeUps implements WakeUps {
         OUTSIDERS_TOO
     }
 
-    private final String self;
+    private final String localProcess;
     private final Reach reach;
-    private volatile Consumer<List<String>> carrier;
+    private volatile Consumer<List<String>> transport;
     private volatile boolean isReceiving = true;
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
-    private final List<Function<String, Optional<String>>> decryptions = new CopyOnWriteArrayList<>();
+    private final List<Function<String, Optional<String>>> decryptors = new CopyOnWriteArrayList<>();
 
     /**
      * Creates wake-ups whose transport sends each message to all processes, optionally including this one. The
      * transport may lose messages.
      */
-    public SharedWakeUps(ProcessId self, Consumer<String> carrier) {
-        this(self, texts -> texts.forEach(carrier), Reach.ALL);
+    public SharedWakeUps(ProcessId localProcess, Consumer<String> transport) {
+        this(localProcess, messages -> messages.forEach(transport), Reach.ALL);
     }
 
-    private SharedWakeUps(ProcessId self, Consumer<List<String>> carrier, Reach reach) {
-        this.self = self.toString();
+    private SharedWakeUps(ProcessId localProcess, Consumer<List<String>> transport, Reach reach) {
+        this.localProcess = localProcess.toString();
         this.reach = reach;
-        this.carrier = carrier;
+        this.transport = transport;
     }
 
     /**
      * Creates wake-ups that may not reach all processes that use the store. They reach no process until
      * {@link #useLinks} is called.
      */
-    public static SharedWakeUps partial(ProcessId self) {
-        return new SharedWakeUps(self, texts -> {}, Reach.SOME);
+    public static SharedWakeUps partial(ProcessId localProcess) {
+        return new SharedWakeUps(localProcess, messages -> {}, Reach.SOME);
     }
 
     /**
      * Creates wake-ups for a transport that reaches all processes and that third parties can read. The transport
      * accepts several messages in one call.
      */
-    public static SharedWakeUps exposed(ProcessId self, Consumer<List<String>> carrier) {
-        return new SharedWakeUps(self, carrier, Reach.OUTSIDERS_TOO);
+    public static SharedWakeUps exposed(ProcessId localProcess, Consumer<List<String>> transport) {
+        return new SharedWakeUps(localProcess, transport, Reach.OUTSIDERS_TOO);
     }
 
-    public static SharedWakeUps over(Channel channel, ProcessId self) {
-        SharedWakeUps wakeUps = new SharedWakeUps(self, text -> {});
+    public static SharedWakeUps over(Channel channel, ProcessId localProcess) {
+        SharedWakeUps wakeUps = new SharedWakeUps(localProcess, text -> {});
         wakeUps.useLinks(channel);
         return wakeUps;
     }
@@ -98,14 +98,14 @@ public final class SharedWakeUps implements WakeUps {
      * Registers a function that decrypts a store's messages. An encrypted message must be a single line. The function
      * must return an empty result for any other message, and must not block.
      */
-    public void addDecryption(Function<String, Optional<String>> decryption) {
-        decryptions.add(decryption);
+    public void addDecryptor(Function<String, Optional<String>> decryptor) {
+        decryptors.add(decryptor);
     }
 
     /** Switches to sending and receiving over the given channel. */
     public void useLinks(Channel channel) {
-        carrier = texts -> {
-            for (String text : texts) {
+        transport = messages -> {
+            for (String text : messages) {
                 Body body = Body.of(text.getBytes(StandardCharsets.UTF_8));
                 for (Member member : channel.members()) {
                     if (member.linked() != null) {
@@ -148,9 +148,9 @@ public final class SharedWakeUps implements WakeUps {
     }
 
     /** Sends messages created by {@link #text}, which may be encrypted. */
-    public void send(List<String> texts) {
-        if (!texts.isEmpty()) {
-            carrier.accept(texts);
+    public void send(List<String> messages) {
+        if (!messages.isEmpty()) {
+            transport.accept(messages);
         }
     }
 
@@ -159,28 +159,28 @@ public final class SharedWakeUps implements WakeUps {
      * {@link IllegalArgumentException} if it is not a valid wake-up.
      */
     public void received(String text) {
-        String[] parts = decrypted(text).split("\n", -1);
+        String[] parts = decrypt(text).split("\n", -1);
         if (parts.length != 3) {
             throw new IllegalArgumentException("A wake-up must have 3 lines, but has " + parts.length + ".");
         }
         Resource resource = Resource.of(parts[1], parts[2]);
-        if (parts[0].equals(EVERYBODY) || parts[0].equals(self)) {
-            mayBeFree(resource);
+        if (parts[0].equals(EVERYBODY) || parts[0].equals(localProcess)) {
+            notifyLocalListeners(resource);
         }
     }
 
-    private String decrypted(String text) {
+    private String decrypt(String text) {
         if (text.contains("\n")) {
             return text;
         }
-        return decryptions.stream()
-                .flatMap(decryption -> decryption.apply(text).stream())
+        return decryptors.stream()
+                .flatMap(decryptor -> decryptor.apply(text).stream())
                 .findFirst()
                 .orElse(text);
     }
 
     /** Notifies only the listeners in this process. */
-    void mayBeFree(Resource resource) {
+    void notifyLocalListeners(Resource resource) {
         listeners.forEach(listener -> listener.accept(resource));
     }
 

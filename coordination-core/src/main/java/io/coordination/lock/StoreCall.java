@@ -41,48 +41,48 @@ final class StoreCall {
     /** A caller that waits for the response until its deadline. */
     static final class Caller {
         final Kind kind;
-        final Consumer<Object> reply;
+        final Consumer<Object> responseHandler;
         long deadline;
         boolean isAnswered;
 
-        Caller(Kind kind, Consumer<Object> reply) {
+        Caller(Kind kind, Consumer<Object> responseHandler) {
             this.kind = kind;
-            this.reply = reply;
+            this.responseHandler = responseHandler;
         }
     }
 
     private StoreCall(
-            Kind kind, Resource resource, Ticket ticket, @Nullable LeaseRequest request, Consumer<Object> reply) {
+            Kind kind, Resource resource, Ticket ticket, @Nullable LeaseRequest request, Consumer<Object> responseHandler) {
         this.kind = kind;
         this.resource = resource;
         this.ticket = ticket;
         this.request = request;
-        callers.add(new Caller(kind, reply));
+        callers.add(new Caller(kind, responseHandler));
     }
 
-    static StoreCall acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
+    static StoreCall acquire(LeaseRequest request, Consumer<? super AcquireAnswer> responseHandler) {
         return new StoreCall(
                 Kind.ACQUIRE,
                 request.resource(),
                 request.ticket(),
                 request,
-                answer -> reply.accept((AcquireAnswer) answer));
+                answer -> responseHandler.accept((AcquireAnswer) answer));
     }
 
-    static StoreCall renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
+    static StoreCall renew(LeaseRequest request, Consumer<? super RenewAnswer> responseHandler) {
         return new StoreCall(
                 Kind.RENEW,
                 request.resource(),
                 request.ticket(),
                 request,
-                answer -> reply.accept((RenewAnswer) answer));
+                answer -> responseHandler.accept((RenewAnswer) answer));
     }
 
-    static StoreCall release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-        return new StoreCall(Kind.RELEASE, resource, ticket, null, answer -> reply.accept((ReleaseAnswer) answer));
+    static StoreCall release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> responseHandler) {
+        return new StoreCall(Kind.RELEASE, resource, ticket, null, answer -> responseHandler.accept((ReleaseAnswer) answer));
     }
 
-    static Object unknown(Kind kind, Throwable cause) {
+    static Object createUnknownAnswer(Kind kind, Throwable cause) {
         return switch (kind) {
             case ACQUIRE -> new AcquireAnswer.Unknown(cause);
             case RELEASE -> new ReleaseAnswer.Unknown(cause);

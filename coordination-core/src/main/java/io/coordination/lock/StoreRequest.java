@@ -21,7 +21,7 @@ final class StoreRequest {
 
     final Ticket ticket;
     final Duration lease;
-    private final long retryInterval;
+    private final long retryIntervalNanos;
     private @Nullable LeaseRequest outstanding;
     private boolean wokenDuringAttempt;
     private boolean releasedDuringAttempt;
@@ -35,7 +35,7 @@ final class StoreRequest {
     StoreRequest(Waiter first) {
         this.ticket = first.ticket;
         this.lease = first.options.lease();
-        this.retryInterval = first.options.retryInterval().toNanos();
+        this.retryIntervalNanos = first.options.retryInterval().toNanos();
     }
 
     /** Returns when the next attempt is due, or when the outstanding attempt times out. */
@@ -51,7 +51,7 @@ final class StoreRequest {
         return request.equals(outstanding);
     }
 
-    LeaseRequest attempt(Resource resource, Holder holder, Moment now) {
+    LeaseRequest startAttempt(Resource resource, Holder holder, Moment now) {
         LeaseRequest request = new LeaseRequest(resource, ticket, lease, holder, now);
         outstanding = request;
         wokenDuringAttempt = false;
@@ -65,7 +65,7 @@ final class StoreRequest {
         if (answer instanceof AcquireAnswer.Busy refusal) {
             busy(refusal, now);
         } else if (answer instanceof AcquireAnswer.Unknown unknown) {
-            failed(unknown.cause(), now);
+            onFailed(unknown.cause(), now);
         }
     }
 
@@ -76,7 +76,7 @@ final class StoreRequest {
         busy = answer;
         boolean isTooLong = answer.remaining().compareTo(LockOptions.LONGEST) > 0;
         Duration remaining = isTooLong ? LockOptions.LONGEST : answer.remaining();
-        due = now.nanos() + Math.max(retryInterval, remaining.toNanos());
+        due = now.nanos() + Math.max(retryIntervalNanos, remaining.toNanos());
         if (releasedDuringAttempt) {
             onOwnLeaseReleased(now);
         } else if (wokenDuringAttempt) {
@@ -84,11 +84,11 @@ final class StoreRequest {
         }
     }
 
-    void failed(Throwable cause, Moment now) {
+    void onFailed(Throwable cause, Moment now) {
         outstanding = null;
         failure = cause;
-        long backOff = retryInterval << Math.min(failures++, 10);
-        due = now.nanos() + Math.min(backOff, Math.max(retryInterval, MAX_BACKOFF_NANOS));
+        long backoff = retryIntervalNanos << Math.min(failures++, 10);
+        due = now.nanos() + Math.min(backoff, Math.max(retryIntervalNanos, MAX_BACKOFF_NANOS));
     }
 
     /**
@@ -110,18 +110,18 @@ final class StoreRequest {
             wokenDuringAttempt = true;
             return;
         }
-        if (woken == 0 || now.nanos() - wakeUpWindowStart >= retryInterval) {
+        if (woken == 0 || now.nanos() - wakeUpWindowStart >= retryIntervalNanos) {
             wakeUpWindowStart = now.nanos();
             woken = 0;
         }
-        long attempt = woken < MAX_WAKE_UPS ? now.nanos() : wakeUpWindowStart + retryInterval;
+        long attempt = woken < MAX_WAKE_UPS ? now.nanos() : wakeUpWindowStart + retryIntervalNanos;
         if (attempt < due) {
             due = attempt;
             woken++;
         }
     }
 
-    boolean wasAnswered() {
+    boolean hasResponse() {
         return failure != null || busy != null;
     }
 
@@ -133,7 +133,7 @@ final class StoreRequest {
      * Returns the refusal for a waiter that timed out. Without any response, it is unknown whether the lock is busy.
      */
     Refusal refusalOnTimeout() {
-        return !wasAnswered() && outstanding != null
+        return !hasResponse() && outstanding != null
                 ? Refusal.storeUnavailable(new TimeoutException("no answer before the wait ended"))
                 : refusal();
     }

@@ -56,12 +56,12 @@ final class StoredHold {
         return until <= Math.max(confirmedUntil, tenure.storeExpiry());
     }
 
-    boolean needsRenewals() {
+    boolean isRenewalNeeded() {
         return !hasExpired && !isConfirmed();
     }
 
     /** Whether the hold has not yet elapsed and the store can keep the remainder without this process. */
-    boolean fitsInStore(Moment now) {
+    boolean canStoreKeepRemainder(Moment now) {
         return now.nanos() < until && until - now.nanos() <= maxRenewal;
     }
 
@@ -74,14 +74,14 @@ final class StoredHold {
     }
 
     long due() {
-        return needsRenewals() ? Math.max(nextAttempt, until - maxRenewal) : Alarm.NEVER;
+        return isRenewalNeeded() ? Math.max(nextAttempt, until - maxRenewal) : Alarm.NEVER;
     }
 
     /**
      * Records an attempt and returns the duration to request. The retry delay grows, because a store cannot merge
      * pending renewals of different lengths.
      */
-    Duration attempt(Moment now) {
+    Duration startAttempt(Moment now) {
         nextAttempt = now.nanos() + Math.max(tenure.lease.toNanos(), now.nanos() - since.nanos()) / 12;
         requestedUntil = Math.max(requestedUntil, until);
         return Duration.ofNanos(until - now.nanos());
@@ -97,7 +97,7 @@ final class StoredHold {
         return until <= request.sentAt().nanos() + request.lease().toNanos();
     }
 
-    void renewed(LeaseRequest request, RenewAnswer.Renewed answer) {
+    void onRenewed(LeaseRequest request, RenewAnswer.Renewed answer) {
         // The response may belong to an earlier request of the same length
         long end = Math.min(request.sentAt().nanos(), answer.countsFrom().nanos())
                 + request.lease().toNanos();

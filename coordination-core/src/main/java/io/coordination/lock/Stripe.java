@@ -37,7 +37,7 @@ final class Stripe {
     private final TimeSource time;
     private final Tickets tickets;
     private final @Nullable FastPath fastPath;
-    private final Consumer<Effect> runner;
+    private final Consumer<Effect> effectRunner;
     private final Alarm alarm;
     private final LockCounters counters;
 
@@ -52,7 +52,7 @@ final class Stripe {
 
     /** A state transition that receives its argument as a parameter, which avoids allocating a lambda per call. */
     interface Step<A, T extends @Nullable Object> {
-        T take(ResourceLock lock, A argument, Moment now);
+        T apply(ResourceLock lock, A argument, Moment now);
     }
 
     /** A resource that this process holds or waits for, or did so recently. */
@@ -88,13 +88,13 @@ final class Stripe {
             TimeSource time,
             Tickets tickets,
             @Nullable FastPath fastPath,
-            Consumer<Effect> runner,
+            Consumer<Effect> effectRunner,
             Alarm alarm,
             LockCounters counters) {
         this.time = time;
         this.tickets = tickets;
         this.fastPath = fastPath;
-        this.runner = runner;
+        this.effectRunner = effectRunner;
         this.alarm = alarm;
         this.counters = counters;
     }
@@ -116,14 +116,14 @@ final class Stripe {
             }
             if (!entry.active) {
                 entry.active = true;
-                counters.entryAdded();
+                counters.onResourceAdded();
             }
-            result = step.take(entry.lock, argument, time.now());
-            first = claim(entry);
+            result = step.apply(entry.lock, argument, time.now());
+            first = claimEffects(entry);
         } finally {
             lock.unlock();
         }
-        drain(entry, first);
+        drainEffects(entry, first);
         return result;
     }
 
@@ -138,11 +138,11 @@ final class Stripe {
                 return;
             }
             step.accept(entry.lock, time.now());
-            first = claim(entry);
+            first = claimEffects(entry);
         } finally {
             lock.unlock();
         }
-        drain(entry, first);
+        drainEffects(entry, first);
     }
 
     /** Runs the steps that are due, and returns when the next step is due. */
@@ -163,11 +163,11 @@ final class Stripe {
                 timers.remove(entry);
                 entry.timer = Alarm.NEVER;
                 entry.lock.tick(now);
-                first = claim(entry);
+                first = claimEffects(entry);
             } finally {
                 lock.unlock();
             }
-            drain(entry, first);
+            drainEffects(entry, first);
         }
     }
 
@@ -186,9 +186,9 @@ final class Stripe {
         forEach((resource, resourceLock) ->
                 Optional.ofNullable(resourceLock.held()).ifPresent(held::add));
         for (Grant grant : held) {
-            RunningBody work = grant.work;
+            RunningBody work = grant.runningBody;
             if (work != null && work.isExiting()) {
-                stepIfPresent(grant.waiter.resource, (resourceLock, now) -> resourceLock.released(grant, now));
+                stepIfPresent(grant.waiter.resource, (resourceLock, now) -> resourceLock.onReleased(grant, now));
             }
         }
     }
@@ -228,24 +228,24 @@ final class Stripe {
      * Claims the entry's effects for this thread and returns the first one; this thread must then run all remaining
      * effects. Returns null if there is none or another thread is running them.
      */
-    private @Nullable Effect claim(Entry entry) {
+    private @Nullable Effect claimEffects(Entry entry) {
         if (entry.draining) {
             return null;
         }
         Effect first = entry.effects.poll();
         if (first == null) {
-            settle(entry);
+            updateTimerAndState(entry);
         } else {
             entry.draining = true;
         }
         return first;
     }
 
-    private void drain(Entry entry, @Nullable Effect first) {
+    private void drainEffects(Entry entry, @Nullable Effect first) {
         Effect effect = first;
         while (effect != null) {
             try {
-                runner.accept(effect);
+                effectRunner.accept(effect);
             } catch (RuntimeException | Error ex) {
                 log.error("{} failed. Later steps still run. Please report this as a bug.", effect, ex);
             }
@@ -254,7 +254,7 @@ final class Stripe {
                 effect = entry.effects.poll();
                 if (effect == null) {
                     entry.draining = false;
-                    settle(entry);
+                    updateTimerAndState(entry);
                 }
             } finally {
                 lock.unlock();
@@ -262,7 +262,7 @@ final class Stripe {
         }
     }
 
-    private void settle(Entry entry) {
+    private void updateTimerAndState(Entry entry) {
         long due = entry.lock.due();
         if (due < entry.timer) {
             if (entry.timer != Alarm.NEVER) {
@@ -274,12 +274,12 @@ final class Stripe {
         }
         if (entry.active && entry.lock.isIdle()) {
             entry.active = false;
-            linger(entry);
-            counters.entryRemoved();
+            retainIdleEntry(entry);
+            counters.onResourceRemoved();
         }
     }
 
-    private void linger(Entry idle) {
+    private void retainIdleEntry(Entry idle) {
         if (!idle.lingering) {
             idle.lingering = true;
             lingering.add(idle);

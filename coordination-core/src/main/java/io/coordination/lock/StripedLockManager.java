@@ -33,7 +33,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    private static final int STRIPES = 64;
+    private static final int STRIPE_COUNT = 64;
 
     private final TimeSource time;
     private final Executor executor;
@@ -47,13 +47,13 @@ final class StripedLockManager implements DistributedLockManager {
     private final LockCounters counters;
     private final Alarm alarm;
     private final EffectRunner runner;
-    private final Stripe[] stripes = new Stripe[STRIPES];
+    private final Stripe[] stripes = new Stripe[STRIPE_COUNT];
     private final ThreadFrames frames = new ThreadFrames();
     final BlockedHolders blockedHolders;
     private final PermitQueues permits;
-    private final LockStatusReader statuses;
-    private final GuardedLeases guarded;
-    private final LeaseHandle.Manager handleManager;
+    private final LockStatusReader statusReader;
+    private final GuardedLeases guardedLeases;
+    private final LeaseHandle.ManagerContext handleManager;
     private final Stripe.Step<LockOptions, Waiter> acquireStep = this::acquireStep;
     private final BiConsumer<Waiter, Refusal> refuse = this::refuse;
     private final ThreadLocal<@Nullable Holder> holders = new ThreadLocal<>();
@@ -65,15 +65,15 @@ final class StripedLockManager implements DistributedLockManager {
         this.decorator = builder.decorator;
         this.defaults = builder.defaultOptions;
         this.namedOptions = builder.namedOptions;
-        this.optionsKeyResolver = builder.keyOfName;
+        this.optionsKeyResolver = builder.optionsKeyMapper;
         this.maxLease = store.longestLease();
         this.tickets = tickets;
-        this.guarded = new GuardedLeases(builder.guard);
+        this.guardedLeases = new GuardedLeases(builder.guard);
         Scheduler scheduler = builder.scheduler != null ? builder.scheduler : new SystemScheduler(time);
         this.ownedScheduler = builder.scheduler != null ? null : scheduler;
         this.counters = new LockCounters(builder.maximumWaiting, builder.maximumResources);
         this.runner = new EffectRunner(store, builder.observers, counters, this::stripe, time);
-        this.handleManager = new LeaseHandle.Manager(
+        this.handleManager = new LeaseHandle.ManagerContext(
                 time,
                 this::stripe,
                 frames,
@@ -86,8 +86,8 @@ final class StripedLockManager implements DistributedLockManager {
         FastPath fastPath = store instanceof LocalLeaseStore local ? local.fastPath(time) : null;
         Arrays.setAll(stripes, i -> new Stripe(time, tickets, fastPath, runner::run, alarm, counters));
         this.permits = new PermitQueues(
-                new PermitQueues.Manager(time, scheduler, tickets, store, counters, runner, this::stripe));
-        this.statuses = new LockStatusReader(time, List.of(stripes), this::stripe, permits);
+                new PermitQueues.ManagerContext(time, scheduler, tickets, store, counters, runner, this::stripe));
+        this.statusReader = new LockStatusReader(time, List.of(stripes), this::stripe, permits);
         this.wakeUps = builder.wakeUps == null
                 ? null
                 : builder.wakeUps.subscribe(
@@ -101,11 +101,11 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public Optional<Lease> tryAcquire(Resource resource, LockOptions options) throws InterruptedException {
-        Lease entered = frames.reenter(resource);
-        if (entered != null) {
-            return Optional.of(entered);
+        Lease reentered = frames.reenter(resource);
+        if (reentered != null) {
+            return Optional.of(reentered);
         }
-        Waiter waiter = begin(resource, options);
+        Waiter waiter = beginAcquisition(resource, options);
         WaitOutcome outcome = await(waiter);
         return outcome instanceof Refusal refusal && refusal.reason() == LockNotAcquiredException.Reason.BUSY
                 ? Optional.empty()
@@ -113,11 +113,11 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     private Lease doAcquire(Resource resource, LockOptions options) throws InterruptedException {
-        Lease entered = frames.reenter(resource);
-        if (entered != null) {
-            return entered;
+        Lease reentered = frames.reenter(resource);
+        if (reentered != null) {
+            return reentered;
         }
-        Waiter waiter = begin(resource, options);
+        Waiter waiter = beginAcquisition(resource, options);
         return leaseForCurrentThread(waiter, await(waiter));
     }
 
@@ -129,8 +129,8 @@ final class StripedLockManager implements DistributedLockManager {
 
     private Lease prepareForWork(Lease lease) throws InterruptedException {
         try {
-            guarded.await(lease);
-            LeaseHandle.forEach(LeaseHandle.prepareThreadFor(lease), LeaseHandle::storeHold);
+            guardedLeases.awaitCheck(lease);
+            LeaseHandle.forEach(LeaseHandle.prepareThreadFor(lease), LeaseHandle::storeMinimumHold);
             return lease;
         } catch (InterruptedException | RuntimeException | Error ex) {
             LeaseHandle.forEach(lease, LeaseHandle::closeUnused);
@@ -141,18 +141,18 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public CompletableFuture<Lease> acquireAsync(Resource resource, LockOptions options) {
-        return doAcquireAsync(resource, options, LeaseHandle::storeHold);
+        return doAcquireAsync(resource, options, LeaseHandle::storeMinimumHold);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage added here is propagated to the result
     private CompletableFuture<Lease> doAcquireAsync(
             Resource resource, LockOptions options, Consumer<LeaseHandle> onReady) {
-        Waiter waiter = begin(resource, options);
+        Waiter waiter = beginAcquisition(resource, options);
         CompletableFuture<Lease> result = new CompletableFuture<>();
         if (waiter.isDone()) {
-            settle(waiter, result, onReady);
+            completeAcquisition(waiter, result, onReady);
         } else {
-            waiter.thenRunAsync(decorated(() -> settle(waiter, result, onReady)), executor)
+            waiter.thenRunAsync(decorate(() -> completeAcquisition(waiter, result, onReady)), executor)
                     .whenComplete((done, rejected) -> {
                         if (rejected != null) {
                             giveUp(waiter);
@@ -168,7 +168,7 @@ final class StripedLockManager implements DistributedLockManager {
         return result;
     }
 
-    private Runnable decorated(Runnable callback) {
+    private Runnable decorate(Runnable callback) {
         try {
             return decorator.apply(callback);
         } catch (RuntimeException ex) {
@@ -229,22 +229,22 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public List<LockStatus> locks() {
-        return statuses.locks();
+        return statusReader.locks();
     }
 
     @Override
     public Optional<LockStatus> status(Resource resource) {
-        return statuses.status(resource);
+        return statusReader.status(resource);
     }
 
     @Override
     public List<PermitStatus> permits() {
-        return statuses.permitsInUse();
+        return statusReader.permitsInUse();
     }
 
     @Override
     public List<Acquisition> acquisitions(Resource resource, int limit) {
-        return statuses.acquisitions(resource, limit);
+        return statusReader.acquisitions(resource, limit);
     }
 
     @Override
@@ -285,8 +285,8 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     private Runnable callback(Runnable task) {
-        Runnable decorated = decorated(task);
-        return () -> executor.execute(decorated);
+        Runnable decorate = decorate(task);
+        return () -> executor.execute(decorate);
     }
 
     // ---- waiting
@@ -295,17 +295,17 @@ final class StripedLockManager implements DistributedLockManager {
     private WaitOutcome await(Waiter waiter) throws InterruptedException {
         waiter.thread = RunningBody.thread();
         try {
-            if (waiter.isNextToHolder && !waiter.isDone()) {
+            if (waiter.isFirstBehindHolder && !waiter.isDone()) {
                 // The holder is likely to be about to hand over.
                 boolean unused = BriefSpin.until(waiter::isDone);
             }
             if (waiter.isDone() || waiter.isSingleAttempt() || !frames.mayHoldLease()) {
-                return guarded.outcomeOf(waiter, refuse);
+                return guardedLeases.awaitOutcome(waiter, refuse);
             }
             frames.publish();
             try (var blocked = blockedHolders.add(
                     waiter, PermitQueues.candidateResources(waiter), refusal -> refuse(waiter, refusal))) {
-                return guarded.outcomeOf(waiter, refuse);
+                return guardedLeases.awaitOutcome(waiter, refuse);
             }
         } catch (InterruptedException interrupted) {
             giveUp(waiter);
@@ -315,7 +315,7 @@ final class StripedLockManager implements DistributedLockManager {
         }
     }
 
-    private Waiter begin(Resource resource, LockOptions requestedOptions) {
+    private Waiter beginAcquisition(Resource resource, LockOptions requestedOptions) {
         Objects.requireNonNull(resource, "resource");
         Objects.requireNonNull(requestedOptions, "options");
         LockOptions options = requestedOptions.lease().compareTo(maxLease) > 0
@@ -324,7 +324,7 @@ final class StripedLockManager implements DistributedLockManager {
 
         if (options.permits() > 1) {
             Permit.requireSpaceForSuffix(resource, options.permits());
-            runner.permitsRequested(resource, options.permits());
+            runner.reportPermitsRequested(resource, options.permits());
         }
         Refusal refusal = counters.admit();
         if (refusal == null && options.permits() == 1) {
@@ -334,7 +334,7 @@ final class StripedLockManager implements DistributedLockManager {
         if (refusal == null) {
             permits.add(waiter);
         } else {
-            runner.reject(waiter, refusal, waiter.since);
+            runner.reject(waiter, refusal, waiter.startedAt);
         }
         return waiter;
     }
@@ -357,9 +357,9 @@ final class StripedLockManager implements DistributedLockManager {
         return holder;
     }
 
-    private void settle(Waiter waiter, CompletableFuture<Lease> result, Consumer<LeaseHandle> onReady) {
+    private void completeAcquisition(Waiter waiter, CompletableFuture<Lease> result, Consumer<LeaseHandle> onReady) {
         try {
-            guarded.complete(result, lease(waiter, waiter.join()), onReady);
+            guardedLeases.complete(result, lease(waiter, waiter.join()), onReady);
         } catch (LockNotAcquiredException refused) {
             result.completeExceptionally(refused);
         }
@@ -367,7 +367,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     private LeaseHandle lease(Waiter waiter, WaitOutcome outcome) {
         if (outcome instanceof Refusal refusal) {
-            Duration waited = Duration.ofNanos(Math.max(0, time.nanos() - waiter.since.nanos()));
+            Duration waited = Duration.ofNanos(Math.max(0, time.nanos() - waiter.startedAt.nanos()));
             throw refusal.deadlock() == null
                     ? new LockNotAcquiredException(waiter.resource, refusal, waited)
                     : new LockDeadlockException(waiter.resource, refusal, waited);
@@ -377,7 +377,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     private void giveUp(Waiter waiter) {
         if (waiter.options.permits() > 1) {
-            permits.giveUp(waiter);
+            permits.cancel(waiter);
         } else {
             stripe(waiter.resource).stepIfPresent(waiter.resource, (lock, now) -> lock.giveUp(waiter, now));
         }
@@ -401,6 +401,6 @@ final class StripedLockManager implements DistributedLockManager {
 
     private Stripe stripe(Resource resource) {
         // Avoid the low bits, which the stripe's hash map needs to distribute its resources
-        return stripes[(resource.hashCode() * 0x9E3779B9 >>> 16) & STRIPES - 1];
+        return stripes[(resource.hashCode() * 0x9E3779B9 >>> 16) & STRIPE_COUNT - 1];
     }
 }

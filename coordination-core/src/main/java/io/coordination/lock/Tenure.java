@@ -16,12 +16,12 @@ final class Tenure {
     /** In-process handovers stop after this time if another process may be waiting. */
     private static final long MAX_CONTENDED_NANOS = Duration.ofMillis(20).toNanos();
 
-    private static final long MAX_MARGIN = Duration.ofMillis(50).toNanos();
+    private static final long MAX_MARGIN_NANOS = Duration.ofMillis(50).toNanos();
 
     final Ticket ticket;
     final Duration lease;
 
-    private final long base;
+    private final long tokenBase;
     private volatile Moment leaseStart;
     private @Nullable Moment contendedSince;
     private short handOvers;
@@ -29,10 +29,10 @@ final class Tenure {
     private long renewalDue;
     private boolean renewalUnanswered;
 
-    Tenure(Ticket ticket, Duration lease, long base, Moment leaseStart) {
+    Tenure(Ticket ticket, Duration lease, long tokenBase, Moment leaseStart) {
         this.ticket = ticket;
         this.lease = lease;
-        this.base = base;
+        this.tokenBase = tokenBase;
         this.leaseStart = leaseStart;
         scheduleRenewal();
     }
@@ -66,7 +66,7 @@ final class Tenure {
     }
 
     FencingToken token(int handOver) {
-        return FencingToken.of(base, handOver);
+        return FencingToken.of(tokenBase, handOver);
     }
 
     /**
@@ -74,7 +74,7 @@ final class Tenure {
      * lease duration, most of the lease must remain, a token must be available, and it must not be time to yield to
      * other processes.
      */
-    boolean mayHandOverTo(Waiter next, Moment now) {
+    boolean canHandOverTo(Waiter next, Moment now) {
         return handOvers + 1 < FencingToken.BLOCK
                 && next.options.renew()
                 && next.options.lease().equals(lease)
@@ -94,7 +94,7 @@ final class Tenure {
      * reading the clock and acting.
      */
     private long usableNanos() {
-        return lease.toNanos() - Math.min(MAX_MARGIN, lease.toNanos() / 10);
+        return lease.toNanos() - Math.min(MAX_MARGIN_NANOS, lease.toNanos() / 10);
     }
 
     private boolean mustYield(Moment now) {
@@ -111,14 +111,14 @@ final class Tenure {
      * Records that a renewal is being sent, and returns whether the previous renewal went unanswered. If this one is
      * also unanswered, the next renewal is sent well before the lease expires.
      */
-    boolean renewalSent(Moment now) {
+    boolean onRenewalSent(Moment now) {
         boolean unanswered = renewalUnanswered;
         renewalUnanswered = true;
         renewalDue = now.nanos() + lease.toNanos() / 12;
         return unanswered;
     }
 
-    void renewed(RenewAnswer.Renewed answer, Moment now) {
+    void onRenewed(RenewAnswer.Renewed answer, Moment now) {
         renewalUnanswered = false;
         recordContention(answer.othersMayWait(), now);
         if (answer.countsFrom().nanos() > leaseStart.nanos()) {
@@ -132,14 +132,14 @@ final class Tenure {
         return leaseStart.nanos() > sentAt.nanos();
     }
 
-    void renewalFailed() {
+    void onRenewalFailed() {
         renewalUnanswered = false;
     }
 
     private void scheduleRenewal() {
         // Add up to a tenth of jitter, so that leases acquired in a burst are not all renewed at the same time.
-        long spread = Math.floorMod(ticket.micros() * 0x9E3779B97F4A7C15L, lease.toNanos() / 30 + 1);
-        renewalDue = leaseStart.nanos() + lease.toNanos() / 3 - spread;
+        long jitter = Math.floorMod(ticket.micros() * 0x9E3779B97F4A7C15L, lease.toNanos() / 30 + 1);
+        renewalDue = leaseStart.nanos() + lease.toNanos() / 3 - jitter;
     }
 
     void recordContention(boolean othersMayWait, Moment now) {

@@ -31,7 +31,7 @@ final class ThreadFrames {
          * The number of handles that this thread acquired by blocking, and how many of them have been closed by any
          * thread.
          */
-        int handles;
+        int handleCount;
 
         final AtomicInteger closedHandles = new AtomicInteger();
     }
@@ -66,14 +66,14 @@ final class ThreadFrames {
      */
     AtomicInteger countHandle() {
         FrameStack frames = stacks.get();
-        frames.handles++;
+        frames.handleCount++;
         return frames.closedHandles;
     }
 
     /** Returns false if the calling thread holds no lease and therefore cannot be part of a deadlock. */
     boolean mayHoldLease() {
         FrameStack frames = stacks.get();
-        return frames.innermost != null || frames.handles != frames.closedHandles.get();
+        return frames.innermost != null || frames.handleCount != frames.closedHandles.get();
     }
 
     /** Publishes the calling thread's frames for deadlock detection. Each frame is published once. */
@@ -125,8 +125,8 @@ final class ThreadFrames {
             this.frames = frames;
             this.lease = lease;
             this.current = lease;
-            if (lease.grant().work == null && lease.grant().waiter.thread == RunningBody.thread()) {
-                lease.grant().work = body;
+            if (lease.grant().runningBody == null && lease.grant().waiter.thread == RunningBody.thread()) {
+                lease.grant().runningBody = body;
             }
             this.interrupter = onLost == OnLost.INTERRUPT ? loss -> body.interrupt() : null;
             if (interrupter != null) {
@@ -135,7 +135,7 @@ final class ThreadFrames {
         }
 
         @Override
-        public boolean keepsGrant() {
+        public boolean isHoldingGrant() {
             return !lease.isClosed();
         }
 
@@ -144,8 +144,8 @@ final class ThreadFrames {
             if (isPublished) {
                 lease.grant().frames().remove(RunningBody.thread(), this);
             }
-            if (lease.grant().work == body) {
-                lease.grant().work = null;
+            if (lease.grant().runningBody == body) {
+                lease.grant().runningBody = null;
             }
             if (outer != null) {
                 outer.inner = inner;

@@ -44,8 +44,8 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
 
     private final BlockingLeaseStore store;
     private final Duration timeout;
-    private final ExecutorService threads;
-    private final ExecutorService checks;
+    private final ExecutorService callExecutor;
+    private final ExecutorService checkExecutor;
     private final BatchDispatcher dispatcher;
 
     private volatile @Nullable Throwable problem;
@@ -69,23 +69,23 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
                         MAXIMUM_WAITING,
                         timeout)
                 : new Limits(1, MAX_CONCURRENT_SINGLE_CALLS, MAXIMUM_WAITING, timeout);
-        this.threads = Workers.atMost(limits.batches() + 1, limits.batches() + 1, name);
-        this.checks = Workers.atMost(1, 100, name + "-check");
+        this.callExecutor = Workers.atMost(limits.batches() + 1, limits.batches() + 1, name);
+        this.checkExecutor = Workers.atMost(1, 100, name + "-check");
         this.dispatcher = new BatchDispatcher(
                 sender,
                 limits,
-                sender.isBlocking() ? threads : Runnable::run,
+                sender.isBlocking() ? callExecutor : Runnable::run,
                 time,
                 scheduler,
                 new BatchDispatcher.Listener() {
                     @Override
-                    public void ended(@Nullable Throwable failure) {
+                    public void finished(@Nullable Throwable failure) {
                         lastFailure = failure;
                         problem = failure;
                     }
 
                     @Override
-                    public Throwable timedOut() {
+                    public Throwable onTimeout() {
                         return recordTimeout();
                     }
                 });
@@ -109,7 +109,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
     @Override
     public @Nullable String bottleneck() {
         String storeBottleneck = store.bottleneck();
-        if (storeBottleneck != null || lastFailure != null || !dispatcher.areRenewalsBehind()) {
+        if (storeBottleneck != null || lastFailure != null || !dispatcher.hasOverdueRenewals()) {
             return storeBottleneck;
         }
         return "The store does not keep up with the renewals of the held leases, which take priority."
@@ -135,7 +135,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
             return null;
         }
         try {
-            return checks.submit(() -> Optional.ofNullable(store.warning()))
+            return checkExecutor.submit(() -> Optional.ofNullable(store.warning()))
                     .get(timeout.toNanos(), TimeUnit.NANOSECONDS)
                     .orElse(null);
         } catch (ExecutionException failed) {
@@ -154,8 +154,8 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
     @Override
     public void close() {
         dispatcher.close();
-        threads.shutdown();
-        checks.shutdown();
+        callExecutor.shutdown();
+        checkExecutor.shutdown();
     }
 
     private TimeoutException recordTimeout() {

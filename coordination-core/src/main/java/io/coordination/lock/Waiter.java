@@ -17,12 +17,12 @@ class Waiter extends CompletableFuture<WaitOutcome> {
 
     final LockOptions options;
     final Holder holder;
-    final Moment since;
+    final Moment startedAt;
 
     Ticket ticket;
 
     /** Whether this waiter arrived as the first in line behind a holder in this process. */
-    boolean isNextToHolder;
+    boolean isFirstBehindHolder;
 
     /** Whether observers have been notified that this waiter is waiting. */
     boolean isReported;
@@ -34,25 +34,25 @@ class Waiter extends CompletableFuture<WaitOutcome> {
     @Nullable
     Thread thread;
 
-    Waiter(Resource resource, LockOptions options, Holder holder, Ticket ticket, Moment since) {
-        this(resource, resource, options, holder, ticket, since);
+    Waiter(Resource resource, LockOptions options, Holder holder, Ticket ticket, Moment startedAt) {
+        this(resource, resource, options, holder, ticket, startedAt);
     }
 
     /** Creates a waiter that represents the caller as the holder of one permit. */
     Waiter(Waiter caller, Resource permit) {
-        this(permit, caller.resource, caller.options, caller.holder, caller.ticket, caller.since);
+        this(permit, caller.resource, caller.options, caller.holder, caller.ticket, caller.startedAt);
         this.isReported = caller.isReported;
         this.thread = caller.thread;
     }
 
     private Waiter(
-            Resource resource, Resource requested, LockOptions options, Holder holder, Ticket ticket, Moment since) {
+            Resource resource, Resource requested, LockOptions options, Holder holder, Ticket ticket, Moment startedAt) {
         this.resource = resource;
         this.requested = requested;
         this.options = options;
         this.holder = holder;
         this.ticket = ticket;
-        this.since = since;
+        this.startedAt = startedAt;
     }
 
     /** Whether the wait time is zero, so that a single attempt decides the outcome. */
@@ -65,6 +65,6 @@ class Waiter extends CompletableFuture<WaitOutcome> {
      * store does not respond within one lease duration.
      */
     long deadline() {
-        return since.nanos() + (isSingleAttempt() ? options.lease().toNanos() : options.waitNanos());
+        return startedAt.nanos() + (isSingleAttempt() ? options.lease().toNanos() : options.waitNanos());
     }
 }

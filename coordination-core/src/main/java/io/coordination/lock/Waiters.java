@@ -16,8 +16,8 @@ final class Waiters {
     private long earliestDeadline = Long.MAX_VALUE;
 
     void add(Waiter waiter) {
-        long end = waiter.deadline();
-        earliestDeadline = queue.isEmpty() ? end : Math.min(earliestDeadline, end);
+        long deadline = waiter.deadline();
+        earliestDeadline = queue.isEmpty() ? deadline : Math.min(earliestDeadline, deadline);
         queue.add(waiter);
     }
 
@@ -33,22 +33,22 @@ final class Waiters {
         queue.forEach(waiter -> reportWaiting(waiter, effects));
     }
 
-    List<Waiter> takeTimedOut(Moment now) {
+    List<Waiter> removeTimedOut(Moment now) {
         if (due() > now.nanos()) {
             return List.of();
         }
-        List<Waiter> taken = take(waiter -> waiter.deadline() <= now.nanos());
+        List<Waiter> removed = removeMatching(waiter -> waiter.deadline() <= now.nanos());
         earliestDeadline = queue.stream().mapToLong(Waiter::deadline).min().orElse(Long.MAX_VALUE);
-        return taken;
+        return removed;
     }
 
     long due() {
         return queue.isEmpty() ? Long.MAX_VALUE : earliestDeadline;
     }
 
-    List<Waiter> take(Predicate<Waiter> filter) {
-        List<Waiter> taken = new ArrayList<>();
-        queue.removeIf(waiter -> filter.test(waiter) && taken.add(waiter));
-        return taken;
+    List<Waiter> removeMatching(Predicate<Waiter> filter) {
+        List<Waiter> removed = new ArrayList<>();
+        queue.removeIf(waiter -> filter.test(waiter) && removed.add(waiter));
+        return removed;
     }
 }

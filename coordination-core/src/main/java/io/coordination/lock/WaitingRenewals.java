@@ -51,7 +51,7 @@ final class WaitingRenewals {
     }
 
     /** Whether the first renewal has waited for a twelfth of its lease, after which its holder retries. */
-    boolean areBehind(long now) {
+    boolean isBehindSchedule(long now) {
         StoreCall first = first();
         return first != null && now - first.queuedAt >= leaseNanos(first) / 12;
     }

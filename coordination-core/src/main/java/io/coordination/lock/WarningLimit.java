@@ -10,24 +10,24 @@ import java.util.concurrent.TimeUnit;
 final class WarningLimit {
 
     private static final int MAX_WARNINGS = 10;
-    private static final long PERIOD = TimeUnit.SECONDS.toNanos(10);
+    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final TimeSource time;
     private long periodStart;
-    private int warnings;
+    private int warningCount;
 
     WarningLimit(TimeSource time) {
         this.time = time;
     }
 
-    boolean isAllowed() {
+    boolean tryAcquire() {
         long now = time.nanos();
         synchronized (this) {
-            if (warnings == 0 || now - periodStart >= PERIOD) {
+            if (warningCount == 0 || now - periodStart >= PERIOD_NANOS) {
                 periodStart = now;
-                warnings = 0;
+                warningCount = 0;
             }
-            return ++warnings <= MAX_WARNINGS;
+            return ++warningCount <= MAX_WARNINGS;
         }
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 sealed interface Admission {
 
     /** The operations were queued, or the nested operation was started or skipped. */
-    record Entered() implements Admission {}
+    record Accepted() implements Admission {}
 
     /** No operation was submitted, because the new operation has the same id as {@code other} and shares its result. */
     record Joined(OperationHandle<?> other) implements Admission {}

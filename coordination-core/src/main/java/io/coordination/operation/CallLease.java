@@ -20,7 +20,7 @@ final class CallLease {
     private final OperationOptions options;
     private final LockSet lock;
     private final @Nullable DistributedLockManager manager;
-    private volatile @Nullable Lease held;
+    private volatile @Nullable Lease heldLease;
 
     CallLease(
             Operation<?> operation, OperationOptions options, LockSet lock, @Nullable DistributedLockManager manager) {
@@ -31,37 +31,37 @@ final class CallLease {
     }
 
     @Nullable
-    Lease held() {
-        return held;
+    Lease heldLease() {
+        return heldLease;
     }
 
     /** Acquires the lease for the body, unless an earlier attempt already did. */
-    Lease forBody(Consumer<LeaseLostException> onLost) throws InterruptedException {
-        Lease current = held;
+    Lease acquireForBody(Consumer<LeaseLostException> onLost) throws InterruptedException {
+        Lease current = heldLease;
         if (current != null) {
             current.ensureHeld();
             return current;
         }
         Lease acquired = acquire(lock);
-        acquired.onLost(loss -> onLost.accept(exceptionOf(acquired)));
+        acquired.onLost(lossException -> onLost.accept(toLeaseLostException(acquired)));
         return acquired;
     }
 
     /** Returns the lease if it is still held, or acquires a new one if it was lost or released by the body. */
-    Lease forRollback() throws InterruptedException {
-        Lease current = held;
+    Lease acquireForRollback() throws InterruptedException {
+        Lease current = heldLease;
         if (current != null && current.state() != LeaseState.LOST && current.state() != LeaseState.RELEASED) {
             return current;
         }
         if (current != null) {
             // Release without the minimum hold time, which would otherwise block the rollback
-            LockSets.closeWithoutHold(current);
-            held = null;
+            LockSets.closeAndEndMinimumHold(current);
+            heldLease = null;
         }
-        return acquire(lock.withOptions(this::withinRollbackTimeout));
+        return acquire(lock.withOptions(this::limitToRollbackTimeout));
     }
 
-    private LockOptions withinRollbackTimeout(LockOptions lockOptions) {
+    private LockOptions limitToRollbackTimeout(LockOptions lockOptions) {
         Duration maxWait = options.rollbackTimeout();
         Duration wait = lockOptions.waitAtMost();
         return wait != null && wait.compareTo(maxWait) < 0 ? lockOptions : lockOptions.withWaitAtMost(maxWait);
@@ -73,14 +73,14 @@ final class CallLease {
                     + ", but its executor has no lock manager. Set one with OperationExecutorBuilder.locks.");
         }
         Lease acquired = LockSets.acquire(manager, locks);
-        held = acquired;
+        heldLease = acquired;
         return acquired;
     }
 
     @Nullable
-    LeaseLostException loss() {
-        Lease current = held;
-        return current == null || current.state() != LeaseState.LOST ? null : exceptionOf(current);
+    LeaseLostException lossException() {
+        Lease current = heldLease;
+        return current == null || current.state() != LeaseState.LOST ? null : toLeaseLostException(current);
     }
 
     /** Releases all leases before waiting for the first, so that the releases share one store call. */
@@ -96,21 +96,21 @@ final class CallLease {
 
     /** Releases and returns the lease that was held, or returns null if there was none. */
     private @Nullable Lease close() {
-        Lease current = held;
+        Lease current = heldLease;
         if (current != null) {
             current.close();
-            held = null;
+            heldLease = null;
         }
         return current;
     }
 
-    private static LeaseLostException exceptionOf(Lease lost) {
+    private static LeaseLostException toLeaseLostException(Lease lostLease) {
         try {
-            lost.ensureHeld();
+            lostLease.ensureHeld();
         } catch (LeaseLostException e) {
             return e;
         }
         throw new IllegalStateException(
-                "The lease on " + lost.resource() + " was reported as lost, but is still held.");
+                "The lease on " + lostLease.resource() + " was reported as lost, but is still held.");
     }
 }

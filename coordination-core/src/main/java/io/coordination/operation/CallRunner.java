@@ -18,22 +18,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs operations that have been granted an execution slot. It executes each {@link Step} and reports the result to the
- * {@link Lifecycle}.
+ * {@link OperationLifecycle}.
  */
 final class CallRunner {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
-    private final StepLock steps;
-    private final Lifecycle lifecycle;
-    private final CallingThreads threads;
+    private final StepLock stepLock;
+    private final OperationLifecycle lifecycle;
+    private final CallingThreadRegistry threads;
     private final Scheduler scheduler;
     private final Executor workers;
     private final EffectQueue rejectedCalls = new EffectQueue();
 
-    CallRunner(StepLock steps, CallingThreads threads, Scheduler scheduler, Executor workers) {
-        this.steps = steps;
-        this.lifecycle = steps.lifecycle;
+    CallRunner(StepLock stepLock, CallingThreadRegistry threads, Scheduler scheduler, Executor workers) {
+        this.stepLock = stepLock;
+        this.lifecycle = stepLock.lifecycle;
         this.threads = threads;
         this.scheduler = scheduler;
         this.workers = workers;
@@ -44,15 +44,15 @@ final class CallRunner {
      * or immediately if it was never granted a slot.
      */
     void runOnCallingThread(OperationCall<?> call) {
-        new Execution(call, false).run(takeFirst(call));
+        new Execution(call, false).run(takeFirstStep(call));
     }
 
     /** Runs the operation on a worker. The operation fails if no worker is available. */
     void runOnWorker(OperationCall<?> call) {
         try {
-            workers.execute(() -> runAll(call, takeFirst(call)));
+            workers.execute(() -> runAll(call, takeFirstStep(call)));
         } catch (RuntimeException | Error rejected) {
-            steps.step((now, after) -> {
+            stepLock.runStep((now, effects) -> {
                 call.cancellation = rejected;
                 return call.requireRun().cancel(OperationOutcome.FAILED, rejected, now.nanos());
             });
@@ -68,14 +68,14 @@ final class CallRunner {
         } catch (RuntimeException | Error rejected) {
             log.warn(
                     "The workers of {} rejected a task, so an operation continues on the current thread",
-                    lifecycle.turns.registry.rules.executor(),
+                    lifecycle.scheduler.registry.rules.executorName(),
                     rejected);
             runAll(call, step.get());
         }
     }
 
     void awaitNested(OperationCall<?> call) {
-        steps.awaitUninterruptibly(() -> !call.hasNested(other -> !other.awaitsTransaction));
+        stepLock.awaitUninterruptibly(() -> !call.hasNested(other -> !other.awaitsTransaction));
     }
 
     /**
@@ -89,13 +89,13 @@ final class CallRunner {
             execution.run(step);
             InterruptibleThread.forgetInterrupts();
             next = execution.next;
-            step = next == null ? null : takeFirst(next);
+            step = next == null ? null : takeFirstStep(next);
         }
     }
 
-    private static @Nullable Step takeFirst(OperationCall<?> call) {
-        Step first = call.next;
-        call.next = null;
+    private static @Nullable Step takeFirstStep(OperationCall<?> call) {
+        Step first = call.firstStep;
+        call.firstStep = null;
         return first;
     }
 
@@ -131,36 +131,36 @@ final class CallRunner {
                 return pause(pause);
             }
             if (step instanceof Step.Undo undo) {
-                return undo((OperationCall<?>) undo.target(), undo.context());
+                return runRollback((OperationCall<?>) undo.target(), undo.context());
             }
             if (step instanceof Step.AwaitNested) {
                 awaitNested(call);
-                return report((now, after) -> lifecycle.nestedExited(call, now, after));
+                return report((now, effects) -> lifecycle.onNestedExited(call, now, effects));
             }
-            return step instanceof Step.Done ? done() : null;
+            return step instanceof Step.Done ? completeOperation() : null;
         }
 
         private @Nullable Step attempt(int number) {
             if (number == 1) {
                 joinTransaction();
             }
-            UserCodeInvocation code = new UserCodeInvocation(threads, call);
-            Object result = code.runBody();
+            UserCodeInvocation invocation = new UserCodeInvocation(threads, call);
+            Object result = invocation.runBody();
             return call.operation.isAsync() && result != null
                     ? awaitStage(number, (CompletionStage<?>) result)
-                    : onBodyExit(number, code.hasStarted, result, code.thrown);
+                    : onBodyExit(number, invocation.hasStarted, result, invocation.thrown);
         }
 
         private void joinTransaction() {
             try {
-                threads.joinTransaction(call, committed -> new Execution(call, false).transactionEnded(committed));
-            } catch (RuntimeException | Error failed) {
-                log.error("{} could not join the transaction of its caller", call, failed);
+                threads.joinTransaction(call, committed -> new Execution(call, false).onTransactionEnded(committed));
+            } catch (RuntimeException | Error ex) {
+                log.error("{} could not join the transaction of its caller", call, ex);
             }
         }
 
-        private void transactionEnded(boolean committed) {
-            Step nextStep = report((now, after) -> lifecycle.transactionEnded(call, committed, now, after));
+        private void onTransactionEnded(boolean committed) {
+            Step nextStep = report((now, effects) -> lifecycle.onTransactionEnded(call, committed, now, effects));
             boolean isBlocked = nextStep instanceof Step.Undo
                     && !call.surrounding.transactions().hasRoom();
             run(isBlocked ? offload(nextStep) : offloadIfCallerReleased(nextStep));
@@ -172,34 +172,34 @@ final class CallRunner {
          */
         private @Nullable Step awaitStage(int attempt, CompletionStage<?> stage) {
             AtomicReference<@Nullable Result> end = new AtomicReference<>();
-            AtomicBoolean isSecond = new AtomicBoolean();
+            AtomicBoolean hasOtherSideArrived = new AtomicBoolean();
             try {
                 stage.whenComplete((value, failure) -> {
                     Result result = new Result(value, failure);
-                    if (end.compareAndSet(null, result) && isSecond.getAndSet(true)) {
+                    if (end.compareAndSet(null, result) && hasOtherSideArrived.getAndSet(true)) {
                         new Execution(call, false).onAsyncCompletion(attempt, result);
                     }
                 });
             } catch (RuntimeException | Error callbackFailure) {
                 return onBodyExit(attempt, true, null, callbackFailure);
             }
-            return isSecond.getAndSet(true) ? completed(attempt, Objects.requireNonNull(end.get())) : null;
+            return hasOtherSideArrived.getAndSet(true) ? onStageCompleted(attempt, Objects.requireNonNull(end.get())) : null;
         }
 
         /** Called on the thread that completed the stage, which must not be blocked by an interceptor. */
         private void onAsyncCompletion(int attempt, Result end) {
             if (call.interceptor == null) {
-                Object unused = offload(completed(attempt, end));
+                Object unused = offload(onStageCompleted(attempt, end));
             } else {
-                continueOnWorker(call, () -> completed(attempt, end));
+                continueOnWorker(call, () -> onStageCompleted(attempt, end));
             }
         }
 
-        private @Nullable Step completed(int attempt, Result end) {
+        private @Nullable Step onStageCompleted(int attempt, Result end) {
             Throwable wrapper = end.failure();
             Throwable cause = wrapper instanceof CompletionException ? wrapper.getCause() : null;
             Throwable failure = cause == null ? wrapper : cause;
-            LeaseLostException loss = call.lease == null ? null : call.lease.loss();
+            LeaseLostException loss = call.lease == null ? null : call.lease.lossException();
             if (failure != null && loss != null && failure != loss) {
                 failure.addSuppressed(loss);
             }
@@ -211,8 +211,8 @@ final class CallRunner {
             OperationInterceptor interceptor = call.interceptor;
             Result bodyResult = new Result(value, thrown);
             Result end = interceptor == null ? bodyResult : interceptor.afterBody(bodyResult);
-            return offloadIfCallerReleased(report((now, after) ->
-                    lifecycle.bodyExited(call, attempt, bodyStarted, end.value(), end.failure(), now, after)));
+            return offloadIfCallerReleased(report((now, effects) ->
+                    lifecycle.onBodyExited(call, attempt, bodyStarted, end.value(), end.failure(), now, effects)));
         }
 
         /**
@@ -238,31 +238,31 @@ final class CallRunner {
             AtomicBoolean hasElapsed = new AtomicBoolean();
             Scheduler.Scheduled end = scheduler.at(
                     pause.until(),
-                    () -> steps.locked(() -> {
+                    () -> stepLock.runLocked(() -> {
                         hasElapsed.set(true);
-                        steps.progress();
+                        stepLock.recordProgress();
                         return hasElapsed;
                     }));
-            steps.awaitUninterruptibly(
+            stepLock.awaitUninterruptibly(
                     () -> hasElapsed.get() || pause.endsEarly() && call.cancellation != null || call.report != null);
             end.cancel();
-            return report((now, after) -> lifecycle.pauseElapsed(call, now, after));
+            return report((now, effects) -> lifecycle.onPauseElapsed(call, now, effects));
         }
 
-        private @Nullable Step undo(OperationCall<?> target, RollbackContext context) {
-            UserCodeInvocation code = new UserCodeInvocation(threads, call);
+        private @Nullable Step runRollback(OperationCall<?> target, RollbackContext context) {
+            UserCodeInvocation invocation = new UserCodeInvocation(threads, call);
             Rollback rollback = target.operation.rollback();
             if (rollback != null) {
-                code.runRollback(target, rollback, context);
-                if (code.thrown != null) {
-                    steps.step((now, after) -> {
-                        lifecycle.cancelNested(call, now, after);
+                invocation.runRollback(target, rollback, context);
+                if (invocation.thrown != null) {
+                    stepLock.runStep((now, effects) -> {
+                        lifecycle.cancelNested(call, now, effects);
                         return call;
                     });
                 }
                 awaitNested(call);
             }
-            return report((now, after) -> lifecycle.undone(call, target, code.thrown, code.hasStarted, now, after));
+            return report((now, effects) -> lifecycle.onRollbackExited(call, target, invocation.thrown, invocation.hasStarted, now, effects));
         }
 
         /**
@@ -272,55 +272,55 @@ final class CallRunner {
         private @Nullable Step report(StepLock.Action<Step> event) {
             boolean hasLeases = call.hasLeases();
             boolean endsImmediately = !hasLeases && call.interceptor == null;
-            StepEffects after = new StepEffects(steps.targets, false);
-            Step nextStep = steps.step(
-                    (now, out) -> {
-                        Step next = event.run(now, out);
+            StepEffects effects = new StepEffects(stepLock.targets, false);
+            Step nextStep = stepLock.runStep(
+                    (now, stepEffects) -> {
+                        Step next = event.run(now, stepEffects);
                         if (next instanceof Step.Done && endsImmediately) {
-                            lifecycle.end(call, now, out);
+                            lifecycle.end(call, now, stepEffects);
                         }
                         return next;
                     },
-                    after);
+                    effects);
             if (nextStep instanceof Step.Done && endsImmediately) {
-                return finish(after);
+                return finish(effects);
             }
-            after.run();
-            if (hasLeases && nextStep instanceof Step.Nothing && steps.locked(() -> call.report != null)) {
+            effects.run();
+            if (hasLeases && nextStep instanceof Step.Nothing && stepLock.runLocked(() -> call.report != null)) {
                 // The executor was closed. The lease is released when the body ends, not before.
                 releaseLeases();
             }
             return nextStep;
         }
 
-        private @Nullable Step done() {
+        private @Nullable Step completeOperation() {
             OperationInterceptor interceptor = call.interceptor;
             if (interceptor != null) {
-                interceptor.ended();
+                interceptor.onEnded();
             }
             releaseLeases();
-            StepEffects after = new StepEffects(steps.targets, false);
-            steps.step(
-                    (now, out) -> {
-                        lifecycle.end(call, now, out);
+            StepEffects effects = new StepEffects(stepLock.targets, false);
+            stepLock.runStep(
+                    (now, stepEffects) -> {
+                        lifecycle.end(call, now, stepEffects);
                         return call;
                     },
-                    after);
-            return finish(after);
+                    effects);
+            return finish(effects);
         }
 
-        private @Nullable Step finish(StepEffects after) {
-            threads.forgetTransaction(call);
+        private @Nullable Step finish(StepEffects effects) {
+            threads.unregisterFromTransaction(call);
             if (isOnWorker) {
-                next = after.runAndTakeOne();
+                next = effects.runAndTakeStartedCall();
             } else {
-                after.run();
+                effects.run();
             }
             return null;
         }
 
         private void releaseLeases() {
-            CallLease.closeAndWait(steps.locked(call::takeLeases));
+            CallLease.closeAndWait(stepLock.runLocked(call::takeLeases));
         }
     }
 }

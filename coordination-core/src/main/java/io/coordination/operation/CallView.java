@@ -44,7 +44,7 @@ record CallView(OperationCall<?> call) implements InterceptedCall {
 
     @Override
     public OperationInterceptor interceptIfAbsent(OperationInterceptor interceptor) {
-        return call.owner.locked(() -> {
+        return call.owner.withLock(() -> {
             OperationInterceptor effective = Objects.requireNonNullElse(call.interceptor, interceptor);
             call.interceptor = effective;
             return effective;
@@ -53,22 +53,22 @@ record CallView(OperationCall<?> call) implements InterceptedCall {
 
     @Override
     public void markAsRollback() {
-        boolean unused = call.owner.locked(() -> call.isRollback = true);
+        boolean unused = call.owner.withLock(() -> call.isRollback = true);
     }
 
     @Override
-    public boolean isUndoing() {
+    public boolean isRollingBack() {
         return call.runningRollback != null;
     }
 
     @Override
     public boolean isInTransaction() {
-        return call.owner.locked(() -> call.unregisterTransaction != null);
+        return call.owner.withLock(() -> call.unregisterTransaction != null);
     }
 
     @Override
     public boolean hasSucceeded() {
-        return call.owner.locked(() -> call.requireRun().hasSucceeded());
+        return call.owner.withLock(() -> call.requireRun().hasSucceeded());
     }
 
     @Override
@@ -77,7 +77,7 @@ record CallView(OperationCall<?> call) implements InterceptedCall {
     }
 
     @Override
-    public OperationRejectedException duplicate(String message) {
+    public OperationRejectedException createDuplicateException(String message) {
         return new OperationRejectedException(call.id, OperationRejectedException.Reason.DUPLICATE, List.of(), message);
     }
 }

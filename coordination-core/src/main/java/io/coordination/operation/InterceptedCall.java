@@ -10,12 +10,12 @@ public interface InterceptedCall {
 
     /** The context of a call that can be intercepted. */
     interface Source {
-        InterceptedCall intercepted();
+        InterceptedCall interceptedCall();
     }
 
     /** {@return the call with the given context, or null if the context is null or belongs to a custom executor} */
     static @Nullable InterceptedCall of(@Nullable OperationContext context) {
-        return context instanceof Source call ? call.intercepted() : null;
+        return context instanceof Source call ? call.interceptedCall() : null;
     }
 
     OperationContext context();
@@ -53,7 +53,7 @@ public interface InterceptedCall {
     /** Declares that the body is a rollback, so that the operations it calls are independent of it. */
     void markAsRollback();
 
-    boolean isUndoing();
+    boolean isRollingBack();
 
     /** {@return whether the call was made in a transaction that has not completed yet} */
     boolean isInTransaction();
@@ -70,5 +70,5 @@ public interface InterceptedCall {
     boolean beginCommit();
 
     /** {@return the exception for a call whose id is already in use} */
-    OperationRejectedException duplicate(String message);
+    OperationRejectedException createDuplicateException(String message);
 }

@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs nested operations in the execution slot of their enclosing operation. */
-record NestedOperationRunner(StepLock steps, OperationSubmitter submission, TurnLender lending, CallRunner runner) {
+record NestedOperationRunner(StepLock stepLock, OperationSubmitter submitter, TurnLender lender, CallRunner runner) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
@@ -17,30 +17,30 @@ record NestedOperationRunner(StepLock steps, OperationSubmitter submission, Turn
     @SuppressWarnings("unchecked") // A joined operation has the same id, and therefore the same result type
     <T extends @Nullable Object> OperationHandle<T> start(Operation<T> operation, OperationCall<?> outer)
             throws InterruptedException {
-        OperationCall<T> call = submission.create(operation, true);
+        OperationCall<T> call = submitter.create(operation, true);
         while (true) {
-            Admission admission = steps.step((now, after) -> {
+            Admission admission = stepLock.runStep((now, effects) -> {
                 requireOuterRunning(call, outer);
-                OperationCall<?> joined = submission.joinTarget(call);
-                return joined == null ? steps.lifecycle.nest(call, outer, now, after) : new Admission.Joined(joined);
+                OperationCall<?> joined = submitter.joinTarget(call);
+                return joined == null ? stepLock.lifecycle.startNested(call, outer, now, effects) : new Admission.Joined(joined);
             });
             if (admission instanceof Admission.Joined joined) {
                 return (OperationHandle<T>) joined.other();
             }
             if (admission instanceof Admission.Refused refused) {
-                throw submission.reject(call, refused);
+                throw submitter.reportRejection(call, refused);
             }
-            if (admission instanceof Admission.Entered) {
+            if (admission instanceof Admission.Accepted) {
                 try {
                     runner.runOnCallingThread(call);
                 } finally {
-                    lending.unblock(outer, new Wait.OnTurn(call));
+                    lender.unblock(outer, new Wait.OnTurn(call));
                 }
                 return call;
             }
             Wait blocker = ((Admission.Blocked) admission).blocker();
             log.debug("{} cannot start within {} yet: {}", call, outer, blocker);
-            lending.awaitOnce(outer, blocker, () -> isUnblocked(blocker, call, outer), Long.MAX_VALUE);
+            lender.awaitOnce(outer, blocker, () -> isUnblocked(blocker, call, outer), Long.MAX_VALUE);
         }
     }
 
@@ -48,7 +48,7 @@ record NestedOperationRunner(StepLock steps, OperationSubmitter submission, Turn
      * Whether the reason for a wait has disappeared since the last step, in which case no signal would end the wait.
      */
     private boolean isUnblocked(Wait blocker, OperationCall<?> call, OperationCall<?> outer) {
-        TurnScheduler turns = steps.lifecycle.turns;
+        TurnScheduler turns = stepLock.lifecycle.scheduler;
         if (blocker instanceof Wait.OnKey onKey) {
             Turn holder = turns.registry.queue.holder(onKey.key());
             return holder == null || holder == outer.root;
@@ -60,7 +60,7 @@ record NestedOperationRunner(StepLock steps, OperationSubmitter submission, Turn
 
     private static void requireOuterRunning(OperationCall<?> call, OperationCall<?> outer) {
         OperationRun run = outer.run;
-        if (run == null || !run.isBodyRunning() && !run.isUndoing()) {
+        if (run == null || !run.isBodyRunning() && !run.isRollingBack()) {
             throw new IllegalStateException("The operation " + call.name() + " cannot run within " + outer.id
                     + ", whose body has returned. Start it before the body returns, or submit it to the executor.");
         }

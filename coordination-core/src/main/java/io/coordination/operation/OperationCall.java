@@ -27,7 +27,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     /** The executor that runs the operation. */
     interface Owner {
 
-        <R extends @Nullable Object> R locked(Supplier<R> action);
+        <R extends @Nullable Object> R withLock(Supplier<R> action);
 
         Moment now();
 
@@ -51,7 +51,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         /**
          * Retains the id of a finished operation that has been exposed, because other operations may now depend on it.
          */
-        void remember(Turn finished, OperationOutcome outcome);
+        void retainId(Turn finished, OperationOutcome outcome);
     }
 
     final Owner owner;
@@ -70,11 +70,11 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     private List<CallLease> retainedLeases = List.of();
     /** Signaled when the operation is granted an execution slot. Null if no thread is waiting for that. */
     @Nullable
-    Condition granted;
+    Condition grantedCondition;
 
     /** Tracks the operations that the body submitted. Null if there are none. */
     @Nullable
-    UntrackedWaitDetector submitted;
+    UntrackedWaitDetector untrackedWaitDetector;
 
     /** Stops listening for the completion of the transaction in which the body runs, or null if there is none. */
     @Nullable
@@ -113,10 +113,10 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     @Override
     public String id() {
         if (!isIdKnown) {
-            owner.locked(() -> {
+            owner.withLock(() -> {
                 isIdKnown = true;
                 if (report != null && outer == null) {
-                    owner.remember(this, report.outcome());
+                    owner.retainId(this, report.outcome());
                 }
                 return id;
             });
@@ -136,11 +136,11 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     @Override
     public OperationState state() {
-        return owner.locked(() -> OperationReports.state(this));
+        return owner.withLock(() -> OperationReports.stateOf(this));
     }
 
     OperationStatus status(Moment now) {
-        return OperationReports.status(this, submittedMicros, thread, now);
+        return OperationReports.createStatus(this, submittedMicros, thread, now);
     }
 
     @Override
@@ -163,7 +163,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     @Override
     public CompletableFuture<OperationReport> settled() {
-        return owner.locked(() -> {
+        return owner.withLock(() -> {
             ResultFuture<OperationReport> future = settled;
             if (future == null) {
                 future = new ResultFuture<>(this, Milestone.SETTLED, new CompletableFuture<>());
@@ -203,11 +203,11 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     @Override
     public int attempt() {
-        return owner.locked(() -> requireRun().attempt);
+        return owner.withLock(() -> requireRun().attempt);
     }
 
     @Override
-    public InterceptedCall intercepted() {
+    public InterceptedCall interceptedCall() {
         return new CallView(this);
     }
 
@@ -234,8 +234,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     @Override
     public void onCancel(Runnable action) {
         Objects.requireNonNull(action, "action");
-        boolean isAlreadyCancelled = owner.locked(() -> {
-            onCancel = cancellation == null ? with(onCancel, action) : onCancel;
+        boolean isAlreadyCancelled = owner.withLock(() -> {
+            onCancel = cancellation == null ? addTo(onCancel, action) : onCancel;
             return cancellation != null;
         });
         if (isAlreadyCancelled) {
@@ -247,7 +247,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
      * Returns the actions to run on cancellation, or an empty list on subsequent calls. Must be called under the
      * executor's lock.
      */
-    List<Runnable> takeOnCancel() {
+    List<Runnable> takeCancelActions() {
         List<Runnable> actions = onCancel;
         onCancel = List.of();
         return actions;
@@ -255,7 +255,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     @Override
     public Optional<Duration> remaining() {
-        long deadline = owner.locked(() -> requireRun().bodyDeadline);
+        long deadline = owner.withLock(() -> requireRun().bodyDeadline);
         return deadline == Alarm.NEVER
                 ? Optional.empty()
                 : Optional.of(
@@ -265,7 +265,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     @Override
     public Optional<Lease> lease() {
         CallLease local = nearestLease();
-        return local == null ? Optional.empty() : Optional.ofNullable(local.held());
+        return local == null ? Optional.empty() : Optional.ofNullable(local.heldLease());
     }
 
     @Override
@@ -314,7 +314,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         return future;
     }
 
-    boolean hasStages() {
+    boolean hasDependentStages() {
         ResultFuture<T> resultFuture = result;
         ResultFuture<OperationReport> settledFuture = settled;
         return resultFuture != null && resultFuture.hasStages() || settledFuture != null && settledFuture.hasStages();
@@ -326,17 +326,17 @@ final class OperationCall<T extends @Nullable Object> extends Turn
      */
     boolean isExiting() {
         RunningBody rollback = runningRollback;
-        RunningBody code = rollback == null ? runningBody : rollback;
-        return code != null && (thread != null || awaitsTransaction) && code.isExiting();
+        RunningBody runningCode = rollback == null ? runningBody : rollback;
+        return runningCode != null && (thread != null || awaitsTransaction) && runningCode.isExiting();
     }
 
     /**
      * Wakes the thread that is waiting for this operation to be granted an execution slot. Must be called under the
      * executor's lock.
      */
-    void signalTurn() {
-        if (granted != null) {
-            granted.signal();
+    void signalGranted() {
+        if (grantedCondition != null) {
+            grantedCondition.signal();
         }
     }
 
@@ -361,7 +361,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
             parent.retain(lease);
             return local;
         }
-        return lease == null ? local : with(local, lease);
+        return lease == null ? local : addTo(local, lease);
     }
 
     /** Returns the lease of this operation or of the nearest enclosing one, or null if there is none. */
@@ -375,6 +375,6 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     }
 
     private void retain(CallLease retained) {
-        retainedLeases = with(retainedLeases, retained);
+        retainedLeases = addTo(retainedLeases, retained);
     }
 }

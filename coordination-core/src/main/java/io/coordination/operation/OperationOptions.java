@@ -83,42 +83,42 @@ public record OperationOptions(
 
     /** {@return a copy with the given {@link #priority()}} */
     public OperationOptions withPriority(Priority value) {
-        return with(draft -> draft.priority = value);
+        return copyWith(draft -> draft.priority = value);
     }
 
     /** {@return a copy with the given {@link #timeout()}} */
     public OperationOptions withTimeout(@Nullable Duration value) {
-        return with(draft -> draft.timeout = value);
+        return copyWith(draft -> draft.timeout = value);
     }
 
     /** {@return a copy with the given {@link #queueTimeout()}} */
     public OperationOptions withQueueTimeout(@Nullable Duration value) {
-        return with(draft -> draft.queueTimeout = value);
+        return copyWith(draft -> draft.queueTimeout = value);
     }
 
     /** {@return a copy with the given {@link #deadline()}} */
     public OperationOptions withDeadline(@Nullable Duration value) {
-        return with(draft -> draft.deadline = value);
+        return copyWith(draft -> draft.deadline = value);
     }
 
     /** {@return a copy with the given {@link #interrupt()} setting} */
     public OperationOptions withInterrupt(boolean value) {
-        return with(draft -> draft.interrupt = value);
+        return copyWith(draft -> draft.interrupt = value);
     }
 
     /** {@return a copy with the given {@link #cancelGrace()}} */
     public OperationOptions withCancelGrace(Duration value) {
-        return with(draft -> draft.cancelGrace = value);
+        return copyWith(draft -> draft.cancelGrace = value);
     }
 
     /** {@return a copy with the given {@link #onAbandoned()} policy} */
     public OperationOptions withOnAbandoned(OnAbandoned value) {
-        return with(draft -> draft.onAbandoned = value);
+        return copyWith(draft -> draft.onAbandoned = value);
     }
 
     /** {@return a copy with the given {@link #retries()} (0 for none) and {@link #retryBackoff()}} */
     public OperationOptions withRetries(int value, Duration backoff) {
-        return with(draft -> {
+        return copyWith(draft -> {
             draft.retries = value;
             draft.retryBackoff = backoff;
         });
@@ -126,23 +126,23 @@ public record OperationOptions(
 
     /** {@return a copy with the given {@link #rollbackTimeout()}} */
     public OperationOptions withRollbackTimeout(Duration value) {
-        return with(draft -> draft.rollbackTimeout = value);
+        return copyWith(draft -> draft.rollbackTimeout = value);
     }
 
     /** {@return a copy with the given {@link #rollbackAttempts()}} */
     public OperationOptions withRollbackAttempts(int value) {
-        return with(draft -> draft.rollbackAttempts = value);
+        return copyWith(draft -> draft.rollbackAttempts = value);
     }
 
     /** {@return a copy with the given {@link #whenDuplicate()} policy} */
     public OperationOptions withWhenDuplicate(WhenDuplicate value) {
-        return with(draft -> draft.whenDuplicate = value);
+        return copyWith(draft -> draft.whenDuplicate = value);
     }
 
-    private OperationOptions with(Consumer<Draft> change) {
+    private OperationOptions copyWith(Consumer<Draft> change) {
         Draft draft = new Draft();
         change.accept(draft);
-        return draft.options();
+        return draft.build();
     }
 
     /** Returns the delay after the given number of failed attempts. */
@@ -191,7 +191,7 @@ public record OperationOptions(
         private int rollbackAttempts = OperationOptions.this.rollbackAttempts;
         private WhenDuplicate whenDuplicate = OperationOptions.this.whenDuplicate;
 
-        OperationOptions options() {
+        OperationOptions build() {
             return new OperationOptions(
                     priority,
                     timeout,

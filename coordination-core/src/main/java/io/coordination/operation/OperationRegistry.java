@@ -24,13 +24,13 @@ final class OperationRegistry {
             .thenComparingLong(turn -> turn.sequence)
             .reversed();
 
-    record Dropped(Turn turn, Ending ending) {}
+    record DroppedOperation(Turn turn, Completion ending) {}
 
     final TurnRules rules;
     final TurnQueue queue;
-    final EndedIds ended;
-    /** Operations that ended in the current step without having started. {@link Lifecycle#endStep} settles them. */
-    final Queue<Dropped> dropped = new ArrayDeque<>();
+    final FinishedIdCache endedIds;
+    /** Operations that ended in the current step without having started. {@link OperationLifecycle#endStep} settles them. */
+    final Queue<DroppedOperation> dropped = new ArrayDeque<>();
 
     final Map<String, Turn> active = new HashMap<>();
     private final TreeSet<Turn> expiring = new TreeSet<>(BY_EXPIRY);
@@ -38,13 +38,13 @@ final class OperationRegistry {
     final TreeSet<Turn> evictable = new TreeSet<>(BY_EVICTION);
 
     private long sequence;
-    int waiting;
-    int queued;
+    int waitingCount;
+    int queuedCount;
 
     OperationRegistry(TurnRules rules) {
         this.rules = rules;
         this.queue = new TurnQueue(rules::compare);
-        this.ended = new EndedIds(rules.maxRetainedIds(), rules.retentionNanos());
+        this.endedIds = new FinishedIdCache(rules.maxRetainedIds(), rules.retentionNanos());
     }
 
     /** Returns the unfinished operation with the given id, or null if there is none. */
@@ -56,7 +56,7 @@ final class OperationRegistry {
     void register(Turn turn) {
         turn.sequence = ++sequence;
         active.put(turn.id, turn);
-        waiting++;
+        waitingCount++;
         if (turn.expiresAt != Alarm.NEVER) {
             expiring.add(turn);
         }
@@ -74,53 +74,53 @@ final class OperationRegistry {
         expiring.remove(turn);
     }
 
-    void forget(Turn turn, Ending ending) {
+    void unregister(Turn turn, Completion ending) {
         if (active.remove(turn.id, turn)) {
-            remember(turn, ending);
+            retainOutcome(turn, ending);
         }
     }
 
     /** Retains the outcome of a finished operation if its id was exposed, because later operations may depend on it. */
-    void remember(Turn turn, Ending ending) {
+    void retainOutcome(Turn turn, Completion ending) {
         if (turn.isIdKnown) {
-            ended.add(turn.id, ending.outcome(), ending.at());
+            endedIds.add(turn.id, ending.outcome(), ending.endedAt());
         }
     }
 
     /** Queues an operation whose dependencies have all finished. */
     void enqueue(Turn turn) {
         if (turn.state == Turn.State.WAITING) {
-            waiting--;
+            waitingCount--;
         }
         turn.state = Turn.State.QUEUED;
-        queued++;
+        queuedCount++;
         queue.add(turn);
-        if (rules.evicts()) {
+        if (rules.evictsLowerPriority()) {
             evictable.add(turn);
         }
     }
 
     private void dequeue(Turn turn) {
-        queued--;
+        queuedCount--;
         queue.remove(turn);
-        if (rules.evicts()) {
+        if (rules.evictsLowerPriority()) {
             evictable.remove(turn);
         }
     }
 
     /** Removes an operation that will never start. */
-    void drop(Turn turn, Ending ending) {
+    void drop(Turn turn, Completion ending) {
         if (turn.state == Turn.State.QUEUED) {
             dequeue(turn);
         } else {
-            waiting--;
+            waitingCount--;
         }
         turn.state = Turn.State.FINISHED;
         turn.clearPrerequisites();
         expiring.remove(turn);
         active.remove(turn.id, turn);
-        remember(turn, ending);
-        dropped.add(new Dropped(turn, ending));
+        retainOutcome(turn, ending);
+        dropped.add(new DroppedOperation(turn, ending));
     }
 
     /** Raises the priority of an operation and its dependencies to that of a dependent operation. */
@@ -154,8 +154,8 @@ final class OperationRegistry {
     }
 
     /** Returns the operations that have not started, in execution order, with those that wait for dependencies last. */
-    List<Turn> unstarted() {
-        List<Turn> turns = new ArrayList<>(waiting + queued);
+    List<Turn> listUnstarted() {
+        List<Turn> turns = new ArrayList<>(waitingCount + queuedCount);
         for (Turn turn : active.values()) {
             if (turn.isPending()) {
                 turns.add(turn);
@@ -168,6 +168,6 @@ final class OperationRegistry {
     }
 
     int unstartedCount() {
-        return waiting + queued;
+        return waitingCount + queuedCount;
     }
 }

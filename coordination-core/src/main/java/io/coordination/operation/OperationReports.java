@@ -14,7 +14,7 @@ final class OperationReports {
 
     private OperationReports() {}
 
-    static OperationReport of(Turn turn, Ending ending, Moment now) {
+    static OperationReport of(Turn turn, Completion ending, Moment now) {
         OperationRun run = turn.run;
         BodyOutcome body = run == null ? BodyOutcome.NOT_STARTED : run.body;
         return new OperationReport(
@@ -24,30 +24,30 @@ final class OperationReports {
                 ending.outcome(),
                 body,
                 run == null || body == BodyOutcome.NOT_STARTED ? 0 : run.attempt,
-                waited(turn, now),
+                waitTimeOf(turn, now),
                 run == null ? Duration.ZERO : run.ran(),
                 ending.failure(),
                 run == null ? List.of() : run.rollbackStack.reports,
                 turn.outer == null ? null : turn.outer.id,
-                instant(now.micros()));
+                toInstant(now.micros()));
     }
 
-    static OperationStatus status(Turn turn, long submittedMicros, @Nullable String thread, Moment now) {
+    static OperationStatus createStatus(Turn turn, long submittedMicros, @Nullable String thread, Moment now) {
         OperationRun run = turn.run;
         return new OperationStatus(
                 turn.id,
                 turn.operation.name(),
                 turn.operation.key(),
                 turn.priority,
-                state(turn),
-                instant(submittedMicros),
-                waited(turn, now),
-                run == null ? Duration.ZERO : Duration.ofNanos(Math.max(0, now.nanos() - run.begunAt)),
-                waitsFor(turn),
+                stateOf(turn),
+                toInstant(submittedMicros),
+                waitTimeOf(turn, now),
+                run == null ? Duration.ZERO : Duration.ofNanos(Math.max(0, now.nanos() - run.startedAt)),
+                listUnfinishedDependencies(turn),
                 thread);
     }
 
-    static OperationState state(Turn turn) {
+    static OperationState stateOf(Turn turn) {
         if (turn.run != null) {
             return turn.run.state();
         }
@@ -59,7 +59,7 @@ final class OperationReports {
         };
     }
 
-    private static List<String> waitsFor(Turn turn) {
+    private static List<String> listUnfinishedDependencies(Turn turn) {
         return turn.prerequisites.stream()
                 .filter(prerequisite -> prerequisite.state != Turn.State.FINISHED)
                 .limit(OperationStatus.MOST_SHOWN)
@@ -67,34 +67,34 @@ final class OperationReports {
                 .toList();
     }
 
-    static OperationCounts counts(TurnScheduler turns, List<Turn> running) {
+    static OperationCounts createCounts(TurnScheduler scheduler, List<Turn> running) {
         Map<Priority, Integer> queued = new EnumMap<>(Priority.class);
         for (Priority priority : Priority.values()) {
-            queued.put(priority, turns.registry.queue.size(priority));
+            queued.put(priority, scheduler.registry.queue.size(priority));
         }
         List<Turn> abandoned = running.stream()
-                .filter(turn -> state(turn) == OperationState.ABANDONED)
+                .filter(turn -> stateOf(turn) == OperationState.ABANDONED)
                 .toList();
-        long withOwnTurn = running.stream()
-                .filter(turn -> turn.outer == null && state(turn) != OperationState.ABANDONED)
+        long topLevelCount = running.stream()
+                .filter(turn -> turn.outer == null && stateOf(turn) != OperationState.ABANDONED)
                 .count();
         return new OperationCounts(
                 queued,
-                turns.registry.waiting,
-                (int) withOwnTurn,
+                scheduler.registry.waitingCount,
+                (int) topLevelCount,
                 abandoned.size(),
-                turns.isQueueBlockedBy(abandoned),
-                Math.max(0, turns.registry.rules.capacity() - turns.registry.unstartedCount()),
-                turns.registry.ended.size());
+                scheduler.isQueueBlockedBy(abandoned),
+                Math.max(0, scheduler.registry.rules.capacity() - scheduler.registry.unstartedCount()),
+                scheduler.registry.endedIds.size());
     }
 
     /** Returns the time from submission until the operation started, or until now if it has not started. */
-    static Duration waited(Turn turn, Moment now) {
-        long until = turn.run == null ? now.nanos() : turn.run.begunAt;
+    static Duration waitTimeOf(Turn turn, Moment now) {
+        long until = turn.run == null ? now.nanos() : turn.run.startedAt;
         return Duration.ofNanos(Math.max(0, until - turn.submittedAt));
     }
 
-    private static Instant instant(long micros) {
+    private static Instant toInstant(long micros) {
         return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 }

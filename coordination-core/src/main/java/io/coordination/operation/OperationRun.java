@@ -38,7 +38,7 @@ final class OperationRun {
     private final Turn turn;
     private final OperationOptions options;
 
-    long begunAt;
+    long startedAt;
     /** The time at which the body times out. */
     long bodyDeadline = Alarm.NEVER;
 
@@ -72,7 +72,7 @@ final class OperationRun {
     private @Nullable Throwable lateFailure;
 
     private Reason reason = Reason.FAILED;
-    private boolean retriesAfterUndo;
+    private boolean shouldRetryAfterRollback;
 
     OperationRun(Turn turn) {
         this.turn = turn;
@@ -84,13 +84,13 @@ final class OperationRun {
      * operation.
      */
     Step begin(long now, long outerDeadline) {
-        begunAt = now;
+        startedAt = now;
         bodyDeadline = Math.min(outerDeadline, Alarm.after(now, options.timeout()));
         bodyDeadline = Math.min(bodyDeadline, Alarm.after(turn.submittedAt, options.deadline()));
-        return nextAttempt();
+        return startNextAttempt();
     }
 
-    private Step nextAttempt() {
+    private Step startNextAttempt() {
         phase = Phase.BODY;
         attempt++;
         return new Step.Attempt(attempt);
@@ -100,23 +100,23 @@ final class OperationRun {
      * Records that the body has exited. If it was never invoked ({@code wasInvoked} is false), there is nothing to roll
      * back. Further calls have no effect.
      */
-    Step bodyExited(
-            int attemptNumber, boolean reached, @Nullable Object returned, @Nullable Throwable thrown, long now) {
+    Step onBodyExited(
+            int attemptNumber, boolean wasInvoked, @Nullable Object returnValue, @Nullable Throwable thrown, long now) {
         if (phase != Phase.BODY || attemptNumber != attempt) {
             return new Step.Nothing();
         }
         bodyExitedAt = now;
         isCommitting = false;
         bodyFailure = thrown;
-        result = returned;
-        if (reached) {
+        result = returnValue;
+        if (wasInvoked) {
             body = thrown == null ? BodyOutcome.SUCCEEDED : BodyOutcome.FAILED;
         }
         phase = Phase.NESTED;
-        return nestedExited(now);
+        return onNestedExited(now);
     }
 
-    Step nestedExited(long now) {
+    Step onNestedExited(long now) {
         if (phase != Phase.NESTED) {
             return new Step.Nothing();
         }
@@ -140,9 +140,9 @@ final class OperationRun {
         if (mayRetry(now)) {
             // Nested operations are rolled back with the failed attempt, so that the next attempt starts from the same
             // state.
-            retriesAfterUndo = true;
+            shouldRetryAfterRollback = true;
             reason = Reason.OUTER_FAILED;
-            return nextUndo(now);
+            return startNextRollback(now);
         }
         outcome = OperationOutcome.FAILED;
         failure = thrown;
@@ -167,27 +167,27 @@ final class OperationRun {
     private Step conclude(Reason cause, long now) {
         reason = cause;
         boolean holdsKeyOrLease = hasLease || turn.key != null || !turn.keys.isEmpty();
-        if (isInTransaction && (holdsKeyOrLease || mayBeUndone() || turn.hasNested(other -> other.awaitsTransaction))) {
+        if (isInTransaction && (holdsKeyOrLease || hasRollbacks() || turn.hasNested(other -> other.awaitsTransaction))) {
             phase = Phase.TRANSACTION;
             return new Step.Nothing();
         }
         if (hasSucceeded()) {
             return end(now);
         }
-        retriesAfterUndo = false;
+        shouldRetryAfterRollback = false;
         if (turn.operation.rollback() != null && body != BodyOutcome.NOT_STARTED) {
-            add(new Compensation(turn, body, result));
+            addCompensation(new Compensation(turn, body, result));
         }
-        return nextUndo(now);
+        return startNextRollback(now);
     }
 
-    private boolean mayBeUndone() {
+    private boolean hasRollbacks() {
         return turn.operation.rollback() != null || !rollbackStack.compensations.isEmpty();
     }
 
-    void joinTransaction(boolean underLease) {
+    void joinTransaction(boolean isUnderLease) {
         isInTransaction = true;
-        hasLease = underLease;
+        hasLease = isUnderLease;
     }
 
     Step leaveTransaction(long now) {
@@ -214,9 +214,9 @@ final class OperationRun {
         return outcome == OperationOutcome.SUCCEEDED && lateFailure == null;
     }
 
-    Step pauseElapsed(long now) {
+    Step onPauseElapsed(long now) {
         if (phase == Phase.UNDO_PAUSE) {
-            return tryUndo();
+            return attemptRollback();
         }
         if (phase != Phase.PAUSE) {
             return new Step.Nothing();
@@ -225,33 +225,33 @@ final class OperationRun {
             return conclude(stopReason(), now);
         }
         bodyFailure = null;
-        return nextAttempt();
+        return startNextAttempt();
     }
 
-    private Step nextUndo(long now) {
-        if (rollbackStack.next(now)) {
-            return tryUndo();
+    private Step startNextRollback(long now) {
+        if (rollbackStack.advance(now)) {
+            return attemptRollback();
         }
-        if (!retriesAfterUndo) {
+        if (!shouldRetryAfterRollback) {
             return end(now);
         }
-        retriesAfterUndo = false;
+        shouldRetryAfterRollback = false;
         phase = Phase.PAUSE;
-        return outcome != null ? pauseElapsed(now) : new Step.Pause(now + options.backoffNanos(attempt), true);
+        return outcome != null ? onPauseElapsed(now) : new Step.Pause(now + options.backoffNanos(attempt), true);
     }
 
-    private Step tryUndo() {
+    private Step attemptRollback() {
         phase = Phase.UNDO;
         Throwable cause = lateFailure != null ? lateFailure : failure;
         return rollbackStack.attempt(turn, reason, cause != null ? cause : bodyFailure);
     }
 
     /** Records that the rollback has exited. {@code ran} is false if its lease could not be acquired. */
-    Step undone(@Nullable Throwable thrown, boolean ran, long now) {
+    Step onRollbackExited(@Nullable Throwable thrown, boolean ran, long now) {
         if (phase != Phase.UNDO) {
             return new Step.Nothing();
         }
-        long pause = rollbackStack.backoffAfter(thrown, ran, now);
+        long pause = rollbackStack.recordAttemptAndGetBackoff(thrown, ran, now);
         if (pause >= 0) {
             phase = Phase.UNDO_PAUSE;
             return new Step.Pause(now + pause, false);
@@ -262,7 +262,7 @@ final class OperationRun {
         }
         abandoned = false;
         abandonAt = Alarm.NEVER;
-        return nextUndo(now);
+        return startNextRollback(now);
     }
 
     private Step end(long now) {
@@ -300,10 +300,10 @@ final class OperationRun {
 
     List<DueAction> tick(long now) {
         if (isUndecided() && now >= bodyDeadline && phase != Phase.END) {
-            Duration ran = Duration.ofNanos(now - begunAt);
+            Duration ran = Duration.ofNanos(now - startedAt);
             cancel(
                     OperationOutcome.TIMED_OUT,
-                    OperationTimeoutException.running(turn.operation.name(), turn.id, ran, mayBeUndone()),
+                    OperationTimeoutException.running(turn.operation.name(), turn.id, ran, hasRollbacks()),
                     now);
             return List.of(DueAction.NOTIFY_CALLER, DueAction.STOP_BODY);
         }
@@ -342,16 +342,16 @@ final class OperationRun {
      * adoption.
      */
     void adopt(OperationRun nested) {
-        List<Compensation> toUndo = new ArrayList<>(nested.rollbackStack.compensations);
+        List<Compensation> compensations = new ArrayList<>(nested.rollbackStack.compensations);
         Operation<?> operation = nested.turn.operation;
         if (operation.rollback() != null || operation.id() != null) {
-            toUndo.add(new Compensation(nested.turn, nested.body, nested.result));
+            compensations.add(new Compensation(nested.turn, nested.body, nested.result));
         }
-        toUndo.forEach(this::add);
+        compensations.forEach(this::addCompensation);
     }
 
-    private void add(Compensation compensation) {
-        rollbackStack.compensations = Turn.with(rollbackStack.compensations, compensation);
+    private void addCompensation(Compensation compensation) {
+        rollbackStack.compensations = Turn.addTo(rollbackStack.compensations, compensation);
     }
 
     /** Ends the run without waiting for the body or the rollback, because the executor is closed. */
@@ -380,12 +380,12 @@ final class OperationRun {
     }
 
     /** Whether a rollback is running and has not been abandoned. Includes a rollback that precedes a retry. */
-    boolean isUndoing() {
+    boolean isRollingBack() {
         return phase == Phase.UNDO && !abandoned;
     }
 
     @Nullable
-    RollbackReport runningRollback(long now) {
+    RollbackReport reportRunningRollback(long now) {
         return phase == Phase.UNDO ? rollbackStack.interimReport(now) : null;
     }
 
@@ -395,7 +395,7 @@ final class OperationRun {
         }
         return switch (phase) {
             case BODY, PAUSE, NESTED, TRANSACTION -> OperationState.RUNNING;
-            case UNDO, UNDO_PAUSE -> retriesAfterUndo ? OperationState.RUNNING : OperationState.ROLLING_BACK;
+            case UNDO, UNDO_PAUSE -> shouldRetryAfterRollback ? OperationState.RUNNING : OperationState.ROLLING_BACK;
             case END -> OperationState.SETTLED;
         };
     }
@@ -405,11 +405,11 @@ final class OperationRun {
         return outcome;
     }
 
-    Ending ending(long now) {
-        return new Ending(Objects.requireNonNull(outcome()), failure, now);
+    Completion createEnding(long now) {
+        return new Completion(Objects.requireNonNull(outcome()), failure, now);
     }
 
     Duration ran() {
-        return Duration.ofNanos(Math.max(0, bodyExitedAt - begunAt));
+        return Duration.ofNanos(Math.max(0, bodyExitedAt - startedAt));
     }
 }

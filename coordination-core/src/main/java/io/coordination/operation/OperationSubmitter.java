@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  */
 record OperationSubmitter(
         OperationCall.Owner owner,
-        StepLock steps,
-        CallingThreads threads,
+        StepLock stepLock,
+        CallingThreadRegistry threads,
         OperationOptions defaultOptions,
         OperationSurroundings surroundings,
         @Nullable DistributedLockManager locks,
@@ -43,15 +43,15 @@ record OperationSubmitter(
                 owner,
                 operation,
                 id,
-                boundToThread ? threads.missingKey(operation.key()) : operation.key(),
+                boundToThread ? threads.awaitRequiredKey(operation.key()) : operation.key(),
                 options,
                 boundToThread,
-                surrounding(id, operation),
+                captureContext(id, operation),
                 lock == null ? null : new CallLease(operation, options, lock, locks),
-                steps.time.now());
+                stepLock.time.now());
     }
 
-    private Surrounding surrounding(String id, Operation<?> operation) {
+    private Surrounding captureContext(String id, Operation<?> operation) {
         try {
             return surroundings.of(id, operation);
         } catch (RuntimeException | Error failure) {
@@ -67,9 +67,9 @@ record OperationSubmitter(
     List<OperationHandle<?>> submit(List<OperationCall<?>> calls) {
         OperationCall<?> outer = threads.current();
         List<OperationHandle<?>> handles = new ArrayList<>(calls);
-        Admission admission = steps.step((now, after) -> admitOrWait(calls, handles, outer, after));
-        if (admission instanceof Refused refused) {
-            throw reject((OperationCall<?>) refused.turn(), refused);
+        Admission admission = stepLock.runStep((now, effects) -> admitOrWait(calls, handles, outer, effects));
+        if (admission instanceof Refused rejection) {
+            throw reportRejection((OperationCall<?>) rejection.turn(), rejection);
         }
         return handles;
     }
@@ -80,8 +80,8 @@ record OperationSubmitter(
      */
     @Nullable
     OperationCall<?> joinTarget(OperationCall<?> call) {
-        boolean joins = call.options.whenDuplicate() == WhenDuplicate.JOIN && !steps.shutdown.rejectsSubmissions;
-        Turn other = joins ? steps.lifecycle.turns.registry.find(call.id) : null;
+        boolean canJoin = call.options.whenDuplicate() == WhenDuplicate.JOIN && !stepLock.shutdown.rejectsSubmissions;
+        Turn other = canJoin ? stepLock.lifecycle.scheduler.registry.find(call.id) : null;
         return other != null && call.operation.mayJoin(other.operation) ? (OperationCall<?>) other : null;
     }
 
@@ -89,33 +89,33 @@ record OperationSubmitter(
             List<OperationCall<?>> calls,
             List<OperationHandle<?>> handles,
             @Nullable OperationCall<?> outer,
-            StepEffects after) {
+            StepEffects effects) {
         long remaining = offerTimeout.toNanos();
         while (true) {
             // Check on every iteration: an operation to join may have been submitted during the wait.
-            List<OperationCall<?>> added = new ArrayList<>(calls.size());
+            List<OperationCall<?>> newCalls = new ArrayList<>(calls.size());
             for (int i = 0; i < calls.size(); i++) {
                 OperationCall<?> joinTarget = joinTarget(calls.get(i));
                 handles.set(i, joinTarget == null ? calls.get(i) : joinTarget);
                 if (joinTarget == null) {
-                    added.add(calls.get(i));
+                    newCalls.add(calls.get(i));
                 }
             }
-            Admission admission = added.isEmpty() ? new Admission.Entered() : admit(added, outer, after);
-            boolean waits = outer == null
+            Admission admission = newCalls.isEmpty() ? new Admission.Accepted() : admit(newCalls, outer, effects);
+            boolean shouldWait = outer == null
                     && remaining > 0
-                    && admission instanceof Refused refused
-                    && refused.reason() == Reason.QUEUE_FULL;
-            if (!waits) {
+                    && admission instanceof Refused rejection
+                    && rejection.reason() == Reason.QUEUE_FULL;
+            if (!shouldWait) {
                 if (remaining < offerTimeout.toNanos()) {
                     // The step's timestamp predates the wait. Use the current time, so that an operation that starts
                     // now reports its full waiting time.
-                    steps.lifecycle.endStep(steps.time.now(), after);
+                    stepLock.lifecycle.endStep(stepLock.time.now(), effects);
                 }
                 return admission;
             }
             try {
-                remaining = steps.awaitProgress(remaining);
+                remaining = stepLock.awaitProgress(remaining);
             } catch (InterruptedException e) {
                 InterruptibleThread.interruptAgain();
                 return admission;
@@ -123,49 +123,49 @@ record OperationSubmitter(
         }
     }
 
-    private Admission admit(List<OperationCall<?>> calls, @Nullable OperationCall<?> outer, StepEffects after) {
-        if (steps.shutdown.rejectsSubmissions) {
+    private Admission admit(List<OperationCall<?>> calls, @Nullable OperationCall<?> outer, StepEffects effects) {
+        if (stepLock.shutdown.rejectsSubmissions) {
             return new Refused(calls.get(0), Reason.SHUT_DOWN, List.of());
         }
-        Moment now = steps.time.now();
-        Admission admission = steps.lifecycle.turns.admit(calls, outer, now.nanos());
-        if (outer != null && admission instanceof Admission.Entered) {
-            if (outer.submitted == null) {
-                outer.submitted = new UntrackedWaitDetector(outer, stallThreshold);
+        Moment now = stepLock.time.now();
+        Admission admission = stepLock.lifecycle.scheduler.admit(calls, outer, now.nanos());
+        if (outer != null && admission instanceof Admission.Accepted) {
+            if (outer.untrackedWaitDetector == null) {
+                outer.untrackedWaitDetector = new UntrackedWaitDetector(outer, stallThreshold);
             }
-            after.wakeAt(outer.submitted.add(calls, now.nanos()));
+            effects.wakeAt(outer.untrackedWaitDetector.add(calls, now.nanos()));
         }
         return admission;
     }
 
-    OperationRejectedException reject(OperationCall<?> call, Refused refused) {
+    OperationRejectedException reportRejection(OperationCall<?> call, Refused rejection) {
         OperationRejectedException exception = new OperationRejectedException(
                 call.id,
-                refused.reason(),
-                refused.path(),
-                "The operation " + call + " was rejected: " + describe(refused));
+                rejection.reason(),
+                rejection.path(),
+                "The operation " + call + " was rejected: " + describe(rejection));
         log.debug("{} was rejected: {}", call, exception.getMessage());
-        steps.observers.add(observer -> observer.rejected(call.name(), exception));
-        steps.observers.dispatch();
+        stepLock.observers.add(observer -> observer.rejected(call.name(), exception));
+        stepLock.observers.dispatch();
         return exception;
     }
 
-    private String describe(Refused refused) {
-        TurnRules rules = steps.lifecycle.turns.registry.rules;
-        String executor = rules.executor();
-        return switch (refused.reason()) {
+    private String describe(Refused rejection) {
+        TurnRules rules = stepLock.lifecycle.scheduler.registry.rules;
+        String executor = rules.executorName();
+        return switch (rejection.reason()) {
             case QUEUE_FULL ->
                 "the queue of " + executor + " is full: " + describeCapacity(rules)
                         + ". Submit it again later, increase the queue capacity, or set when-full to wait.";
             case DUPLICATE ->
-                refused.turn().options.whenDuplicate() == WhenDuplicate.JOIN
+                rejection.turn().options.whenDuplicate() == WhenDuplicate.JOIN
                         ? "an operation with the same id is running with different arguments." + " Use a different id."
                         : "an operation with the same id has not finished yet."
                                 + " Use a different id, or set whenDuplicate to join or replace the existing"
                                 + " operation.";
-            case CYCLE -> "it would depend on itself: " + DependencyOrder.formatPath(refused.path()) + ".";
+            case CYCLE -> "it would depend on itself: " + DependencyOrder.formatPath(rejection.path()) + ".";
             case UNKNOWN_DEPENDENCY ->
-                "it depends on " + refused.path().get(1)
+                "it depends on " + rejection.path().get(1)
                         + ", which is unknown. Submit the dependency first, or submit both together with"
                         + " submitAll; ids of finished operations are retained only for a limited time.";
             case SHUT_DOWN -> executor + " is shutting down.";

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Enforces the queue capacity for each priority, and selects operations to evict in favor of higher-priority ones. */
-record QueueCapacity(OperationRegistry registry, Dependents dependents) {
+record QueueCapacity(OperationRegistry registry, DependencyResolver dependents) {
 
     /**
      * Reserves capacity for the given operations, evicting others if allowed, and returns null if they all fit.
@@ -18,16 +18,16 @@ record QueueCapacity(OperationRegistry registry, Dependents dependents) {
      */
     @Nullable
     Turn reserveCapacity(List<? extends Turn> turns, long now) {
-        List<Turn> replacedTurns = new ArrayList<>(0);
+        List<Turn> replacedOperations = new ArrayList<>(0);
         for (Turn turn : turns) {
             Turn replaced = registry.find(turn.id);
             if (replaced != null) {
-                replacedTurns.add(replaced);
+                replacedOperations.add(replaced);
             }
         }
-        int occupied = registry.unstartedCount() - replacedTurns.size();
+        int occupied = registry.unstartedCount() - replacedOperations.size();
         List<Turn> evicted = new ArrayList<>(0);
-        Set<Turn> protectedTurns = null;
+        Set<Turn> protectedOperations = null;
         for (Turn turn : turns) {
             int limit = turn.priority == Priority.CRITICAL
                     ? registry.rules.capacity()
@@ -36,29 +36,29 @@ record QueueCapacity(OperationRegistry registry, Dependents dependents) {
                 occupied++;
                 continue;
             }
-            if (!registry.rules.evicts()) {
+            if (!registry.rules.evictsLowerPriority()) {
                 return turn;
             }
-            if (protectedTurns == null) {
-                protectedTurns = prerequisitesOf(turns);
-                protectedTurns.addAll(replacedTurns);
+            if (protectedOperations == null) {
+                protectedOperations = collectPrerequisites(turns);
+                protectedOperations.addAll(replacedOperations);
             }
-            Turn victim = victim(turn, protectedTurns);
+            Turn victim = findVictim(turn, protectedOperations);
             if (victim == null) {
                 return turn;
             }
-            protectedTurns.add(victim);
+            protectedOperations.add(victim);
             evicted.add(victim);
         }
         for (Turn victim : evicted) {
-            registry.drop(victim, new Ending(OperationOutcome.EVICTED, evicted(victim), now));
-            dependents.settle(victim, new Ending(OperationOutcome.EVICTED, null, now));
+            registry.drop(victim, new Completion(OperationOutcome.EVICTED, evicted(victim), now));
+            dependents.onFinished(victim, new Completion(OperationOutcome.EVICTED, null, now));
         }
         return null;
     }
 
     private OperationRejectedException evicted(Turn victim) {
-        String message = "The operation " + victim + " was evicted from the full queue of " + registry.rules.executor()
+        String message = "The operation " + victim + " was evicted from the full queue of " + registry.rules.executorName()
                 + " by an operation with a higher priority. Its body never ran."
                 + " Submit it again later, or increase the queue capacity.";
         return new OperationRejectedException(victim.id, Reason.EVICTED, List.of(), message);
@@ -68,7 +68,7 @@ record QueueCapacity(OperationRegistry registry, Dependents dependents) {
      * Returns the direct and indirect dependencies of the given operations. A dependency inherits the priority of its
      * dependents, and is never evicted in their favor.
      */
-    Set<Turn> prerequisitesOf(List<? extends Turn> turns) {
+    Set<Turn> collectPrerequisites(List<? extends Turn> turns) {
         Set<Turn> prerequisites = new HashSet<>();
         Deque<Turn> remaining = new ArrayDeque<>();
         for (Turn turn : turns) {
@@ -90,12 +90,12 @@ record QueueCapacity(OperationRegistry registry, Dependents dependents) {
 
     /** Returns the operation to evict for a higher-priority one, or null if there is none. */
     @Nullable
-    Turn victim(Turn turn, Set<Turn> protectedTurns) {
+    Turn findVictim(Turn turn, Set<Turn> protectedOperations) {
         for (Turn victim : registry.evictable) {
             if (victim.priority.compareTo(turn.priority) <= 0) {
                 return null;
             }
-            if (!protectedTurns.contains(victim)) {
+            if (!protectedOperations.contains(victim)) {
                 return victim;
             }
         }

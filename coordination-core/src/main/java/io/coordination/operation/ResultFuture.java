@@ -35,12 +35,12 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         boolean cancel(String reason);
     }
 
-    private final Source call;
+    private final Source source;
     private final Milestone milestone;
     private final CompletableFuture<T> delegate;
 
-    ResultFuture(Source call, Milestone milestone, CompletableFuture<T> delegate) {
-        this.call = call;
+    ResultFuture(Source source, Milestone milestone, CompletableFuture<T> delegate) {
+        this.source = source;
         this.milestone = milestone;
         this.delegate = delegate;
     }
@@ -86,14 +86,14 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
      */
     public T resultNow() {
         if (!isDone() || isCompletedExceptionally()) {
-            throw new IllegalStateException("The operation " + call + " has not completed with a result.");
+            throw new IllegalStateException("The operation " + source + " has not completed with a result.");
         }
         return delegate.join();
     }
 
     public Throwable exceptionNow() {
         if (!isCompletedExceptionally()) {
-            throw new IllegalStateException("The operation " + call + " has not completed with an exception.");
+            throw new IllegalStateException("The operation " + source + " has not completed with an exception.");
         }
         return delegate.handle((value, failure) -> failure).join();
     }
@@ -101,15 +101,15 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
     @Override
     public T get() throws InterruptedException, ExecutionException {
         if (!isDone()) {
-            call.await(milestone, Long.MAX_VALUE);
+            source.await(milestone, Long.MAX_VALUE);
         }
         return delegate.get();
     }
 
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-        if (!isDone() && !call.await(milestone, unit.toNanos(timeout))) {
-            throw new TimeoutException("The operation " + call.id() + " did not finish in time.");
+        if (!isDone() && !source.await(milestone, unit.toNanos(timeout))) {
+            throw new TimeoutException("The operation " + source.id() + " did not finish in time.");
         }
         return delegate.get(timeout, unit);
     }
@@ -119,7 +119,7 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         boolean isInterrupted = false;
         for (boolean waiting = !isDone(); waiting; ) {
             try {
-                waiting = !call.await(milestone, Long.MAX_VALUE);
+                waiting = !source.await(milestone, Long.MAX_VALUE);
             } catch (InterruptedException e) {
                 isInterrupted = true;
             }
@@ -132,22 +132,22 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     @Override
     public boolean cancel(boolean mayInterruptIfRunning) {
-        return milestone == Milestone.CALLER_NOTIFIED && call.cancel("its future was cancelled");
+        return milestone == Milestone.CALLER_NOTIFIED && source.cancel("its future was cancelled");
     }
 
     @Override
     public boolean complete(T value) {
-        throw completionNotAllowed();
+        throw completionNotAllowedException();
     }
 
     @Override
     public boolean completeExceptionally(Throwable failure) {
-        throw completionNotAllowed();
+        throw completionNotAllowedException();
     }
 
     @Override
     public CompletableFuture<T> completeAsync(Supplier<? extends T> supplier, Executor executor) {
-        throw completionNotAllowed();
+        throw completionNotAllowedException();
     }
 
     /** Returns a copy to which the timeout applies. This future and the operation are not affected. */
@@ -164,15 +164,15 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     @Override
     public void obtrudeValue(T value) {
-        throw completionNotAllowed();
+        throw completionNotAllowedException();
     }
 
     @Override
     public void obtrudeException(Throwable failure) {
-        throw completionNotAllowed();
+        throw completionNotAllowedException();
     }
 
-    private static UnsupportedOperationException completionNotAllowed() {
+    private static UnsupportedOperationException completionNotAllowedException() {
         return new UnsupportedOperationException("Only the executor can complete the future of an operation."
                 + " Cancel it, or complete a copy() instead.");
     }

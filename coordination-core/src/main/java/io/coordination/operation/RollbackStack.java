@@ -27,14 +27,14 @@ final class RollbackStack {
     List<RollbackReport> reports = List.of();
 
     private @Nullable Compensation current;
-    private Step.@Nullable Undo last;
+    private Step.@Nullable Undo lastAttempt;
     private int attempt;
     private int runCount;
     private long startedAt;
     private long deadline = Alarm.NEVER;
     boolean isStopped;
 
-    boolean next(long now) {
+    boolean advance(long now) {
         attempt = 0;
         runCount = 0;
         startedAt = now;
@@ -47,12 +47,12 @@ final class RollbackStack {
         return current != null;
     }
 
-    Step.Undo attempt(Turn self, Reason reason, @Nullable Throwable cause) {
+    Step.Undo attempt(Turn owner, Reason reason, @Nullable Throwable cause) {
         Compensation compensation = Objects.requireNonNull(current);
         Turn turn = compensation.turn();
-        Reason effectiveReason = turn == self ? reason : Reason.OUTER_FAILED;
+        Reason effectiveReason = turn == owner ? reason : Reason.OUTER_FAILED;
         attempt++;
-        last = new Step.Undo(
+        lastAttempt = new Step.Undo(
                 turn,
                 new RollbackContext(
                         turn.id,
@@ -63,15 +63,15 @@ final class RollbackStack {
                         compensation.result(),
                         attempt,
                         null));
-        return last;
+        return lastAttempt;
     }
 
     /** Records an attempt. Returns the delay before the next attempt, or -1 if there is no further attempt. */
-    long backoffAfter(@Nullable Throwable thrown, boolean wasRun, long now) {
+    long recordAttemptAndGetBackoff(@Nullable Throwable thrown, boolean wasRun, long now) {
         runCount += wasRun ? 1 : 0;
-        long pause = options().backoffNanos(attempt);
-        boolean retry = thrown != null && attempt < options().rollbackAttempts() && now + pause < deadline;
-        return retry ? pause : -1;
+        long backoff = options().backoffNanos(attempt);
+        boolean retry = thrown != null && attempt < options().rollbackAttempts() && now + backoff < deadline;
+        return retry ? backoff : -1;
     }
 
     void end(@Nullable Throwable thrown, long now) {
@@ -79,19 +79,19 @@ final class RollbackStack {
         if (interceptor == null ? turn().operation.rollback() != null : interceptor.hasRollback()) {
             // For an intercepted operation, the journal retries the rollback and decides whether that is allowed
             boolean mayRetry = thrown != null && !isDurable();
-            reports = Turn.with(reports, report(runCount, isStopped, thrown, mayRetry ? retry() : null, now));
+            reports = Turn.addTo(reports, createReport(runCount, isStopped, thrown, mayRetry ? retry() : null, now));
         }
     }
 
     void forceEnd(Throwable failure, long now) {
-        reports = Turn.with(reports, report(runCount, true, failure, null, now));
+        reports = Turn.addTo(reports, createReport(runCount, true, failure, null, now));
     }
 
     RollbackReport interimReport(long now) {
-        return report(attempt, true, null, null, now);
+        return createReport(attempt, true, null, null, now);
     }
 
-    private RollbackReport report(
+    private RollbackReport createReport(
             int attempts, boolean timedOut, @Nullable Throwable failure, @Nullable Operation<?> retry, long now) {
         Turn turn = turn();
         return new RollbackReport(
@@ -114,18 +114,18 @@ final class RollbackStack {
     private Operation<?> retry() {
         Turn turn = turn();
         Rollback rollback = Objects.requireNonNull(turn.operation.rollback());
-        RollbackContext context = Objects.requireNonNull(last).context();
+        RollbackContext context = Objects.requireNonNull(lastAttempt).context();
         OperationSurroundings.Surrounding surrounding = turn.surrounding;
-        Operation<Boolean> retry = Operation.of("repeated-rollback", running -> {
+        Operation<Boolean> retry = Operation.of("repeated-rollback", operationContext -> {
                     try (OperationSurroundings.Scope scope = surrounding.enter()) {
-                        rollback.undo(running.lease().map(context::withLease).orElse(context));
+                        rollback.undo(operationContext.lease().map(context::withLease).orElse(context));
                     }
                     return true;
                 })
                 .withTimeout(options().rollbackTimeout());
-        for (Turn level = turn; level != null; level = level.outer) {
-            String key = level.operation.key();
-            LockSet lock = level.operation.lock();
+        for (Turn enclosing = turn; enclosing != null; enclosing = enclosing.outer) {
+            String key = enclosing.operation.key();
+            LockSet lock = enclosing.operation.lock();
             retry = key != null && retry.key() == null ? retry.withKey(key) : retry;
             retry = lock != null && retry.lock() == null ? retry.withLocks(lock) : retry;
         }
@@ -134,9 +134,9 @@ final class RollbackStack {
 
     /** Returns whether the current rollback has timed out. Returns true only once. */
     boolean shouldStop(long now) {
-        boolean stops = now >= deadline && !isStopped;
-        isStopped |= stops;
-        return stops;
+        boolean hasTimedOut = now >= deadline && !isStopped;
+        isStopped |= hasTimedOut;
+        return hasTimedOut;
     }
 
     /** Returns the deadline of the current rollback, or {@link Alarm#NEVER} if it has already been asked to stop. */

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class ShutdownState {
 
     /** The interval between checks for operations whose thread has called {@link System#exit}. */
-    private static final long CHECK_INTERVAL = Duration.ofSeconds(1).toNanos();
+    private static final long CHECK_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Duration timeout;
-    CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+    CompletableFuture<@Nullable Void> completion = new CompletableFuture<>();
     boolean isInProgress;
     /** Whether new operations are permanently rejected. */
     volatile boolean rejectsSubmissions;
@@ -39,7 +39,7 @@ final class ShutdownState {
      * been cancelled.
      */
     long nextCheck(long now) {
-        return cancelAt == Alarm.NEVER ? cancelAt : Math.min(cancelAt, now + CHECK_INTERVAL);
+        return cancelAt == Alarm.NEVER ? cancelAt : Math.min(cancelAt, now + CHECK_INTERVAL_NANOS);
     }
 
     /** Whether running operations must now be cancelled. Returns true only once. */
@@ -54,11 +54,11 @@ final class ShutdownState {
      * this shutdown.
      */
     CompletableFuture<@Nullable Void> end() {
-        CompletableFuture<@Nullable Void> future = ended;
+        CompletableFuture<@Nullable Void> future = completion;
         if (!rejectsSubmissions) {
             isInProgress = false;
             cancelAt = Alarm.NEVER;
-            ended = new CompletableFuture<>();
+            completion = new CompletableFuture<>();
         }
         return future;
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code cause}
  * @param cause the id of the operation that did not succeed
  */
-record SkipCause(Turn turn, @Nullable SkipCause skippedDependency, String cause, Ending ending) {
+record SkipCause(Turn turn, @Nullable SkipCause skippedDependency, String cause, Completion ending) {
 
     private static final int MAX_PATH_LENGTH = 32;
 
@@ -19,7 +19,7 @@ record SkipCause(Turn turn, @Nullable SkipCause skippedDependency, String cause,
      * Creates an exception with the path from the skipped operation to the unsuccessful one. The middle of a long path
      * is omitted.
      */
-    DependencyFailedException exception() {
+    DependencyFailedException toException() {
         List<String> path = new ArrayList<>();
         for (SkipCause current = this;
                 current != null && path.size() < MAX_PATH_LENGTH;

@@ -20,16 +20,16 @@ final class SlotShortageDetector {
     /**
      * Returns whether to report the shortage now. Must be called at the end of each step.
      *
-     * @param first the next operation, whose key is free and whose dependencies are met, but which has no slot; null if
+     * @param nextOperation the next operation, whose key is free and whose dependencies are met, but which has no slot; null if
      *     there is none
      */
-    boolean shouldReport(@Nullable Turn first, long now) {
+    boolean shouldReport(@Nullable Turn nextOperation, long now) {
         if (isReported) {
             return false;
         }
         isReported = now >= reportAt;
-        waitingSince = first == null ? Alarm.NEVER : Math.min(waitingSince, now);
-        reportAt = first == null ? Alarm.NEVER : Math.max(waitingSince, first.submittedAt) + THRESHOLD.toNanos();
+        waitingSince = nextOperation == null ? Alarm.NEVER : Math.min(waitingSince, now);
+        reportAt = nextOperation == null ? Alarm.NEVER : Math.max(waitingSince, nextOperation.submittedAt) + THRESHOLD.toNanos();
         return isReported;
     }
 }

@@ -11,7 +11,7 @@ final class StallDetector {
 
     final Duration threshold;
     private boolean isWatching;
-    private long due = Alarm.NEVER;
+    private long dueAt = Alarm.NEVER;
 
     StallDetector(Duration threshold) {
         this.threshold = threshold;
@@ -21,7 +21,7 @@ final class StallDetector {
     void recordQueueSize(int count, long now) {
         if (count == 0) {
             isWatching = false;
-            due = Alarm.NEVER;
+            dueAt = Alarm.NEVER;
         } else if (!isWatching) {
             isWatching = true;
             recordProgress(now);
@@ -30,20 +30,20 @@ final class StallDetector {
 
     void recordProgress(long now) {
         if (isWatching) {
-            due = now + threshold.toNanos();
+            dueAt = now + threshold.toNanos();
         }
     }
 
     /**
      * Returns the time at which to report a stall, or {@link Alarm#NEVER} if it has been reported or nothing is queued.
      */
-    long due() {
-        return due;
+    long dueAt() {
+        return dueAt;
     }
 
     boolean isDue(long now) {
-        boolean isDue = now >= due;
-        due = isDue ? Alarm.NEVER : due;
+        boolean isDue = now >= dueAt;
+        dueAt = isDue ? Alarm.NEVER : dueAt;
         return isDue;
     }
 }

@@ -17,22 +17,22 @@ import org.slf4j.LoggerFactory;
  * The effects of one step, which are collected under the executor's lock and applied after it is released. User code
  * runs on other threads, so applying the effects never waits for it.
  */
-final class StepEffects implements Effects {
+final class StepEffects implements LifecycleEffects {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
     /**
      * The parts of the executor on which effects act.
      *
-     * @param workers runs a started operation on a worker thread
+     * @param workerDispatcher runs a started operation on a worker thread
      * @param signalProgress wakes the threads that are waiting on the lock
      */
     record Targets(
-            Lifecycle lifecycle,
+            OperationLifecycle lifecycle,
             ObserverQueue observers,
             Alarm alarm,
             Executor callbacks,
-            Consumer<OperationCall<?>> workers,
+            Consumer<OperationCall<?>> workerDispatcher,
             Runnable signalProgress) {}
 
     private final Targets targets;
@@ -41,7 +41,7 @@ final class StepEffects implements Effects {
     private @Nullable List<Runnable> effects;
     private @Nullable List<Runnable> callbacks;
     /** The operations to be run by workers. */
-    private @Nullable List<OperationCall<?>> toStart;
+    private @Nullable List<OperationCall<?>> callsToStart;
 
     /**
      * Creates an empty set of effects.
@@ -54,20 +54,20 @@ final class StepEffects implements Effects {
     }
 
     @Override
-    public void started(Turn turn, Moment now) {
-        Duration waited = OperationReports.waited(turn, now);
+    public void onStarted(Turn turn, Moment now) {
+        Duration waited = OperationReports.waitTimeOf(turn, now);
         targets.observers.add(observer -> observer.started(turn.id, turn.operation.name(), turn.priority, waited));
         log.debug("{} is starting after waiting {}", turn, waited);
         OperationCall<?> call = (OperationCall<?>) turn;
-        call.signalTurn();
+        call.signalGranted();
         if (turn.hasSlot && !turn.boundToThread) {
-            toStart = Turn.with(toStart, call);
+            callsToStart = Turn.addTo(callsToStart, call);
         }
     }
 
     @Override
-    public void notifyCaller(Turn turn, Ending ending, @Nullable Object result) {
-        effects = Turn.with(
+    public void notifyCaller(Turn turn, Completion ending, @Nullable Object result) {
+        effects = Turn.addTo(
                 effects,
                 () -> completeStages(
                         ((OperationCall<?>) turn).completeResult(ending.outcome(), result, ending.failure())));
@@ -83,7 +83,7 @@ final class StepEffects implements Effects {
             return;
         }
         if (isOnTimer || future.hasStages()) {
-            callbacks = Turn.with(callbacks, future::propagateResult);
+            callbacks = Turn.addTo(callbacks, future::propagateResult);
         } else {
             future.propagateResult();
         }
@@ -96,12 +96,12 @@ final class StepEffects implements Effects {
         if (call.options.interrupt()) {
             interrupt(call.runningBody);
         }
-        for (Runnable action : call.takeOnCancel()) {
-            callbacks = Turn.with(callbacks, () -> onCancel(turn, action));
+        for (Runnable action : call.takeCancelActions()) {
+            callbacks = Turn.addTo(callbacks, () -> runCancelAction(turn, action));
         }
     }
 
-    private static void onCancel(Turn turn, Runnable action) {
+    private static void runCancelAction(Turn turn, Runnable action) {
         try {
             action.run();
         } catch (RuntimeException | Error failure) {
@@ -116,7 +116,7 @@ final class StepEffects implements Effects {
 
     private void interrupt(@Nullable RunningBody runningBody) {
         if (runningBody != null) {
-            effects = Turn.with(effects, runningBody::interrupt);
+            effects = Turn.addTo(effects, runningBody::interrupt);
         }
     }
 
@@ -124,7 +124,7 @@ final class StepEffects implements Effects {
     public void abandoned(Turn turn, Moment now) {
         OperationCall<?> call = (OperationCall<?>) turn;
         OperationStatus status = call.status(now);
-        RollbackReport rollback = turn.requireRun().runningRollback(now.nanos());
+        RollbackReport rollback = turn.requireRun().reportRunningRollback(now.nanos());
         RunningBody runningBody = rollback == null ? call.runningBody : call.runningRollback;
         Throwable stack = runningBody == null ? null : runningBody.stack();
         log.warn(
@@ -148,7 +148,7 @@ final class StepEffects implements Effects {
     }
 
     @Override
-    public void awaitsTransaction(Turn turn) {
+    public void onAwaitingTransaction(Turn turn) {
         log.debug("{} is waiting for the transaction of its caller", turn);
         if (turn.caller != null) {
             turn.caller.awaits(turn);
@@ -157,7 +157,7 @@ final class StepEffects implements Effects {
     }
 
     @Override
-    public void settled(Turn turn, OperationReport report) {
+    public void onSettled(Turn turn, OperationReport report) {
         log.debug(
                 turn.run == null ? "{} ended as {} before it started" : "{} has finished: {}",
                 turn,
@@ -166,20 +166,20 @@ final class StepEffects implements Effects {
         Object result = turn.run == null ? null : turn.run.result;
         // Notify the caller again: the thread responsible may not have done so yet, and the result must complete before
         // the report
-        effects = Turn.with(effects, () -> {
+        effects = Turn.addTo(effects, () -> {
             completeStages(call.completeResult(report.outcome(), result, report.failure()));
             completeStages(call.complete(report));
         });
         report.rollbacks().forEach(rollback -> targets.observers.add(observer -> observer.rolledBack(rollback)));
         targets.observers.add(observer -> observer.settled(report));
         if (call.surrounding != Surrounding.NONE) {
-            targets.observers.addTask(() -> endSurrounding(call, report));
+            targets.observers.addTask(() -> notifyContextOfCompletion(call, report));
         }
-        call.signalTurn();
+        call.signalGranted();
         targets.signalProgress.run();
     }
 
-    private static void endSurrounding(OperationCall<?> call, OperationReport report) {
+    private static void notifyContextOfCompletion(OperationCall<?> call, OperationReport report) {
         try {
             call.surrounding.ended(report);
         } catch (RuntimeException | Error failure) {
@@ -188,22 +188,22 @@ final class StepEffects implements Effects {
     }
 
     @Override
-    public void stalled(Duration since, Moment now) {
-        List<OperationStatus> running = targets.lifecycle.begun().stream()
+    public void onStalled(Duration since, Moment now) {
+        List<OperationStatus> running = targets.lifecycle.runningOperations().stream()
                 .map(turn -> ((OperationCall<?>) turn).status(now))
                 .toList();
         log.warn(
                 "No progress in {} for {} although {} operations are queued. Running: {}",
-                targets.lifecycle.turns.registry.rules.executor(),
+                targets.lifecycle.scheduler.registry.rules.executorName(),
                 since,
-                targets.lifecycle.turns.registry.queued,
+                targets.lifecycle.scheduler.registry.queuedCount,
                 running);
         targets.observers.add(observer -> observer.stalled(since, running));
     }
 
     @Override
-    public void slotShortage() {
-        TurnRules rules = targets.lifecycle.turns.registry.rules;
+    public void onSlotShortage() {
+        TurnRules rules = targets.lifecycle.scheduler.registry.rules;
         log.warn(
                 "An operation has waited {} s or more only for a slot: the executor \"{}\" runs {} at"
                         + " a time, even if their keys differ. If operations may run concurrently, raise"
@@ -211,7 +211,7 @@ final class StepEffects implements Effects {
                         + " custom executor. If there are several slots, one is reserved for critical"
                         + " operations. This warning is logged only once.",
                 SlotShortageDetector.THRESHOLD.toSeconds(),
-                rules.executor(),
+                rules.executorName(),
                 rules.nonCriticalSlots());
     }
 
@@ -221,7 +221,7 @@ final class StepEffects implements Effects {
     }
 
     void completeShutdown(CompletableFuture<@Nullable Void> ended) {
-        callbacks = Turn.with(callbacks, () -> ended.complete(null));
+        callbacks = Turn.addTo(callbacks, () -> ended.complete(null));
     }
 
     /**
@@ -235,8 +235,8 @@ final class StepEffects implements Effects {
         if (callbacks != null) {
             callbacks.forEach(targets.callbacks::execute);
         }
-        if (toStart != null) {
-            toStart.forEach(targets.workers);
+        if (callsToStart != null) {
+            callsToStart.forEach(targets.workerDispatcher);
         }
         targets.observers.dispatch();
     }
@@ -246,8 +246,8 @@ final class StepEffects implements Effects {
      * there is none.
      */
     @Nullable
-    OperationCall<?> runAndTakeOne() {
-        OperationCall<?> taken = toStart == null ? null : toStart.remove(0);
+    OperationCall<?> runAndTakeStartedCall() {
+        OperationCall<?> taken = callsToStart == null ? null : callsToStart.remove(0);
         run();
         return taken;
     }

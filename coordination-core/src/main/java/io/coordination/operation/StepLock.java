@@ -14,17 +14,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock of an executor. Steps (state transitions of the {@link Lifecycle}) run under the lock, one at a time, and
+ * The lock of an executor. Steps (state transitions of the {@link OperationLifecycle}) run under the lock, one at a time, and
  * their effects run after it is released.
  */
 final class StepLock {
 
     @FunctionalInterface
     interface Action<R extends @Nullable Object> {
-        R run(Moment now, StepEffects after);
+        R run(Moment now, StepEffects effects);
     }
 
-    final Lifecycle lifecycle;
+    final OperationLifecycle lifecycle;
     final ShutdownState shutdown;
     final TimeSource time;
     final Alarm alarm;
@@ -41,7 +41,7 @@ final class StepLock {
     private int waiterCount;
 
     StepLock(
-            Lifecycle lifecycle,
+            OperationLifecycle lifecycle,
             ShutdownState shutdown,
             TimeSource time,
             ObserverQueue observers,
@@ -53,18 +53,18 @@ final class StepLock {
         this.time = time;
         this.observers = observers;
         this.alarm = alarm;
-        this.targets = new StepEffects.Targets(lifecycle, observers, alarm, callbacks, workers, this::progress);
+        this.targets = new StepEffects.Targets(lifecycle, observers, alarm, callbacks, workers, this::recordProgress);
     }
 
-    <R extends @Nullable Object> R step(Action<R> action) {
-        StepEffects after = new StepEffects(targets, false);
-        R result = step(action, after);
-        after.run();
+    <R extends @Nullable Object> R runStep(Action<R> action) {
+        StepEffects effects = new StepEffects(targets, false);
+        R result = runStep(action, effects);
+        effects.run();
         return result;
     }
 
     /** Runs a step. The caller must run {@code effects} afterwards. */
-    <R extends @Nullable Object> R step(Action<R> action, StepEffects after) {
+    <R extends @Nullable Object> R runStep(Action<R> action, StepEffects effects) {
         // Spin first: a step takes less time than parking a thread, which is especially costly if that thread occupies
         // the only execution slot.
         if (!BriefSpin.until(lock::tryLock)) {
@@ -72,10 +72,10 @@ final class StepLock {
         }
         try {
             Moment now = time.now();
-            R result = action.run(now, after);
-            lifecycle.endStep(now, after);
+            R result = action.run(now, effects);
+            lifecycle.endStep(now, effects);
             if (shutdown.isInProgress && lifecycle.isIdle()) {
-                after.completeShutdown(shutdown.end());
+                effects.completeShutdown(shutdown.end());
             }
             return result;
         } finally {
@@ -84,7 +84,7 @@ final class StepLock {
     }
 
     /** Runs a read or write under the lock, without the processing that follows a step. */
-    <R extends @Nullable Object> R locked(Supplier<R> action) {
+    <R extends @Nullable Object> R runLocked(Supplier<R> action) {
         lock.lock();
         try {
             return action.get();
@@ -93,7 +93,7 @@ final class StepLock {
         }
     }
 
-    void progress() {
+    void recordProgress() {
         if (waiterCount > 0) {
             progress.signalAll();
         }
@@ -118,10 +118,10 @@ final class StepLock {
         lock.lock();
         try {
             while (call.isPending()) {
-                if (call.granted == null) {
-                    call.granted = lock.newCondition();
+                if (call.grantedCondition == null) {
+                    call.grantedCondition = lock.newCondition();
                 }
-                call.granted.await();
+                call.grantedCondition.await();
             }
         } finally {
             lock.unlock();
@@ -132,11 +132,11 @@ final class StepLock {
      * Waits for a condition that is evaluated under the lock. An interrupt ends the wait, and the interrupt status is
      * restored.
      */
-    void awaitAtMost(long nanos, BooleanSupplier done) {
+    void awaitAtMost(long nanos, BooleanSupplier condition) {
         lock.lock();
         try {
             long remaining = nanos;
-            while (remaining > 0 && !done.getAsBoolean()) {
+            while (remaining > 0 && !condition.getAsBoolean()) {
                 remaining = awaitProgress(remaining);
             }
         } catch (InterruptedException e) {
@@ -147,11 +147,11 @@ final class StepLock {
     }
 
     /** Waits for a condition that is evaluated under the lock. The interrupt status is preserved. */
-    void awaitUninterruptibly(BooleanSupplier done) {
+    void awaitUninterruptibly(BooleanSupplier condition) {
         lock.lock();
         waiterCount++;
         try {
-            while (!done.getAsBoolean()) {
+            while (!condition.getAsBoolean()) {
                 progress.awaitUninterruptibly();
             }
         } finally {

@@ -25,7 +25,7 @@ class Turn {
         FINISHED
     }
 
-    record Edge(Turn waiting, boolean needsSuccess) {}
+    record DependencyEdge(Turn waiting, boolean needsSuccess) {}
 
     final Operation<?> operation;
     final OperationOptions options;
@@ -51,9 +51,9 @@ class Turn {
     /** The operations that must finish first, including those that already have. */
     List<Turn> prerequisites = List.of();
     /** Operations that wait for this one. */
-    List<Edge> dependents = List.of();
+    List<DependencyEdge> dependents = List.of();
 
-    int deadDependents;
+    int finishedDependentCount;
     /**
      * Whether a failure was reported to the caller. Dependents that require success then do not wait for the operation
      * to finish.
@@ -65,7 +65,7 @@ class Turn {
     OperationRun run;
     /** The first step for the executing thread once the operation may start; null after that step has started. */
     @Nullable
-    Step next;
+    Step firstStep;
     /** Null until the operation has finished. */
     @Nullable
     OperationReport report;
@@ -96,7 +96,7 @@ class Turn {
 
     /** The thread whose transaction the operation participates in; null if there is none. */
     @Nullable
-    Caller caller;
+    TransactionalCaller caller;
     /** Whether the body has exited while that transaction is still open. */
     boolean awaitsTransaction;
 
@@ -108,7 +108,7 @@ class Turn {
     /** The keys that this operation holds, if it is a root operation. */
     List<String> keys = List.of();
     /** The other operations that run in this operation's execution slot and have a key, if this is a root operation. */
-    private List<Turn> keyedTurns = List.of();
+    private List<Turn> keyedOperations = List.of();
     /** Successful nested operations with an id that other operations may depend on. */
     @Nullable
     Set<Turn> adopted;
@@ -170,13 +170,13 @@ class Turn {
     }
 
     void waitFor(Turn other, boolean needsSuccess) {
-        prerequisites = with(prerequisites, other);
-        other.dependents = with(other.dependents, new Edge(this, needsSuccess));
+        prerequisites = addTo(prerequisites, other);
+        other.dependents = addTo(other.dependents, new DependencyEdge(this, needsSuccess));
         unmetDependencies++;
     }
 
-    List<Edge> takeDependents() {
-        List<Edge> taken = dependents;
+    List<DependencyEdge> takeDependents() {
+        List<DependencyEdge> taken = dependents;
         dependents = List.of();
         return taken;
     }
@@ -187,33 +187,33 @@ class Turn {
      */
     void clearPrerequisites() {
         for (Turn other : prerequisites) {
-            List<Edge> edges = other.dependents;
-            if (!edges.isEmpty() && ++other.deadDependents > edges.size() / 2) {
+            List<DependencyEdge> edges = other.dependents;
+            if (!edges.isEmpty() && ++other.finishedDependentCount > edges.size() / 2) {
                 edges.removeIf(edge -> edge.waiting().state == State.FINISHED);
-                other.deadDependents = 0;
+                other.finishedDependentCount = 0;
             }
         }
         prerequisites = List.of();
     }
 
     void addWait(Wait wait) {
-        waits = with(waits, wait);
+        waits = addTo(waits, wait);
     }
 
     void removeWait(Wait wait) {
-        waits = without(waits, wait);
+        waits = removeFrom(waits, wait);
     }
 
     /** Starts running in the execution slot of the given operation, which may be this operation itself. */
     void enter(Turn other) {
         root = other;
         if (key != null && other != this) {
-            other.keyedTurns = with(other.keyedTurns, this);
+            other.keyedOperations = addTo(other.keyedOperations, this);
         }
     }
 
     void leave() {
-        root.keyedTurns = without(root.keyedTurns, this);
+        root.keyedOperations = removeFrom(root.keyedOperations, this);
     }
 
     /**
@@ -223,7 +223,7 @@ class Turn {
      */
     @Nullable
     Turn findConcurrentWithKey(String requestedKey) {
-        for (Turn other : root.keyedTurns) {
+        for (Turn other : root.keyedOperations) {
             if (requestedKey.equals(other.key) && !isWithin(other)) {
                 return other;
             }
@@ -235,7 +235,7 @@ class Turn {
      * Whether this operation only waits for a transaction on the thread of the blocked operation. Operations that run
      * on that thread share its key.
      */
-    boolean awaitsTransactionOf(Turn blocked) {
+    boolean isAwaitingTransactionOf(Turn blocked) {
         return awaitsTransaction && caller != null && caller.awaits == blocked;
     }
 
@@ -251,21 +251,21 @@ class Turn {
         return current != null;
     }
 
-    void adopt(Turn success) {
+    void adopt(Turn nestedOperation) {
         if (adopted == null) {
             adopted = new LinkedHashSet<>();
         }
-        adopted.add(success);
+        adopted.add(nestedOperation);
     }
 
     /** Adds an element and returns the list. The list is allocated lazily, because most operations never need one. */
-    static <E> List<E> with(@Nullable List<E> list, E added) {
+    static <E> List<E> addTo(@Nullable List<E> list, E added) {
         List<E> result = list == null || list.isEmpty() ? new ArrayList<>(2) : list;
         result.add(added);
         return result;
     }
 
-    static <E> List<E> without(List<E> list, E removed) {
+    static <E> List<E> removeFrom(List<E> list, E removed) {
         if (!list.isEmpty()) {
             list.remove(removed);
         }

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The default {@link AtomicOperationExecutor}, which runs operations in turn on a limited number of execution slots.
- * Supplies threads and time to the {@link Lifecycle} of its operations.
+ * Supplies threads and time to the {@link OperationLifecycle} of its operations.
  */
 final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner {
 
@@ -33,14 +33,14 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     private final boolean runsQueuedAtShutdown;
     private final Scheduler scheduler;
     private final boolean ownsScheduler;
-    private final Lifecycle lifecycle;
+    private final OperationLifecycle lifecycle;
     private final ShutdownState shutDown;
-    private final StepLock steps;
-    private final CallingThreads threads;
+    private final StepLock stepLock;
+    private final CallingThreadRegistry threads;
     private final CallRunner runner;
-    private final TurnLender lending;
+    private final TurnLender lender;
     private final OperationSubmitter submitter;
-    private final NestedOperationRunner nesting;
+    private final NestedOperationRunner nestedRunner;
 
     TurnExecutor(OperationExecutorBuilder builder) {
         name = builder.name;
@@ -48,24 +48,24 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         runsQueuedAtShutdown = builder.runQueuedAtShutDown;
         ownsScheduler = builder.scheduler == null;
         scheduler = Objects.requireNonNullElseGet(builder.scheduler, () -> new SystemScheduler(builder.timeSource));
-        Executor onDemand = Workers.onDemand("coordination-" + name);
-        Executor callbacks = Callbacks.on(Objects.requireNonNullElse(builder.callbacks, onDemand));
-        steps = new StepLock(
-                new Lifecycle(new TurnScheduler(builder.turnRules()), builder.stallThreshold),
+        Executor onDemandExecutor = Workers.onDemand("coordination-" + name);
+        Executor callbacks = Callbacks.on(Objects.requireNonNullElse(builder.callbacks, onDemandExecutor));
+        stepLock = new StepLock(
+                new OperationLifecycle(new TurnScheduler(builder.turnRules()), builder.stallThreshold),
                 new ShutdownState(builder.shutDownTimeout),
                 builder.timeSource,
                 new ObserverQueue(builder.observers),
                 new Alarm(scheduler, this::onAlarm),
                 callbacks,
                 this::runOnWorker);
-        lifecycle = steps.lifecycle;
-        shutDown = steps.shutdown;
-        threads = new CallingThreads(steps);
-        runner = new CallRunner(steps, threads, scheduler, Objects.requireNonNullElse(builder.workers, onDemand));
-        lending = new TurnLender(steps, threads, runner);
+        lifecycle = stepLock.lifecycle;
+        shutDown = stepLock.shutdown;
+        threads = new CallingThreadRegistry(stepLock);
+        runner = new CallRunner(stepLock, threads, scheduler, Objects.requireNonNullElse(builder.workers, onDemandExecutor));
+        lender = new TurnLender(stepLock, threads, runner);
         submitter = new OperationSubmitter(
                 this,
-                steps,
+                stepLock,
                 threads,
                 defaultOptions,
                 builder.surroundings,
@@ -73,7 +73,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
                 builder.whenFull == WhenFull.WAIT ? builder.offerTimeout : Duration.ZERO,
                 builder.stallThreshold,
                 new AtomicLong());
-        nesting = new NestedOperationRunner(steps, submitter, lending, runner);
+        nestedRunner = new NestedOperationRunner(stepLock, submitter, lender, runner);
     }
 
     private void runOnWorker(OperationCall<?> call) {
@@ -97,10 +97,10 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     public <T extends @Nullable Object> OperationHandle<T> start(Operation<T> operation) throws InterruptedException {
         OperationCall<?> outer = threads.current();
         if (outer != null) {
-            return nesting.start(operation, outer);
+            return nestedRunner.start(operation, outer);
         }
         OperationCall<T> call = submitter.create(operation, true);
-        OperationHandle<T> handle = enter(call);
+        OperationHandle<T> handle = submitCall(call);
         if (handle == call) {
             if (threads.recordWait(call)) {
                 failIfDeadlocked(call);
@@ -112,7 +112,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     }
 
     @SuppressWarnings("unchecked") // a joined operation has the same id, and therefore the same result type
-    private <T extends @Nullable Object> OperationHandle<T> enter(OperationCall<T> call) {
+    private <T extends @Nullable Object> OperationHandle<T> submitCall(OperationCall<T> call) {
         return (OperationHandle<T>) submitter.submit(List.of(call)).get(0);
     }
 
@@ -121,13 +121,13 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
      * start.
      */
     private void failIfDeadlocked(OperationCall<?> call) {
-        Optional<OperationDeadlockException> deadlock = steps.step((now, after) -> {
-            List<String> path = call.isPending() ? lifecycle.turns.findDeadlock(call) : null;
+        Optional<OperationDeadlockException> deadlock = stepLock.runStep((now, effects) -> {
+            List<String> path = call.isPending() ? lifecycle.scheduler.findDeadlock(call) : null;
             if (path == null) {
                 return Optional.empty();
             }
             OperationDeadlockException cause = new OperationDeadlockException(path);
-            lifecycle.cancel(call, cause, now, after);
+            lifecycle.cancel(call, cause, now, effects);
             return Optional.of(cause);
         });
         if (deadlock.isPresent()) {
@@ -137,7 +137,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     private void awaitTurn(OperationCall<?> call) throws InterruptedException {
         try {
-            steps.awaitTurn(call);
+            stepLock.awaitTurn(call);
         } catch (InterruptedException interrupted) {
             call.cancel("the calling thread was interrupted");
             // An execution slot may have been granted in the meantime. If so, this releases it without running the
@@ -149,7 +149,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     @Override
     public <T extends @Nullable Object> OperationHandle<T> submit(Operation<T> operation) {
-        return enter(submitter.create(operation, false));
+        return submitCall(submitter.create(operation, false));
     }
 
     @Override
@@ -166,15 +166,15 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     @Override
     public Optional<OperationHandle<?>> find(String id) {
-        return locked(() -> Optional.ofNullable((OperationCall<?>) lifecycle.turns.registry.find(id)));
+        return withLock(() -> Optional.ofNullable((OperationCall<?>) lifecycle.scheduler.registry.find(id)));
     }
 
     @Override
     public List<OperationStatus> operations() {
-        return locked(() -> {
+        return withLock(() -> {
             Moment now = now();
-            List<Turn> turns = new ArrayList<>(running());
-            turns.addAll(lifecycle.turns.registry.unstarted());
+            List<Turn> turns = new ArrayList<>(listRunning());
+            turns.addAll(lifecycle.scheduler.registry.listUnstarted());
             return turns.stream()
                     .map(turn -> ((OperationCall<?>) turn).status(now))
                     .toList();
@@ -183,21 +183,21 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     @Override
     public OperationCounts counts() {
-        return locked(() -> OperationReports.counts(lifecycle.turns, running()));
+        return withLock(() -> OperationReports.createCounts(lifecycle.scheduler, listRunning()));
     }
 
     /**
      * Returns the running operations, excluding those that only wait for a transaction. The caller must hold the lock.
      */
-    private List<Turn> running() {
-        return lifecycle.begun().stream()
+    private List<Turn> listRunning() {
+        return lifecycle.runningOperations().stream()
                 .filter(turn -> !turn.requireRun().awaitsTransaction())
                 .toList();
     }
 
     @Override
     public int cancelQueued(String reason) {
-        return steps.step((now, after) -> lifecycle.cancelQueued(reason, false, now, after));
+        return stepLock.runStep((now, effects) -> lifecycle.cancelQueued(reason, false, now, effects));
     }
 
     @Override
@@ -207,72 +207,72 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     @Override
     public CompletableFuture<@Nullable Void> finish() {
-        return steps.step(this::finish);
+        return stepLock.runStep(this::finish);
     }
 
     @Override
     public CompletableFuture<@Nullable Void> shutDown() {
-        return steps.step((now, after) -> {
+        return stepLock.runStep((now, effects) -> {
             shutDown.rejectsSubmissions = true;
-            return finish(now, after);
+            return finish(now, effects);
         });
     }
 
-    private CompletableFuture<@Nullable Void> finish(Moment now, StepEffects after) {
+    private CompletableFuture<@Nullable Void> finish(Moment now, StepEffects effects) {
         if (!shutDown.isInProgress) {
             log.debug("{} is shutting down", name);
         }
         shutDown.begin(now.nanos());
         if (!runsQueuedAtShutdown) {
-            lifecycle.cancelQueued("the executor " + name + " is shutting down", true, now, after);
+            lifecycle.cancelQueued("the executor " + name + " is shutting down", true, now, effects);
         }
-        abandonExiting(now, after);
-        after.wakeAt(shutDown.nextCheck(now.nanos()));
-        steps.progress();
-        return shutDown.ended;
+        abandonExiting(now, effects);
+        effects.wakeAt(shutDown.nextCheck(now.nanos()));
+        stepLock.recordProgress();
+        return shutDown.completion;
     }
 
     /**
      * Ends operations whose thread has called {@link System#exit}, without a rollback, because they will never return.
      */
-    private void abandonExiting(Moment now, StepEffects after) {
-        for (Turn turn : lifecycle.begun()) {
+    private void abandonExiting(Moment now, StepEffects effects) {
+        for (Turn turn : lifecycle.runningOperations()) {
             if (((OperationCall<?>) turn).isExiting()) {
                 log.info("The thread of operation {} called System.exit. The operation will not be rolled back.", turn);
-                lifecycle.forceEnd(turn, now, after);
+                lifecycle.forceEnd(turn, now, effects);
             }
         }
     }
 
     @Override
     public void close() {
-        steps.step((now, after) -> {
+        stepLock.runStep((now, effects) -> {
             shutDown.rejectsSubmissions = true;
             shutDown.begin(now.nanos());
-            abandonExiting(now, after);
-            lifecycle.cancelAll("the executor " + name + " is closed", now, after);
-            steps.progress();
+            abandonExiting(now, effects);
+            lifecycle.cancelAll("the executor " + name + " is closed", now, effects);
+            stepLock.recordProgress();
             return name;
         });
         // Give interrupted bodies time to exit and roll back. Do not wait for an operation that is closing the executor
         // itself.
-        OperationCall<?> closing = threads.current();
-        steps.awaitAtMost(
+        OperationCall<?> callingOperation = threads.current();
+        stepLock.awaitAtMost(
                 defaultOptions.cancelGrace().toNanos(),
-                () -> running().stream()
+                () -> listRunning().stream()
                         .allMatch(
-                                turn -> closing != null && turn.outermostOperation() == closing.outermostOperation()));
-        steps.step((now, after) -> {
-            running().forEach(turn -> abandon((OperationCall<?>) turn, now, after));
+                                turn -> callingOperation != null && turn.outermostOperation() == callingOperation.outermostOperation()));
+        stepLock.runStep((now, effects) -> {
+            listRunning().forEach(turn -> abandon((OperationCall<?>) turn, now, effects));
             return name;
         });
-        steps.alarm.close();
+        stepLock.alarm.close();
         if (ownsScheduler) {
             scheduler.close();
         }
     }
 
-    private void abandon(OperationCall<?> call, Moment now, StepEffects after) {
+    private void abandon(OperationCall<?> call, Moment now, StepEffects effects) {
         log.warn(
                 "The operation {} ({}) is still running on {} while {} is being closed."
                         + " Any further work that it does will not be rolled back.",
@@ -280,57 +280,57 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
                 call.name(),
                 call.thread,
                 name);
-        lifecycle.forceEnd(call, now, after);
+        lifecycle.forceEnd(call, now, effects);
     }
 
     /** Called on the timer thread. Returns the time at which the next action is due. */
     private long onAlarm() {
-        StepEffects after = new StepEffects(steps.targets, true);
-        long next = steps.step(this::tick, after);
-        after.run();
+        StepEffects effects = new StepEffects(stepLock.targets, true);
+        long next = stepLock.runStep(this::tick, effects);
+        effects.run();
         return next;
     }
 
-    private long tick(Moment now, StepEffects after) {
+    private long tick(Moment now, StepEffects effects) {
         lifecycle.expire(now);
         if (shutDown.isInProgress) {
-            abandonExiting(now, after);
+            abandonExiting(now, effects);
         }
         if (shutDown.isDue(now.nanos())) {
-            lifecycle.cancelAll("the shutdown timeout of " + name + " has expired", now, after);
+            lifecycle.cancelAll("the shutdown timeout of " + name + " has expired", now, effects);
         }
-        long next = Math.min(lifecycle.tick(now, after), shutDown.nextCheck(now.nanos()));
-        for (Turn turn : lifecycle.begun()) {
-            UntrackedWaitDetector waits = ((OperationCall<?>) turn).submitted;
-            next = waits == null ? next : Math.min(next, waits.check(now.nanos()));
+        long next = Math.min(lifecycle.tick(now, effects), shutDown.nextCheck(now.nanos()));
+        for (Turn turn : lifecycle.runningOperations()) {
+            UntrackedWaitDetector waitDetector = ((OperationCall<?>) turn).untrackedWaitDetector;
+            next = waitDetector == null ? next : Math.min(next, waitDetector.check(now.nanos()));
         }
         return next;
     }
 
     @Override
-    public <R extends @Nullable Object> R locked(Supplier<R> action) {
-        return steps.locked(action);
+    public <R extends @Nullable Object> R withLock(Supplier<R> action) {
+        return stepLock.runLocked(action);
     }
 
     @Override
     public Moment now() {
-        return steps.time.now();
+        return stepLock.time.now();
     }
 
     @Override
     public boolean cancel(OperationCall<?> call, Throwable cause) {
-        return steps.step((now, after) -> lifecycle.cancel(call, cause, now, after));
+        return stepLock.runStep((now, effects) -> lifecycle.cancel(call, cause, now, effects));
     }
 
     @Override
-    public boolean await(OperationCall<?> call, Milestone end, long nanos) throws InterruptedException {
-        return lending.await(call, end, nanos);
+    public boolean await(OperationCall<?> call, Milestone milestone, long nanos) throws InterruptedException {
+        return lender.await(call, milestone, nanos);
     }
 
     @Override
     public <R extends @Nullable Object> OperationHandle<R> startNested(Operation<R> operation, OperationCall<?> outer)
             throws InterruptedException {
-        return nesting.start(operation, outer);
+        return nestedRunner.start(operation, outer);
     }
 
     @Override
@@ -342,11 +342,11 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     @Override
     public boolean beginCommit(OperationCall<?> call) {
         runner.awaitNested(call);
-        return locked(() -> call.requireRun().beginCommit());
+        return withLock(() -> call.requireRun().beginCommit());
     }
 
     @Override
-    public void remember(Turn finished, OperationOutcome outcome) {
-        lifecycle.turns.registry.remember(finished, new Ending(outcome, null, now().nanos()));
+    public void retainId(Turn finished, OperationOutcome outcome) {
+        lifecycle.scheduler.registry.retainOutcome(finished, new Completion(outcome, null, now().nanos()));
     }
 }

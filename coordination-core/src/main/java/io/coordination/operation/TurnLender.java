@@ -11,24 +11,24 @@ import org.jspecify.annotations.Nullable;
  * operation that it waits for, or to an operation that must run before that one. It blocks if those are already
  * running, and fails if it would wait for itself.
  */
-record TurnLender(StepLock steps, CallingThreads threads, CallRunner runner) {
+record TurnLender(StepLock stepLock, CallingThreadRegistry threads, CallRunner runner) {
 
     /**
      * See {@link OperationCall.Owner#await}. An operation that has borrowed the execution slot is not stopped when the
      * wait times out.
      */
-    boolean await(OperationCall<?> target, Milestone end, long nanos) throws InterruptedException {
-        OperationCall<?> self = threads.findLender(target);
-        if (self == null) {
+    boolean await(OperationCall<?> target, Milestone milestone, long nanos) throws InterruptedException {
+        OperationCall<?> lender = threads.findLender(target);
+        if (lender == null) {
             return true;
         }
-        long deadline = steps.time.nanos() + nanos;
-        while (!steps.locked(() -> target.hasReached(end))) {
-            long remaining = deadline - steps.time.nanos();
+        long deadline = stepLock.time.nanos() + nanos;
+        while (!stepLock.runLocked(() -> target.hasReached(milestone))) {
+            long remaining = deadline - stepLock.time.nanos();
             if (remaining <= 0) {
                 return false;
             }
-            awaitOnce(self, new Wait.OnTurn(target), () -> target.hasReached(end), remaining);
+            awaitOnce(lender, new Wait.OnTurn(target), () -> target.hasReached(milestone), remaining);
         }
         return true;
     }
@@ -37,89 +37,89 @@ record TurnLender(StepLock steps, CallingThreads threads, CallRunner runner) {
      * Lends the execution slot once or waits for one progress signal, unless {@code condition} is true. The condition
      * is evaluated under the executor's lock.
      */
-    void awaitOnce(OperationCall<?> self, Wait wait, BooleanSupplier done, long nanos) throws InterruptedException {
-        StepEffects after = new StepEffects(steps.targets, false);
-        OperationCall<?> lent = lendOrWait(self, wait, done, nanos, after);
-        if (lent == null) {
+    void awaitOnce(OperationCall<?> lender, Wait wait, BooleanSupplier condition, long nanos) throws InterruptedException {
+        StepEffects effects = new StepEffects(stepLock.targets, false);
+        OperationCall<?> borrower = lendOrWait(lender, wait, condition, nanos, effects);
+        if (borrower == null) {
             return;
         }
-        after.run();
+        effects.run();
         // An interrupt aimed at the lender must not reach the borrowing operation. Only the body's own thread needs
         // this protection: other threads may also lend the slot, but they are never interrupted on behalf of the body.
-        InterruptibleThread body = Objects.requireNonNull(self.interruptible);
-        boolean shielded = body.isCallingThread();
-        if (shielded) {
-            body.shield();
+        InterruptibleThread bodyThread = Objects.requireNonNull(lender.interruptible);
+        boolean defersInterrupts = bodyThread.isCallingThread();
+        if (defersInterrupts) {
+            bodyThread.shield();
         }
         try {
-            if (!lent.boundToThread) {
-                runner.runOnCallingThread(lent);
+            if (!borrower.boundToThread) {
+                runner.runOnCallingThread(borrower);
             }
             // The lender resumes when its execution slot is returned. An operation that ran here may have joined a
             // transaction of this thread, which ends later.
-            steps.awaitUninterruptibly(() -> lent.report != null
-                    || !lent.boundToThread && lent.requireRun().awaitsTransaction());
+            stepLock.awaitUninterruptibly(() -> borrower.report != null
+                    || !borrower.boundToThread && borrower.requireRun().awaitsTransaction());
         } finally {
-            if (shielded) {
-                body.unshield();
+            if (defersInterrupts) {
+                bodyThread.unshield();
             }
-            unblock(self, wait);
+            unblock(lender, wait);
         }
     }
 
-    void unblock(OperationCall<?> self, Wait wait) {
-        steps.locked(() -> {
-            self.removeWait(wait);
-            return self;
+    void unblock(OperationCall<?> lender, Wait wait) {
+        stepLock.runLocked(() -> {
+            lender.removeWait(wait);
+            return lender;
         });
     }
 
     /** Returns the operation that borrowed the execution slot, or null if the thread waited instead. */
     private @Nullable OperationCall<?> lendOrWait(
-            OperationCall<?> self, Wait wait, BooleanSupplier done, long nanos, StepEffects after)
+            OperationCall<?> lender, Wait wait, BooleanSupplier condition, long nanos, StepEffects effects)
             throws InterruptedException {
-        steps.lock.lockInterruptibly();
+        stepLock.lock.lockInterruptibly();
         try {
-            if (done.getAsBoolean()) {
+            if (condition.getAsBoolean()) {
                 return null;
             }
-            boolean unused = threads.recordWait(self);
-            WaitResolution resolution = steps.lifecycle.turns.unblock(self, wait);
+            boolean unused = threads.recordWait(lender);
+            WaitResolution resolution = stepLock.lifecycle.scheduler.resolveWait(lender, wait);
             if (resolution instanceof WaitResolution.Deadlock deadlock) {
                 throw new OperationDeadlockException(deadlock.path());
             }
-            self.addWait(wait);
+            lender.addWait(wait);
             if (resolution instanceof WaitResolution.Lend lend && wait instanceof Wait.OnTurn) {
-                steps.lifecycle.lend(lend.turn(), self, steps.time.now(), after);
+                stepLock.lifecycle.lendSlot(lend.turn(), lender, stepLock.time.now(), effects);
                 return (OperationCall<?>) lend.turn();
             }
             try {
-                waitForProgress(self, wait, nanos);
+                waitForProgress(lender, wait, nanos);
             } finally {
-                self.removeWait(wait);
+                lender.removeWait(wait);
             }
             return null;
         } finally {
-            steps.lock.unlock();
+            stepLock.lock.unlock();
         }
     }
 
-    private void waitForProgress(OperationCall<?> self, Wait wait, long nanos) throws InterruptedException {
-        if (!(wait instanceof Wait.OnKey onKey)) {
-            steps.awaitProgress(nanos);
+    private void waitForProgress(OperationCall<?> lender, Wait wait, long nanos) throws InterruptedException {
+        if (!(wait instanceof Wait.OnKey keyWait)) {
+            stepLock.awaitProgress(nanos);
             return;
         }
-        TurnQueue queue = steps.lifecycle.turns.registry.queue;
-        queue.addWaiter(onKey.key(), self.root);
+        TurnQueue queue = stepLock.lifecycle.scheduler.registry.queue;
+        queue.addWaiter(keyWait.key(), lender.root);
         boolean granted = false;
         try {
-            while (!granted && self.report == null) {
-                steps.awaitProgress(nanos);
-                granted = queue.holder(onKey.key()) == self.root;
+            while (!granted && lender.report == null) {
+                stepLock.awaitProgress(nanos);
+                granted = queue.holder(keyWait.key()) == lender.root;
             }
         } finally {
             if (!granted) {
-                queue.removeWaiter(onKey.key(), self.root);
+                queue.removeWaiter(keyWait.key(), lender.root);
             }
         }
     }

@@ -55,7 +55,7 @@ final class TurnQueue {
             ready.add(turn);
             return;
         }
-        KeyQueue keyQueue = queueOf(turn.key);
+        KeyQueue keyQueue = getOrCreateQueue(turn.key);
         keyQueue.queued.add(turn);
         if (keyQueue.holder == null && keyQueue.queued.first() == turn) {
             Turn previousFirst = keyQueue.queued.higher(turn);
@@ -72,14 +72,14 @@ final class TurnQueue {
             ready.remove(turn);
             return;
         }
-        KeyQueue keyQueue = queueOf(turn.key);
+        KeyQueue keyQueue = getOrCreateQueue(turn.key);
         boolean wasFirst = keyQueue.holder == null && keyQueue.queued.first() == turn;
         keyQueue.queued.remove(turn);
         if (wasFirst) {
             ready.remove(turn);
-            offerFirst(keyQueue);
+            markFirstReady(keyQueue);
         }
-        dropIfUnused(turn.key, keyQueue);
+        removeIfUnused(turn.key, keyQueue);
     }
 
     @Nullable
@@ -89,12 +89,12 @@ final class TurnQueue {
     }
 
     void acquire(String key, Turn root) {
-        KeyQueue keyQueue = queueOf(key);
+        KeyQueue keyQueue = getOrCreateQueue(key);
         if (!keyQueue.queued.isEmpty()) {
             ready.remove(keyQueue.queued.first());
         }
         keyQueue.holder = root;
-        root.keys = Turn.with(root.keys, key);
+        root.keys = Turn.addTo(root.keys, key);
     }
 
     /** Releases the key to a running operation that is waiting for it, or otherwise to the first queued operation. */
@@ -103,14 +103,14 @@ final class TurnQueue {
         if (keyQueue == null || keyQueue.holder != root) {
             return;
         }
-        root.keys = Turn.without(root.keys, key);
-        Turn next = nextWaiter(keyQueue);
+        root.keys = Turn.removeFrom(root.keys, key);
+        Turn next = pollNextWaiter(keyQueue);
         keyQueue.holder = next;
         if (next != null) {
-            next.keys = Turn.with(next.keys, key);
+            next.keys = Turn.addTo(next.keys, key);
         } else {
-            offerFirst(keyQueue);
-            dropIfUnused(key, keyQueue);
+            markFirstReady(keyQueue);
+            removeIfUnused(key, keyQueue);
         }
     }
 
@@ -118,7 +118,7 @@ final class TurnQueue {
      * Removes and returns the next waiter. Skips finished operations, because two threads of the same operation may
      * have requested the key.
      */
-    private static @Nullable Turn nextWaiter(KeyQueue keyQueue) {
+    private static @Nullable Turn pollNextWaiter(KeyQueue keyQueue) {
         Turn next = keyQueue.waiters.poll();
         while (next != null && next.state == Turn.State.FINISHED) {
             next = keyQueue.waiters.poll();
@@ -128,7 +128,7 @@ final class TurnQueue {
 
     /** Registers a running operation to receive the key when it becomes free. */
     void addWaiter(String key, Turn root) {
-        queueOf(key).waiters.add(root);
+        getOrCreateQueue(key).waiters.add(root);
     }
 
     /**
@@ -139,7 +139,7 @@ final class TurnQueue {
         if (keyQueue != null && !keyQueue.waiters.remove(root)) {
             release(key, root);
         } else if (keyQueue != null) {
-            dropIfUnused(key, keyQueue);
+            removeIfUnused(key, keyQueue);
         }
     }
 
@@ -151,17 +151,17 @@ final class TurnQueue {
         return byKey.size();
     }
 
-    private KeyQueue queueOf(String key) {
+    private KeyQueue getOrCreateQueue(String key) {
         return byKey.computeIfAbsent(key, unused -> new KeyQueue(order));
     }
 
-    private void offerFirst(KeyQueue keyQueue) {
+    private void markFirstReady(KeyQueue keyQueue) {
         if (keyQueue.holder == null && !keyQueue.queued.isEmpty()) {
             ready.add(keyQueue.queued.first());
         }
     }
 
-    private void dropIfUnused(String key, KeyQueue keyQueue) {
+    private void removeIfUnused(String key, KeyQueue keyQueue) {
         if (keyQueue.isUnused()) {
             byKey.remove(key);
         }

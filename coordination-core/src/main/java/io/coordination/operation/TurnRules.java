@@ -13,11 +13,11 @@ package io.coordination.operation;
  * @param retentionNanos how long those ids are retained
  */
 record TurnRules(
-        String executor,
+        String executorName,
         int concurrency,
         int capacity,
         int reservedForCritical,
-        boolean evicts,
+        boolean evictsLowerPriority,
         long agingNanos,
         int maxRetainedIds,
         long retentionNanos) {
@@ -32,12 +32,12 @@ record TurnRules(
      * clock.
      */
     int compare(Turn first, Turn second) {
-        int byBand = Integer.compare(band(first.priority), band(second.priority));
+        int byBand = Integer.compare(priorityBand(first.priority), priorityBand(second.priority));
         int byRank = byBand != 0 ? byBand : Long.compare(rank(first), rank(second));
         return byRank != 0 ? byRank : Long.compare(first.sequence, second.sequence);
     }
 
-    private int band(Priority priority) {
+    private int priorityBand(Priority priority) {
         // Operations are ordered by band first. With aging, all non-critical priorities share one band.
         return agingNanos == 0 ? priority.level : Math.min(priority.level, Priority.HIGH.level);
     }

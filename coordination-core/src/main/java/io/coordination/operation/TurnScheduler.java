@@ -5,7 +5,7 @@ import static io.coordination.operation.OperationRejectedException.Reason.DUPLIC
 import static io.coordination.operation.OperationRejectedException.Reason.QUEUE_FULL;
 import static io.coordination.operation.OperationRejectedException.Reason.UNKNOWN_DEPENDENCY;
 
-import io.coordination.operation.Admission.Entered;
+import io.coordination.operation.Admission.Accepted;
 import io.coordination.operation.Admission.Refused;
 import io.coordination.operation.DependencyOrder.Node;
 import java.util.ArrayList;
@@ -25,17 +25,17 @@ final class TurnScheduler {
     final OperationRegistry registry;
     private final TurnRules rules;
     private final TurnQueue queue;
-    private final Dependents dependents;
+    private final DependencyResolver dependents;
     private final QueueCapacity capacity;
 
-    private int slots;
-    private int nonCriticalSlots;
+    private int occupiedSlots;
+    private int occupiedNonCriticalSlots;
 
     TurnScheduler(TurnRules rules) {
         this.rules = rules;
         registry = new OperationRegistry(rules);
         queue = registry.queue;
-        dependents = new Dependents(registry);
+        dependents = new DependencyResolver(registry);
         capacity = new QueueCapacity(registry, dependents);
     }
 
@@ -45,7 +45,7 @@ final class TurnScheduler {
         boolean isBatch = turns.size() > 1;
         Map<String, Turn> batch = isBatch ? new LinkedHashMap<>() : Map.of();
         for (Turn turn : turns) {
-            if (isInUse(turn) || isBatch && batch.put(turn.id, turn) != null) {
+            if (isIdInUse(turn) || isBatch && batch.put(turn.id, turn) != null) {
                 return new Refused(turn, DUPLICATE, List.of());
             }
         }
@@ -63,16 +63,16 @@ final class TurnScheduler {
         if (!cycle.isEmpty()) {
             return new Refused(Objects.requireNonNull(batch.get(cycle.get(0))), CYCLE, cycle);
         }
-        Turn overflow = !isBatch && canBegin(turns.get(0)) ? null : capacity.reserveCapacity(turns, now);
-        if (overflow != null) {
-            return new Refused(overflow, QUEUE_FULL, List.of());
+        Turn firstRejected = !isBatch && canBegin(turns.get(0)) ? null : capacity.reserveCapacity(turns, now);
+        if (firstRejected != null) {
+            return new Refused(firstRejected, QUEUE_FULL, List.of());
         }
-        turns.forEach(turn -> enter(turn, now));
-        turns.forEach(turn -> link(turn, now));
-        return new Entered();
+        turns.forEach(turn -> register(turn, now));
+        turns.forEach(turn -> linkDependencies(turn, now));
+        return new Accepted();
     }
 
-    private boolean isInUse(Turn turn) {
+    private boolean isIdInUse(Turn turn) {
         Turn other = registry.find(turn.id);
         return other != null && !(turn.replacesDuplicate() && other.isPending());
     }
@@ -90,7 +90,7 @@ final class TurnScheduler {
                     return new Refused(turn, CYCLE, List.of(turn.id, id, turn.id));
                 }
             }
-            if (registry.find(id) == null && !batch.containsKey(id) && registry.ended.outcome(id, now) == null) {
+            if (registry.find(id) == null && !batch.containsKey(id) && registry.endedIds.outcome(id, now) == null) {
                 return new Refused(turn, UNKNOWN_DEPENDENCY, List.of(turn.id, id));
             }
         }
@@ -106,26 +106,26 @@ final class TurnScheduler {
                 && (turn.key == null || queue.holder(turn.key) == null);
     }
 
-    private void enter(Turn turn, long now) {
+    private void register(Turn turn, long now) {
         Turn other = registry.find(turn.id);
         if (other != null) {
-            registry.drop(other, replacementEnding(other, now));
-            dependents.settle(other, new Ending(OperationOutcome.CANCELLED, null, now));
+            registry.drop(other, createReplacementEnding(other, now));
+            dependents.onFinished(other, new Completion(OperationOutcome.CANCELLED, null, now));
         }
         registry.register(turn);
     }
 
-    static Ending replacementEnding(Turn turn, long now) {
+    static Completion createReplacementEnding(Turn turn, long now) {
         Throwable cause =
                 new OperationCancelledException(turn, "it was replaced by another operation with the same id");
-        return new Ending(OperationOutcome.CANCELLED, cause, now);
+        return new Completion(OperationOutcome.CANCELLED, cause, now);
     }
 
-    private void link(Turn turn, long now) {
+    private void linkDependencies(Turn turn, long now) {
         for (Dependency dependency : turn.operation.dependencies()) {
-            SkipCause skipped = findSkipCause(dependency, turn, now);
-            if (skipped != null) {
-                dependents.skip(skipped);
+            SkipCause skipCause = findSkipCause(dependency, turn, now);
+            if (skipCause != null) {
+                dependents.skip(skipCause);
                 return;
             }
             Turn other = registry.find(dependency.id());
@@ -149,12 +149,12 @@ final class TurnScheduler {
      */
     private @Nullable SkipCause findSkipCause(Dependency dependency, Turn turn, long now) {
         Turn other = registry.find(dependency.id());
-        OperationOutcome outcome = other == null ? registry.ended.outcome(dependency.id(), now) : null;
+        OperationOutcome outcome = other == null ? registry.endedIds.outcome(dependency.id(), now) : null;
         boolean maySucceed = other == null ? outcome == OperationOutcome.SUCCEEDED : !other.failed;
         if (maySucceed || !needsSuccess(dependency)) {
             return null;
         }
-        Ending ending = new Ending(outcome == null ? OperationOutcome.FAILED : outcome, null, now);
+        Completion ending = new Completion(outcome == null ? OperationOutcome.FAILED : outcome, null, now);
         return new SkipCause(turn, null, dependency.id(), ending);
     }
 
@@ -171,14 +171,14 @@ final class TurnScheduler {
         begin(next, next);
         next.hasSlot = true;
         next.hasCriticalSlot = next.priority == Priority.CRITICAL;
-        slots++;
-        nonCriticalSlots += next.hasCriticalSlot ? 0 : 1;
+        occupiedSlots++;
+        occupiedNonCriticalSlots += next.hasCriticalSlot ? 0 : 1;
         return next;
     }
 
     boolean hasSlotFor(Turn turn) {
-        return slots < rules.concurrency()
-                && (turn.priority == Priority.CRITICAL || nonCriticalSlots < rules.nonCriticalSlots());
+        return occupiedSlots < rules.concurrency()
+                && (turn.priority == Priority.CRITICAL || occupiedNonCriticalSlots < rules.nonCriticalSlots());
     }
 
     /** Starts a queued operation in the execution slot of {@code lender}, which is waiting for that operation. */
@@ -202,7 +202,7 @@ final class TurnScheduler {
      * Starts a nested operation. Its dependencies must have finished, and the operation that owns the execution slot
      * must hold its key.
      */
-    void beginWithin(Turn turn, Turn outer) {
+    void beginNested(Turn turn, Turn outer) {
         registry.markNestedStarted(turn);
         turn.state = Turn.State.STARTED;
         turn.outer = outer;
@@ -222,7 +222,7 @@ final class TurnScheduler {
     Turn findUnmetDependency(Turn turn, Turn outer) {
         for (Dependency dependency : turn.operation.dependencies()) {
             Turn other = registry.find(dependency.id());
-            if (other != null && !hasSucceededWith(outer, other) && !(other.failed && needsSuccess(dependency))) {
+            if (other != null && !hasSucceededWithin(outer, other) && !(other.failed && needsSuccess(dependency))) {
                 return other;
             }
         }
@@ -233,9 +233,9 @@ final class TurnScheduler {
     @Nullable
     SkipCause findNestedSkipCause(Turn turn, long now) {
         for (Dependency dependency : turn.operation.dependencies()) {
-            SkipCause skipped = findSkipCause(dependency, turn, now);
-            if (skipped != null) {
-                return skipped;
+            SkipCause skipCause = findSkipCause(dependency, turn, now);
+            if (skipCause != null) {
+                return skipCause;
             }
         }
         return null;
@@ -245,7 +245,7 @@ final class TurnScheduler {
      * Returns whether {@code other} has succeeded within the same outermost operation. Such a success is visible early,
      * because it is rolled back together with all operations that depend on it.
      */
-    private static boolean hasSucceededWith(Turn outer, Turn other) {
+    private static boolean hasSucceededWithin(Turn outer, Turn other) {
         Turn outermost = outer.outermostOperation();
         return outermost.adopted != null && outermost.adopted.contains(other);
     }
@@ -266,7 +266,7 @@ final class TurnScheduler {
     }
 
     /** Determines how the blocked operation can resolve the given wait. */
-    WaitResolution unblock(Turn blocked, Wait wait) {
+    WaitResolution resolveWait(Turn blocked, Wait wait) {
         return new WaitGraph(queue, blocked).search(wait);
     }
 
@@ -277,41 +277,41 @@ final class TurnScheduler {
                 ? unstarted.prerequisites.stream().map(Wait.OnTurn::new)
                 : Stream.ofNullable(unstarted.key).map(Wait.OnKey::new);
         for (Wait wait : waits.toList()) {
-            if (unblock(unstarted, wait) instanceof WaitResolution.Deadlock deadlock) {
+            if (resolveWait(unstarted, wait) instanceof WaitResolution.Deadlock deadlock) {
                 return deadlock.path();
             }
         }
         return null;
     }
 
-    void endUnstarted(Turn turn, Ending ending) {
+    void endUnstarted(Turn turn, Completion ending) {
         registry.drop(turn, ending);
-        dependents.settle(turn, ending);
+        dependents.onFinished(turn, ending);
     }
 
     /**
      * Called when a failure has been reported to the caller. Skips the dependents that require the operation to
      * succeed.
      */
-    void onFailure(Turn turn, Ending ending) {
-        dependents.failed(turn, ending);
+    void onFailure(Turn turn, Completion ending) {
+        dependents.onFailure(turn, ending);
     }
 
     /**
      * Called when the caller has been notified but its transaction is still open. Releases the execution slot and the
      * id, but not the keys. Dependents proceed, because they may belong to the same transaction.
      */
-    void awaitTransaction(Turn turn, Ending ending) {
+    void awaitTransaction(Turn turn, Completion ending) {
         turn.awaitsTransaction = true;
-        if (isAdopted(turn, ending)) {
+        if (tryAdopt(turn, ending)) {
             return;
         }
         releaseSlot(turn);
         List<Turn> finishedTurns = new ArrayList<>(turn.adopted == null ? List.of() : turn.adopted);
         finishedTurns.add(turn);
         for (Turn finished : finishedTurns) {
-            registry.forget(finished, ending);
-            dependents.settle(finished, ending);
+            registry.unregister(finished, ending);
+            dependents.onFinished(finished, ending);
         }
     }
 
@@ -320,24 +320,24 @@ final class TurnScheduler {
      * or did not succeed. The nested operation may still be rolled back, so outside dependents must wait until the
      * outermost operation finishes.
      */
-    private boolean isAdopted(Turn turn, Ending ending) {
+    private boolean tryAdopt(Turn turn, Completion ending) {
         if (turn.outer == null || !ending.isSuccess()) {
             return false;
         }
         if (registry.find(turn.id) == turn) {
             turn.outermostOperation().adopt(turn);
-            turn.waits = Turn.with(null, new Wait.OnTurn(turn.outermostOperation()));
+            turn.waits = Turn.addTo(null, new Wait.OnTurn(turn.outermostOperation()));
         }
         return true;
     }
 
     /** Finishes an operation and releases its execution slot. */
-    void finish(Turn turn, Ending ending) {
+    void finish(Turn turn, Completion ending) {
         if (turn.state == Turn.State.FINISHED) {
             return;
         }
         turn.leave();
-        if (isAdopted(turn, ending)) {
+        if (tryAdopt(turn, ending)) {
             return;
         }
         if (turn.outer != null && turn.outermostOperation().adopted != null) {
@@ -352,31 +352,31 @@ final class TurnScheduler {
     }
 
     /** Frees the id of a successful nested operation that has been rolled back. */
-    void onRolledBack(Turn nested, Ending ending) {
+    void onRolledBack(Turn nested, Completion ending) {
         Turn outermost = nested.outermostOperation();
         if (outermost.adopted != null && outermost.adopted.remove(nested)) {
             end(nested, ending);
-            registry.remember(nested, ending);
+            registry.retainOutcome(nested, ending);
         }
     }
 
-    private void end(Turn turn, Ending ending) {
+    private void end(Turn turn, Completion ending) {
         turn.state = Turn.State.FINISHED;
-        registry.forget(turn, ending);
+        registry.unregister(turn, ending);
         if (turn.root == turn) {
             releaseSlot(turn);
             releaseKeys(turn);
         } else if (turn.acquiredKey && turn.key != null) {
             queue.release(turn.key, turn.root);
         }
-        dependents.settle(turn, ending);
+        dependents.onFinished(turn, ending);
     }
 
     void releaseSlot(Turn turn) {
         if (turn.hasSlot) {
             turn.hasSlot = false;
-            slots--;
-            nonCriticalSlots -= turn.hasCriticalSlot ? 0 : 1;
+            occupiedSlots--;
+            occupiedNonCriticalSlots -= turn.hasCriticalSlot ? 0 : 1;
         }
     }
 
@@ -385,18 +385,18 @@ final class TurnScheduler {
     }
 
     /** Whether some queued operations can never start while the given operations keep their execution slots. */
-    boolean isQueueBlockedBy(List<Turn> stuck) {
-        long held = stuck.stream().filter(turn -> turn.hasSlot).count();
-        long heldNonCritical = stuck.stream()
+    boolean isQueueBlockedBy(List<Turn> stuckOperations) {
+        long held = stuckOperations.stream().filter(turn -> turn.hasSlot).count();
+        long heldNonCritical = stuckOperations.stream()
                 .filter(turn -> turn.hasSlot && !turn.hasCriticalSlot)
                 .count();
         int critical = queue.size(Priority.CRITICAL);
         boolean allSlotsHeld = held >= rules.concurrency();
         return allSlotsHeld && critical > 0
-                || (allSlotsHeld || heldNonCritical >= rules.nonCriticalSlots()) && registry.queued > critical;
+                || (allSlotsHeld || heldNonCritical >= rules.nonCriticalSlots()) && registry.queuedCount > critical;
     }
 
-    int slotsTaken() {
-        return slots;
+    int occupiedSlots() {
+        return occupiedSlots;
     }
 }

@@ -24,12 +24,12 @@ final class UntrackedWaitDetector {
      */
     private static final int MAX_WATCHED = 100;
 
-    private static final long MIN_INTERVAL = 1_000_000;
+    private static final long MIN_INTERVAL_NANOS = 1_000_000;
 
     private final OperationCall<?> call;
     private final long maxInterval;
     private List<OperationCall<?>> submitted = List.of();
-    private long due = Alarm.NEVER;
+    private long nextCheckAt = Alarm.NEVER;
 
     UntrackedWaitDetector(OperationCall<?> call, Duration maxInterval) {
         this.call = call;
@@ -43,47 +43,47 @@ final class UntrackedWaitDetector {
         }
         operations.stream()
                 .limit(Math.max(0, MAX_WATCHED - submitted.size()))
-                .forEach(other -> submitted = Turn.with(submitted, other));
-        due = Math.min(due, nextCheckAt(now));
-        return due;
+                .forEach(other -> submitted = Turn.addTo(submitted, other));
+        nextCheckAt = Math.min(nextCheckAt, computeNextCheck(now));
+        return nextCheckAt;
     }
 
     /** Schedules the check after half of the body's remaining time, so that the warning comes before the timeout. */
-    private long nextCheckAt(long now) {
+    private long computeNextCheck(long now) {
         long deadline = call.requireRun().bodyDeadline;
         long interval = deadline == Alarm.NEVER ? maxInterval : Math.min(maxInterval, (deadline - now) / 2);
-        return interval < MIN_INTERVAL ? Alarm.NEVER : now + interval;
+        return interval < MIN_INTERVAL_NANOS ? Alarm.NEVER : now + interval;
     }
 
     /** Runs the check if it is due. Returns the time of the next check. */
     long check(long now) {
-        if (now >= due) {
+        if (now >= nextCheckAt) {
             submitted.removeIf(other -> !other.isPending());
-            OperationCall<?> awaited = awaited();
-            if (awaited != null) {
-                warn(awaited);
+            OperationCall<?> awaitedOperation = awaitedOperation();
+            if (awaitedOperation != null) {
+                warn(awaitedOperation);
             }
-            due = submitted.isEmpty() || awaited != null ? Alarm.NEVER : nextCheckAt(now);
+            nextCheckAt = submitted.isEmpty() || awaitedOperation != null ? Alarm.NEVER : computeNextCheck(now);
         }
-        return due;
+        return nextCheckAt;
     }
 
     /**
      * Returns the first submitted operation with dependent stages if the body's thread is waiting without lending its
      * execution slot, otherwise null.
      */
-    private @Nullable OperationCall<?> awaited() {
+    private @Nullable OperationCall<?> awaitedOperation() {
         RunningBody body = call.runningBody;
-        boolean waits = call.requireRun().isBodyRunning() && call.waits.isEmpty() && body != null && body.isIdle();
-        return waits
+        boolean isWaitingUntracked = call.requireRun().isBodyRunning() && call.waits.isEmpty() && body != null && body.isIdle();
+        return isWaitingUntracked
                 ? submitted.stream()
-                        .filter(OperationCall::hasStages)
+                        .filter(OperationCall::hasDependentStages)
                         .findFirst()
                         .orElse(null)
                 : null;
     }
 
-    private void warn(OperationCall<?> awaited) {
+    private void warn(OperationCall<?> awaitedOperation) {
         log.warn(
                 "The operation {} ({}) seems to wait for {} ({}), which it has submitted and which has"
                         + " not had its turn yet. This kind of wait does not lend the turn: if the submitted"
@@ -93,8 +93,8 @@ final class UntrackedWaitDetector {
                         + " OperationContext.execute(...).",
                 call.id,
                 call.name(),
-                awaited.id,
-                awaited.name(),
+                awaitedOperation.id,
+                awaitedOperation.name(),
                 call.runningBody == null ? null : call.runningBody.stack());
     }
 }

@@ -17,7 +17,7 @@ final class UserCodeInvocation {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
 
-    private final CallingThreads threads;
+    private final CallingThreadRegistry threads;
     private final OperationCall<?> call;
 
     /** Whether the user code has started. The setup that precedes it may fail too. */
@@ -32,7 +32,7 @@ final class UserCodeInvocation {
     @Nullable
     Throwable thrown;
 
-    UserCodeInvocation(CallingThreads threads, OperationCall<?> call) {
+    UserCodeInvocation(CallingThreadRegistry threads, OperationCall<?> call) {
         this.threads = threads;
         this.call = call;
     }
@@ -40,11 +40,11 @@ final class UserCodeInvocation {
     /** Runs the body under its lease. Returns the body's result, or null if it throws. */
     @Nullable
     Object runBody() {
-        RunningBody runningBody = new RunningBody(interruptible(), outerBody());
+        RunningBody runningBody = new RunningBody(resolveInterruptibleThread(), findOuterBody());
         call.thread = RunningBody.threadName();
         call.runningBody = runningBody;
         OperationCall<?> previous = threads.enter(call);
-        Scope scope = enterSurrounding(call);
+        Scope scope = enterContext(call);
         Object result = null;
         try {
             thrown = call.cancellation();
@@ -67,7 +67,7 @@ final class UserCodeInvocation {
         if (call.lease == null) {
             return run();
         }
-        Lease bodyLease = call.lease.forBody(loss -> call.owner.cancel(call, loss));
+        Lease bodyLease = call.lease.acquireForBody(loss -> call.owner.cancel(call, loss));
         Object result = null;
         // If the lease is lost, closing the frame throws LeaseLostException, or adds it to the body's exception as
         // suppressed.
@@ -85,11 +85,11 @@ final class UserCodeInvocation {
 
     private @Nullable Object run() throws Exception {
         OperationInterceptor interceptor = interceptor();
-        OperationInterceptor.Result substitute = interceptor == null ? null : interceptor.beforeBody();
-        if (substitute != null) {
+        OperationInterceptor.Result substituteResult = interceptor == null ? null : interceptor.beforeBody();
+        if (substituteResult != null) {
             return call.operation.isAsync()
-                    ? CompletableFuture.completedFuture(substitute.value())
-                    : substitute.value();
+                    ? CompletableFuture.completedFuture(substituteResult.value())
+                    : substituteResult.value();
         }
         hasStarted = true;
         Object result = call.operation.run(call);
@@ -103,11 +103,11 @@ final class UserCodeInvocation {
     private @Nullable OperationInterceptor interceptor() {
         OperationInterceptor.Factory factory = call.operation.interceptor();
         if (factory != null && call.interceptor == null) {
-            call.interceptor = factory.create(call.intercepted());
+            call.interceptor = factory.create(call.interceptedCall());
         } else if (factory == null && call.outer instanceof OperationCall<?> outer && !call.isForRollback) {
             OperationInterceptor outerInterceptor = outer.interceptor;
             if (outerInterceptor != null && call.operation.rollback() != null) {
-                outerInterceptor.nested(call.name());
+                outerInterceptor.onNestedOperation(call.name());
             }
         }
         return call.interceptor;
@@ -119,21 +119,21 @@ final class UserCodeInvocation {
         Rollback rollback = interceptor == null
                 ? userRollback
                 : actualContext -> intercept(interceptor, userRollback, actualContext);
-        InterruptibleThread shield = interruptible();
-        shield.shield();
+        InterruptibleThread interruptibleThread = resolveInterruptibleThread();
+        interruptibleThread.shield();
         RunningBody runningBody = new RunningBody();
         call.thread = RunningBody.threadName();
         call.runningRollback = runningBody;
         OperationCall<?> previous = threads.enter(call);
         Runnable restoreTransaction = target.surrounding.transactions().leaveEnded();
-        Scope scope = enterSurrounding(target);
+        Scope scope = enterContext(target);
         try {
             CallLease lease = target.nearestLease();
             if (lease == null) {
                 hasStarted = true;
                 rollback.undo(context);
             } else {
-                undoUnderLease(lease.forRollback(), rollback, context);
+                undoUnderLease(lease.acquireForRollback(), rollback, context);
             }
         } catch (Throwable failure) {
             thrown = failure;
@@ -149,7 +149,7 @@ final class UserCodeInvocation {
             call.runningRollback = null;
             call.thread = null;
             threads.enter(previous);
-            shield.unshield();
+            interruptibleThread.unshield();
         }
     }
 
@@ -173,13 +173,13 @@ final class UserCodeInvocation {
         }
     }
 
-    private InterruptibleThread interruptible() {
-        for (OperationCall<?> level = call; level != null; level = (OperationCall<?>) level.outer) {
-            if (level != call && rollbackOnThisThread(level) != null) {
+    private InterruptibleThread resolveInterruptibleThread() {
+        for (OperationCall<?> current = call; current != null; current = (OperationCall<?>) current.outer) {
+            if (current != call && findRollbackOnCallingThread(current) != null) {
                 // A rollback suppresses interrupts only for itself, not for operations nested in it.
                 break;
             }
-            InterruptibleThread thread = level.interruptible;
+            InterruptibleThread thread = current.interruptible;
             if (thread != null && thread.isCallingThread()) {
                 call.interruptible = thread;
                 return thread;
@@ -191,24 +191,24 @@ final class UserCodeInvocation {
     }
 
     /** Returns the body or rollback of the outer operation if it is running on the calling thread. */
-    private @Nullable RunningBody outerBody() {
+    private @Nullable RunningBody findOuterBody() {
         OperationCall<?> outer = (OperationCall<?>) call.outer;
         if (outer == null) {
             return null;
         }
-        RunningBody runningRollback = rollbackOnThisThread(outer);
-        return runningRollback == null ? onThisThread(outer.runningBody) : runningRollback;
+        RunningBody runningRollback = findRollbackOnCallingThread(outer);
+        return runningRollback == null ? filterOnCallingThread(outer.runningBody) : runningRollback;
     }
 
-    private static @Nullable RunningBody rollbackOnThisThread(OperationCall<?> operationCall) {
-        return onThisThread(operationCall.runningRollback);
+    private static @Nullable RunningBody findRollbackOnCallingThread(OperationCall<?> operationCall) {
+        return filterOnCallingThread(operationCall.runningRollback);
     }
 
-    private static @Nullable RunningBody onThisThread(@Nullable RunningBody body) {
+    private static @Nullable RunningBody filterOnCallingThread(@Nullable RunningBody body) {
         return body != null && body.isOnCallingThread() ? body : null;
     }
 
-    private static Scope enterSurrounding(OperationCall<?> operationCall) {
+    private static Scope enterContext(OperationCall<?> operationCall) {
         try {
             return operationCall.surrounding.enter();
         } catch (RuntimeException | Error failure) {

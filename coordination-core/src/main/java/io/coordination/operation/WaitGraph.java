@@ -27,48 +27,48 @@ final class WaitGraph {
     }
 
     WaitResolution search(Wait wait) {
-        reach(resolve(wait), blocked);
-        Turn lendTo = null;
+        visit(findAwaitedOperation(wait), blocked);
+        Turn borrower = null;
         while (!pending.isEmpty()) {
             Turn turn = pending.pop();
             if (turn == blocked) {
                 return new WaitResolution.Deadlock(path());
             }
             switch (turn.state) {
-                case WAITING -> turn.prerequisites.forEach(prerequisite -> reach(prerequisite, turn));
+                case WAITING -> turn.prerequisites.forEach(prerequisite -> visit(prerequisite, turn));
                 case QUEUED -> {
-                    Turn holder = holderFor(turn);
+                    Turn holder = findKeyHolder(turn);
                     if (holder != null) {
-                        reach(holder, turn);
-                    } else if (lendTo == null) {
-                        lendTo = turn;
+                        visit(holder, turn);
+                    } else if (borrower == null) {
+                        borrower = turn;
                     }
                 }
                 case STARTED -> {
-                    turn.waits.forEach(next -> reach(resolve(next), turn));
-                    reach(turn.caller == null ? null : turn.caller.awaits, turn);
+                    turn.waits.forEach(next -> visit(findAwaitedOperation(next), turn));
+                    visit(turn.caller == null ? null : turn.caller.awaits, turn);
                 }
                 case FINISHED -> {}
             }
         }
-        return lendTo == null ? new WaitResolution.Await() : new WaitResolution.Lend(lendTo);
+        return borrower == null ? new WaitResolution.Await() : new WaitResolution.Lend(borrower);
     }
 
     /** Returns the operation that must first release the key of a queued operation, or null if there is none. */
-    private @Nullable Turn holderFor(Turn queued) {
+    private @Nullable Turn findKeyHolder(Turn queued) {
         Turn holder = queued.key == null ? null : queue.holder(queued.key);
         if (queued.key == null || holder != blocked.root) {
             return holder;
         }
         Turn sibling = blocked.findConcurrentWithKey(queued.key);
-        return sibling != null && !queued.boundToThread && sibling.awaitsTransactionOf(blocked) ? null : sibling;
+        return sibling != null && !queued.boundToThread && sibling.isAwaitingTransactionOf(blocked) ? null : sibling;
     }
 
-    private @Nullable Turn resolve(Wait wait) {
+    private @Nullable Turn findAwaitedOperation(Wait wait) {
         return wait instanceof Wait.OnTurn onTurn ? onTurn.turn() : queue.holder(((Wait.OnKey) wait).key());
     }
 
-    private void reach(@Nullable Turn turn, Turn predecessor) {
+    private void visit(@Nullable Turn turn, Turn predecessor) {
         if (turn != null && turn.state != Turn.State.FINISHED && predecessors.putIfAbsent(turn, predecessor) == null) {
             pending.push(turn);
         }

@@ -12,7 +12,7 @@ final class Ceiling {
 
     private static final long UNBOUNDED = Long.MAX_VALUE;
 
-    private final LongConsumer raise;
+    private final LongConsumer writer;
     private final long headroom;
     private long stored;
     private long requested;
@@ -25,15 +25,15 @@ final class Ceiling {
      * @param headroom how far above the required value the ceiling is raised, in microseconds
      * @param writer stores a new ceiling; the outcome is reported through {@link #onRaised} or {@link #onRaiseFailed}
      */
-    Ceiling(long initial, long headroom, LongConsumer raise) {
+    Ceiling(long initial, long headroom, LongConsumer writer) {
         this.stored = initial;
         this.requested = initial;
         this.headroom = headroom;
-        this.raise = raise;
+        this.writer = writer;
     }
 
     /** Returns a ceiling that is not stored, in which case a restarted voter relies on its wall clock. */
-    static Ceiling none() {
+    static Ceiling unbounded() {
         return new Ceiling(UNBOUNDED, 0, bound -> {});
     }
 
@@ -52,7 +52,7 @@ final class Ceiling {
     void ensureAbove(long base) {
         if (stored != UNBOUNDED && base > stored - headroom / 2 && base > requested - headroom / 2) {
             requested = base + headroom;
-            raise.accept(requested);
+            writer.accept(requested);
         }
     }
 

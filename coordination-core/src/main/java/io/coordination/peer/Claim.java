@@ -29,13 +29,13 @@ final class Claim {
     private final Consumer<Claim> onEnd;
     final Resource resource;
     final Ticket ticket;
-    private final long lease;
+    private final long leaseNanos;
     final Votes votes;
 
     /** Grants that echo this stamp or an older one belong to an earlier, released claim. */
-    final long freeMark;
+    final long lastReleaseStamp;
 
-    long base;
+    long tokenBase;
 
     /** The stamp from which the validity is measured; null while the lease is only requested. */
     @Nullable
@@ -63,10 +63,10 @@ final class Claim {
         this.onEnd = onEnd;
         this.resource = request.resource();
         this.ticket = request.ticket();
-        this.lease = request.lease().toNanos();
-        this.freeMark = requests.lastStamp;
-        this.base = freshBase(now);
-        this.votes = new Votes(requests.membership.group());
+        this.leaseNanos = request.lease().toNanos();
+        this.lastReleaseStamp = requests.lastStamp;
+        this.tokenBase = nextTokenBase(now);
+        this.votes = new Votes(requests.context.group());
     }
 
     // ---- calls from the lock manager
@@ -75,8 +75,8 @@ final class Claim {
      * Requests the lease, or responds immediately if it is already held. The caller must have checked that the claim
      * has not ended.
      */
-    void acquire(Consumer<? super AcquireAnswer> answer, Moment now) {
-        replies.expectAcquireResponse(answer, now);
+    void acquire(Consumer<? super AcquireAnswer> response, Moment now) {
+        replies.expectAcquireResponse(response, now);
         if (isHeld()) {
             replies.respondGranted();
             if (isDueForRenewal(now)) {
@@ -90,16 +90,16 @@ final class Claim {
         }
     }
 
-    void renew(Consumer<? super RenewAnswer> answer, Moment now) {
+    void renew(Consumer<? super RenewAnswer> response, Moment now) {
         expireIfDue(now);
         if (ended || disowned || !isHeld()) {
-            answer.accept(new RenewAnswer.NotHeld());
+            response.accept(new RenewAnswer.NotHeld());
             if (disowned) {
                 release(null, now);
             }
             return;
         }
-        replies.expectRenewResponse(answer, now);
+        replies.expectRenewResponse(response, now);
         renewStamp = requests.lastStamp + 1;
         requestFromAll(now);
     }
@@ -118,7 +118,7 @@ final class Claim {
         onEnd.accept(this);
         ended = true;
         replies.onReleased();
-        Moment stamp = requests.stamp(now);
+        Moment stamp = requests.nextStamp(now);
         for (Vote vote : votes) {
             requests.send(vote.voter, new Free(resource, stamp, next));
         }
@@ -132,37 +132,37 @@ final class Claim {
             return;
         }
         boolean firstGrant = votes.count(this::isValidGrant) == 0;
-        vote.granted(grant, incarnation);
+        vote.onGranted(grant, incarnation);
         if (firstGrant && !isHeld()) {
             backoff = times().retry();
             nextRequestAt = Math.min(nextRequestAt, now.nanos() + backoff);
         }
-        evaluate(now);
+        evaluateVotes(now);
         replies.decide(now);
     }
 
-    void onQueued(Vote vote, Queued answer, Moment now) {
-        if (answer.echo().nanos() > freeMark && !isHeld()) {
-            vote.queued(answer, now);
+    void onQueued(Vote vote, Queued response, Moment now) {
+        if (response.echo().nanos() > lastReleaseStamp && !isHeld()) {
+            vote.queued(response, now);
             replies.decide(now);
         }
     }
 
-    void onStale(Vote vote, Stale answer, Moment now) {
-        if (!isHeld() && answer.echo().nanos() > freeMark) {
+    void onStale(Vote vote, Stale response, Moment now) {
+        if (!isHeld() && response.echo().nanos() > lastReleaseStamp) {
             vote.answered = true;
-            if (answer.standing().floor() >= base) {
-                base = freshBase(now);
+            if (response.standing().floor() >= tokenBase) {
+                tokenBase = nextTokenBase(now);
                 requestFromAll(now);
             }
         }
     }
 
-    void wanted(Vote vote, Wanted wanted, Moment now) {
+    void onWanted(Vote vote, Wanted wantedMessage, Moment now) {
         if (isHeld()) {
-            vote.othersWait = true;
-            requests.hints.accept(resource);
-        } else if (wanted.head().compareTo(ticket) < 0) {
+            vote.hasOtherWaiters = true;
+            requests.wakeUpListener.accept(resource);
+        } else if (wantedMessage.head().compareTo(ticket) < 0) {
             yieldTo(vote, now);
         }
     }
@@ -178,14 +178,14 @@ final class Claim {
 
     // ---- queries
 
-    long due() {
-        long due = nextRequestAt;
+    long nextDeadline() {
+        long nextDeadline = nextRequestAt;
         Moment from = validFrom;
         if (from != null) {
-            due = Math.min(due, from.nanos() + validity());
-            due = collected ? due : Math.min(due, collectDeadline);
+            nextDeadline = Math.min(nextDeadline, from.nanos() + validityNanos());
+            nextDeadline = collected ? nextDeadline : Math.min(nextDeadline, collectDeadline);
         }
-        return Math.min(due, replies.nextDeadline());
+        return Math.min(nextDeadline, replies.nextDeadline());
     }
 
     boolean isHeld() {
@@ -196,11 +196,11 @@ final class Claim {
 
     /** Returns the number of distinct voters that must grant the same fencing token base. */
     int quorum() {
-        return requests.membership.group().quorum();
+        return requests.context.group().quorum();
     }
 
-    long heldDuration() {
-        return lease - times().margin();
+    long heldDurationNanos() {
+        return leaseNanos - times().margin();
     }
 
     /**
@@ -210,15 +210,15 @@ final class Claim {
     boolean isValidGrant(Vote vote) {
         Moment echo = vote.echo;
         return echo != null
-                && echo.nanos() > freeMark
-                && echo.nanos() >= vote.yieldMark
-                && vote.incarnation >= requests.membership.known().of(vote.voter);
+                && echo.nanos() > lastReleaseStamp
+                && echo.nanos() >= vote.yieldedAt
+                && vote.incarnation >= requests.context.knownIncarnations().of(vote.voter);
     }
 
     boolean isNewGrant(Vote vote, long incarnation, Grant grant) {
-        return incarnation >= requests.membership.known().of(vote.voter)
-                && grant.echo().nanos() > freeMark
-                && grant.echo().nanos() >= vote.yieldMark
+        return incarnation >= requests.context.knownIncarnations().of(vote.voter)
+                && grant.echo().nanos() > lastReleaseStamp
+                && grant.echo().nanos() >= vote.yieldedAt
                 && grant.echo().nanos() <= requests.lastStamp
                 && (vote.echo == null || vote.echo.nanos() < grant.echo().nanos() || vote.incarnation < incarnation);
     }
@@ -227,7 +227,7 @@ final class Claim {
      * Returns a new fencing token base. Each acquisition has its own base, which is above the highest granted base that
      * any voter has reported to this process.
      */
-    long freshBase(Moment now) {
+    long nextTokenBase(Moment now) {
         requests.clock.observe(ticket.micros());
         return requests.clock.next(now.micros());
     }
@@ -237,7 +237,7 @@ final class Claim {
      * expired lease.
      */
     void expireIfDue(Moment now) {
-        if (!ended && validFrom != null && now.nanosSince(validFrom) >= validity()) {
+        if (!ended && validFrom != null && now.nanosSince(validFrom) >= validityNanos()) {
             release(null, now);
         }
     }
@@ -246,35 +246,35 @@ final class Claim {
      * Returns how long the claim is valid. A disowned claim lasts longer, because the process may still be using the
      * lease and reads clocks that differ from the corrected clock.
      */
-    private long validity() {
-        return disowned ? times().exclusion(lease) + times().clockDifference() : heldDuration();
+    private long validityNanos() {
+        return disowned ? times().exclusion(leaseNanos) + times().clockDifference() : heldDurationNanos();
     }
 
     // ---- steps
 
     void yieldTo(Vote vote, Moment now) {
-        Moment stamp = requests.stamp(now);
-        vote.yielded(stamp);
-        requests.send(vote.voter, ask(stamp, true));
+        Moment stamp = requests.nextStamp(now);
+        vote.onYielded(stamp);
+        requests.send(vote.voter, sendRequest(stamp, true));
     }
 
-    private void evaluate(Moment now) {
+    private void evaluateVotes(Moment now) {
         if (isHeld()) {
             Moment quorumStamp = quorumStamp(null);
             if (quorumStamp != null) {
-                extend(quorumStamp);
+                extendValidity(quorumStamp);
             }
             return;
         }
         for (Vote candidate : votes) {
             Moment quorumStamp = isValidGrant(candidate) ? quorumStamp(candidate) : null;
-            if (quorumStamp != null && now.nanosSince(quorumStamp) < heldDuration()) {
-                base = candidate.base;
+            if (quorumStamp != null && now.nanosSince(quorumStamp) < heldDurationNanos()) {
+                tokenBase = candidate.tokenBase;
                 validFrom = quorumStamp;
                 nextRequestAt = Timers.NEVER;
                 collectDeadline = now.nanos() + times().reservation();
                 if (!replies.isAcquisitionPending()) {
-                    requests.hints.accept(resource);
+                    requests.wakeUpListener.accept(resource);
                 }
                 return;
             }
@@ -287,11 +287,11 @@ final class Claim {
      */
     private @Nullable Moment quorumStamp(@Nullable Vote candidate) {
         List<Moment> echoes =
-                votes.echoes(vote -> isValidGrant(vote) && (candidate == null || candidate.base == vote.base));
+                votes.grantStamps(vote -> isValidGrant(vote) && (candidate == null || candidate.tokenBase == vote.tokenBase));
         return echoes.size() >= quorum() ? echoes.get(quorum() - 1) : null;
     }
 
-    private void extend(Moment from) {
+    private void extendValidity(Moment from) {
         if (validFrom == null || from.nanos() > validFrom.nanos()) {
             validFrom = from;
         }
@@ -302,7 +302,7 @@ final class Claim {
 
     private void requestFromAll(Moment now) {
         backoff = times().retry();
-        ask(vote -> true, now);
+        sendRequest(vote -> true, now);
     }
 
     /**
@@ -311,24 +311,24 @@ final class Claim {
      */
     void retry(Moment now) {
         if (isHeld()) {
-            ask(vote -> vote.echo == null || vote.echo.nanos() < renewStamp, now);
+            sendRequest(vote -> vote.echo == null || vote.echo.nanos() < renewStamp, now);
         } else {
             // Request grants again if they are too old or have different token bases.
             boolean hasQuorum = votes.count(this::isValidGrant) >= quorum();
-            ask(hasQuorum || !needsRetry() ? vote -> true : vote -> !isValidGrant(vote), now);
+            sendRequest(hasQuorum || !needsRetry() ? vote -> true : vote -> !isValidGrant(vote), now);
         }
     }
 
-    private void ask(Predicate<Vote> recipients, Moment now) {
+    private void sendRequest(Predicate<Vote> recipients, Moment now) {
         if (requests.blockedReason.get() == null) {
-            Moment stamp = requests.stamp(now);
+            Moment stamp = requests.nextStamp(now);
             for (Vote vote : votes) {
                 if (recipients.test(vote)) {
-                    requests.send(vote.voter, ask(stamp, false));
+                    requests.send(vote.voter, sendRequest(stamp, false));
                 }
             }
         }
-        long keepAlive = times().keepAlive(lease);
+        long keepAlive = times().keepAlive(leaseNanos);
         nextRequestAt = now.nanos() + (needsRetry() ? Math.min(backoff, keepAlive) : keepAlive);
         backoff = Math.min(2 * backoff, PeerTimes.MAX_BACKOFF_FACTOR * times().retry());
     }
@@ -337,15 +337,15 @@ final class Claim {
         return isHeld() || votes.count(vote -> vote.answered) < votes.size() || votes.count(this::isValidGrant) > 0;
     }
 
-    private Ask ask(Moment stamp, boolean yield) {
-        return new Ask(resource, stamp, ticket, base, Duration.ofNanos(lease), isHeld(), yield);
+    private Ask sendRequest(Moment stamp, boolean yield) {
+        return new Ask(resource, stamp, ticket, tokenBase, Duration.ofNanos(leaseNanos), isHeld(), yield);
     }
 
     private boolean isDueForRenewal(Moment now) {
-        return validFrom != null && now.nanosSince(validFrom) >= times().keepAlive(lease);
+        return validFrom != null && now.nanosSince(validFrom) >= times().keepAlive(leaseNanos);
     }
 
     PeerTimes times() {
-        return requests.membership.times();
+        return requests.context.times();
     }
 }

@@ -25,25 +25,25 @@ final class Confirmations {
     static final int MAX_PENDING = 100_000;
 
     private final int quorum;
-    private final long timeout;
+    private final long timeoutNanos;
     private final Map<String, KnownVoter> voters = new HashMap<>();
 
     /** The pending releases by stamp. Stamps increase with time, so the first entry times out first. */
-    private final NavigableMap<Long, Pending> byStamp = new TreeMap<>();
+    private final NavigableMap<Long, PendingRelease> byStamp = new TreeMap<>();
 
-    private final Map<Acquisition, Pending> byAcquisition = new HashMap<>();
+    private final Map<Acquisition, PendingRelease> byAcquisition = new HashMap<>();
 
     Confirmations(PeerGroup group, PeerTimes times) {
         this.quorum = group.quorum();
-        this.timeout = PeerTimes.MAX_BACKOFF_FACTOR * times.retry();
+        this.timeoutNanos = PeerTimes.MAX_BACKOFF_FACTOR * times.retry();
         group.voters().forEach(voter -> voters.put(voter, new KnownVoter()));
     }
 
     // ---- events
 
     /** Called when a {@code Free} with this stamp has been sent to each voter. */
-    void expect(Resource resource, Ticket ticket, Moment stamp, Moment now) {
-        Pending release = new Pending(new Acquisition(resource, ticket), stamp.nanos(), now.nanos() + timeout);
+    void expectConfirmations(Resource resource, Ticket ticket, Moment stamp, Moment now) {
+        PendingRelease release = new PendingRelease(new Acquisition(resource, ticket), stamp.nanos(), now.nanos() + timeoutNanos);
         voters.forEach((name, voter) -> {
             if (!voter.isUnresponsive) {
                 release.awaited.add(name);
@@ -56,8 +56,8 @@ final class Confirmations {
     }
 
     /** Runs the reply when the wait for this release ends, or immediately if there is no wait. */
-    void whenDone(Resource resource, Ticket ticket, Runnable reply) {
-        Pending release = byAcquisition.get(new Acquisition(resource, ticket));
+    void runWhenDone(Resource resource, Ticket ticket, Runnable reply) {
+        PendingRelease release = byAcquisition.get(new Acquisition(resource, ticket));
         if (release == null) {
             reply.run();
         } else {
@@ -88,7 +88,7 @@ final class Confirmations {
 
     /** Called when the {@code Free} with this stamp could not be sent to the voter. */
     void onSendFailed(String voter, Moment stamp) {
-        Pending release = byStamp.get(stamp.nanos());
+        PendingRelease release = byStamp.get(stamp.nanos());
         if (release != null) {
             release.awaited.remove(voter);
             finishIfDecided(release);
@@ -96,8 +96,8 @@ final class Confirmations {
     }
 
     void tick(Moment now) {
-        while (due() <= now.nanos()) {
-            Pending release = byStamp.firstEntry().getValue();
+        while (deadline() <= now.nanos()) {
+            PendingRelease release = byStamp.firstEntry().getValue();
             voters.forEach((name, voter) -> voter.isUnresponsive |= release.awaited.contains(name));
             finish(release);
         }
@@ -107,14 +107,14 @@ final class Confirmations {
         List.copyOf(byStamp.values()).forEach(this::finish);
     }
 
-    long due() {
-        return byStamp.isEmpty() ? Timers.NEVER : byStamp.firstEntry().getValue().due;
+    long deadline() {
+        return byStamp.isEmpty() ? Timers.NEVER : byStamp.firstEntry().getValue().deadline;
     }
 
     // ---- steps
 
     private void confirm(String voter, Moment stamp) {
-        Pending release = byStamp.get(stamp.nanos());
+        PendingRelease release = byStamp.get(stamp.nanos());
         if (release != null) {
             release.awaited.remove(voter);
             release.confirmed.add(voter);
@@ -122,14 +122,14 @@ final class Confirmations {
         }
     }
 
-    private void finishIfDecided(Pending release) {
+    private void finishIfDecided(PendingRelease release) {
         int confirmed = release.confirmed.size();
         if (confirmed >= quorum || confirmed + release.awaited.size() < quorum) {
             finish(release);
         }
     }
 
-    private void finish(Pending release) {
+    private void finish(PendingRelease release) {
         byStamp.remove(release.stamp);
         byAcquisition.remove(release.acquisition, release);
         release.replies.forEach(Runnable::run);
@@ -137,11 +137,11 @@ final class Confirmations {
 
     private record Acquisition(Resource resource, Ticket ticket) {}
 
-    private static final class Pending {
+    private static final class PendingRelease {
 
         final Acquisition acquisition;
         final long stamp;
-        final long due;
+        final long deadline;
         final Set<String> awaited = new HashSet<>();
         final Set<String> confirmed = new HashSet<>();
 
@@ -151,10 +151,10 @@ final class Confirmations {
          */
         final List<Runnable> replies = new ArrayList<>(1);
 
-        Pending(Acquisition acquisition, long stamp, long due) {
+        PendingRelease(Acquisition acquisition, long stamp, long deadline) {
             this.acquisition = acquisition;
             this.stamp = stamp;
-            this.due = due;
+            this.deadline = deadline;
         }
     }
 

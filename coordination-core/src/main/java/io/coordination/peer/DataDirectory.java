@@ -24,8 +24,8 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class DataDirectory implements TokenCeiling, AutoCloseable {
 
-    private static final String CEILING = "token-ceiling";
-    private static final String INCARNATION = "incarnation";
+    private static final String CEILING_FILE = "token-ceiling";
+    private static final String INCARNATION_FILE = "incarnation";
 
     private final Path directory;
     private final String node;
@@ -47,7 +47,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
         this.writer = writer;
         this.lockFile = lock();
         try {
-            this.stored = read(CEILING);
+            this.stored = read(CEILING_FILE);
         } catch (RuntimeException unusable) {
             close();
             throw unusable;
@@ -61,8 +61,8 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
     public long nextIncarnation(long wallMillis) {
         writeLock.lock();
         try {
-            long next = Math.max(wallMillis, read(INCARNATION) + 1);
-            write(INCARNATION, next);
+            long next = Math.max(wallMillis, read(INCARNATION_FILE) + 1);
+            write(INCARNATION_FILE, next);
             return next;
         } finally {
             writeLock.unlock();
@@ -93,7 +93,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
         writeLock.lock();
         try {
             if (ceiling > stored) {
-                write(CEILING, ceiling);
+                write(CEILING_FILE, ceiling);
                 stored = ceiling;
             }
         } finally {
@@ -116,9 +116,9 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
             }
             file.close();
         } catch (OverlappingFileLockException inThisJvm) {
-            closeAfter(file, inThisJvm);
+            closeAfterFailure(file, inThisJvm);
         } catch (IOException failure) {
-            closeAfter(file, failure);
+            closeAfterFailure(file, failure);
             throw unusable("it cannot be locked: " + failure, failure);
         }
         throw new DataDirectoryException(
@@ -128,7 +128,7 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
                 null);
     }
 
-    private static void closeAfter(FileChannel file, Exception cause) {
+    private static void closeAfterFailure(FileChannel file, Exception cause) {
         try {
             file.close();
         } catch (IOException failure) {

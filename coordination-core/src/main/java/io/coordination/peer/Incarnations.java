@@ -10,29 +10,29 @@ import java.util.TreeMap;
 final class Incarnations {
 
     private final PeerGroup group;
-    private final Map<String, Long> newest = new TreeMap<>();
+    private final Map<String, Long> latestByVoter = new TreeMap<>();
     private Map<String, Long> snapshot = Map.of();
 
     Incarnations(PeerGroup group) {
         this.group = group;
     }
 
-    void learn(String node, long incarnation) {
-        if (group.isVoter(node) && newest.getOrDefault(node, Long.MIN_VALUE) < incarnation) {
-            newest.put(node, incarnation);
-            snapshot = Map.copyOf(newest);
+    void record(String node, long incarnation) {
+        if (group.isVoter(node) && latestByVoter.getOrDefault(node, Long.MIN_VALUE) < incarnation) {
+            latestByVoter.put(node, incarnation);
+            snapshot = Map.copyOf(latestByVoter);
         }
     }
 
-    void learn(Map<String, Long> others) {
+    void record(Map<String, Long> reported) {
         // In most cases, nothing has changed.
-        if (!others.equals(snapshot)) {
-            others.forEach(this::learn);
+        if (!reported.equals(snapshot)) {
+            reported.forEach(this::record);
         }
     }
 
     long of(String node) {
-        return newest.getOrDefault(node, Long.MIN_VALUE);
+        return latestByVoter.getOrDefault(node, Long.MIN_VALUE);
     }
 
     Map<String, Long> all() {

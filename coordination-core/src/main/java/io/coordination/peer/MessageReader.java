@@ -139,11 +139,11 @@ final class MessageReader extends WireReader {
     }
 
     private Ticket ticket(Moment echo, @Nullable ProcessId previous) throws MalformedMessageException {
-        return new Ticket(near(echo.micros()), process(choice(MessageWriter.SAME), previous));
+        return new Ticket(near(echo.micros()), process(choice(MessageWriter.SAME_AS_PREVIOUS), previous));
     }
 
     private @Nullable ProcessId optionalProcess() throws MalformedMessageException {
-        int tag = choice(MessageWriter.OTHER);
+        int tag = choice(MessageWriter.FULL_ID);
         return tag == MessageWriter.NONE ? null : process(tag, null);
     }
 
@@ -151,10 +151,10 @@ final class MessageReader extends WireReader {
         if (tag == MessageWriter.SENDER) {
             return from;
         }
-        if (tag == MessageWriter.SAME && previous != null && !previous.equals(from)) {
+        if (tag == MessageWriter.SAME_AS_PREVIOUS && previous != null && !previous.equals(from)) {
             return previous;
         }
-        if (tag != MessageWriter.OTHER) {
+        if (tag != MessageWriter.FULL_ID) {
             throw malformed("a process is missing");
         }
         ProcessId process = process(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));

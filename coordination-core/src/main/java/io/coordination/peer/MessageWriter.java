@@ -34,10 +34,10 @@ final class MessageWriter extends WireWriter {
     static final int SENDER = 1;
 
     /** The tag for a process id that is written in full. */
-    static final int OTHER = 2;
+    static final int FULL_ID = 2;
 
     /** The tag that repeats the preceding process id. Allowed only where a process id precedes it. */
-    static final int SAME = 3;
+    static final int SAME_AS_PREVIOUS = 3;
 
     /** The maximum fencing token base. A larger base would not leave enough token values for handovers. */
     static final long MAX_BASE = Long.MAX_VALUE / FencingToken.BLOCK;
@@ -75,8 +75,8 @@ final class MessageWriter extends WireWriter {
             if (free.next() != null) {
                 text(free.next(), ProcessId.LONGEST_NODE_ID);
             }
-        } else if (message instanceof OfVoter answer) {
-            answer(answer);
+        } else if (message instanceof OfVoter voterResponse) {
+            voterResponse(voterResponse);
         } else if (message instanceof Read read) {
             number(read.attempt(), Long.MAX_VALUE);
         } else if (message instanceof State state) {
@@ -86,19 +86,19 @@ final class MessageWriter extends WireWriter {
         }
     }
 
-    private void answer(OfVoter answer) {
-        resource(answer.resource());
-        moment(answer.echo());
-        standing(answer.standing(), answer.echo().micros());
-        if (answer instanceof Grant grant) {
+    private void voterResponse(OfVoter voterResponse) {
+        resource(voterResponse.resource());
+        moment(voterResponse.echo());
+        standing(voterResponse.standing(), voterResponse.echo().micros());
+        if (voterResponse instanceof Grant grant) {
             // The token base usually equals the voter's floor, so it is encoded relative to the floor.
             base(grant.base(), grant.standing().floor());
             flags(grant.othersWait(), false);
-        } else if (answer instanceof Queued queued) {
+        } else if (voterResponse instanceof Queued queued) {
             duration(queued.remaining());
             process(queued.holder(), null);
             flags(queued.behindEarlier(), false);
-        } else if (answer instanceof Wanted wanted) {
+        } else if (voterResponse instanceof Wanted wanted) {
             ticket(wanted.head(), wanted.echo(), null);
         }
     }
@@ -167,9 +167,9 @@ final class MessageWriter extends WireWriter {
         } else if (process.equals(from)) {
             octet(SENDER);
         } else if (process.equals(previous)) {
-            octet(SAME);
+            octet(SAME_AS_PREVIOUS);
         } else {
-            octet(OTHER);
+            octet(FULL_ID);
             text(process.nodeId(), ProcessId.LONGEST_NODE_ID);
             number(process.incarnation(), Long.MAX_VALUE);
         }

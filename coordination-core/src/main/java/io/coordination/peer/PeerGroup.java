@@ -43,7 +43,7 @@ public record PeerGroup(
     /**
      * Returns the number of rejections that rules out a majority. Any set of this many voters overlaps every majority.
      */
-    int blockingSize() {
+    int blockingMinoritySize() {
         return voters.size() - quorum() + 1;
     }
 

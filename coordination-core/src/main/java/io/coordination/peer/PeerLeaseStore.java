@@ -51,7 +51,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     private final PeerNode node;
 
     /** The messages that a step sends to this instance itself. They are received before the step ends. */
-    private final Queue<Envelope> toSelf = new ArrayDeque<>();
+    private final Queue<Envelope> loopbackMessages = new ArrayDeque<>();
 
     private final EffectQueue effects = new EffectQueue();
     private boolean closed;
@@ -64,12 +64,12 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         this.alarm = new Alarm(builder.scheduler, this::onAlarm);
         this.network = builder.network;
 
-        PeerContext membership = PeerContext.of(self, group, builder.times, this::send);
+        PeerContext context = PeerContext.of(self, group, builder.times, this::send);
         this.node = new PeerNode(
-                membership,
+                context,
                 builder.clock,
                 builder.recoveryMode(),
-                ceiling(builder.tokenCeiling),
+                createCeiling(builder.tokenCeiling),
                 resource -> effects.add(() -> listeners.forEach(listener -> listener.accept(resource))),
                 time.now());
     }
@@ -112,8 +112,8 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
 
     /** Returns whether the resource seems free according to this process's own voter, which sees every request. */
     @Override
-    public boolean seemsFree(Resource resource) {
-        return locked(() -> node.seemsFree(resource, time.now()));
+    public boolean isProbablyFree(Resource resource) {
+        return queryUnderLock(() -> node.seemsFree(resource, time.now()));
     }
 
     @Override
@@ -133,17 +133,17 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     }
 
     public PeerState state() {
-        return locked(node::state);
+        return queryUnderLock(node::state);
     }
 
     /** {@return the reasons that voters give for rejecting this process, by node id; empty if there are none} */
     public Map<String, String> refusals() {
-        return locked(node::refusals);
+        return queryUnderLock(node::refusals);
     }
 
     /** {@return the number of resources that this process has requested or holds} */
     public int claims() {
-        return locked(() -> node.requester().size());
+        return queryUnderLock(() -> node.requester().size());
     }
 
     /**
@@ -151,7 +151,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
      * 1,000,000; requests for further resources are rejected.
      */
     public int records() {
-        return locked(() -> {
+        return queryUnderLock(() -> {
             Voter voter = node.voter();
             return voter == null ? 0 : voter.size();
         });
@@ -178,7 +178,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
                 return false;
             }
             step.accept(time.now());
-            for (Envelope local = toSelf.poll(); local != null; local = toSelf.poll()) {
+            for (Envelope local = loopbackMessages.poll(); local != null; local = loopbackMessages.poll()) {
                 node.receive(local, time.now());
             }
             deadline = node.nextDeadline();
@@ -195,7 +195,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         return Alarm.NEVER;
     }
 
-    private <T> T locked(Supplier<T> query) {
+    private <T> T queryUnderLock(Supplier<T> query) {
         lock.lock();
         try {
             return query.get();
@@ -211,7 +211,7 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     private void send(String to, long incarnation, PeerMessage message) {
         Envelope envelope = new Envelope(self, to, incarnation, fingerprint, message);
         if (to.equals(self.nodeId())) {
-            toSelf.add(envelope);
+            loopbackMessages.add(envelope);
         } else {
             effects.add(() -> transmit(envelope));
         }
@@ -229,9 +229,9 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
      * Creates the token ceiling. It is raised in small steps, because a restart must not raise the fencing token bases
      * by more than the allowed clock difference.
      */
-    private Ceiling ceiling(@Nullable TokenCeiling tokenCeiling) {
+    private Ceiling createCeiling(@Nullable TokenCeiling tokenCeiling) {
         if (tokenCeiling == null) {
-            return Ceiling.none();
+            return Ceiling.unbounded();
         }
         long headroom = Math.max(2, group.maxClockDifference().toNanos() / 4_000);
         return new Ceiling(tokenCeiling.stored(), headroom, bound -> effects.add(() -> raise(tokenCeiling, bound)));
@@ -246,10 +246,10 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         }
         var unused = stored.whenComplete((done, failure) -> {
             if (failure == null) {
-                step(now -> node.ceilingRaised(bound, now));
+                step(now -> node.onCeilingRaised(bound, now));
             } else {
                 step(now -> {
-                    if (node.ceilingFailed(String.valueOf(failure.getMessage()), now)) {
+                    if (node.onCeilingRaiseFailed(String.valueOf(failure.getMessage()), now)) {
                         log.warn(
                                 "The token ceiling cannot be stored: this voter grants no token above"
                                         + " the previous ceiling.",

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds a {@link PeerLeaseStore}. Not thread-safe. */
 public final class PeerLeaseStoreBuilder {
 
-    static final Destination LEASES = new Destination("leases");
+    static final Destination LEASES_DESTINATION = new Destination("leases");
 
     final ProcessId self;
     final PeerGroup group;
@@ -70,7 +70,7 @@ public final class PeerLeaseStoreBuilder {
     public static PeerLeaseStoreBuilder over(
             Channel channel, ProcessId self, PeerGroup group, TimeSource time, Scheduler scheduler) {
         PeerLeaseStoreBuilder builder = new PeerLeaseStoreBuilder(
-                envelope -> channel.send(envelope.to(), Lane.CONTROL, LEASES, PeerWire.encode(envelope)),
+                envelope -> channel.send(envelope.to(), Lane.CONTROL, LEASES_DESTINATION, PeerWire.encode(envelope)),
                 self,
                 group,
                 time,
@@ -130,7 +130,7 @@ public final class PeerLeaseStoreBuilder {
     public PeerLeaseStore build() {
         PeerLeaseStore store = new PeerLeaseStore(this);
         if (channel != null) {
-            channel.receive(LEASES, (from, body) -> store.receive(PeerWire.decode(from, self.nodeId(), body)));
+            channel.receive(LEASES_DESTINATION, (from, body) -> store.receive(PeerWire.decode(from, self.nodeId(), body)));
         }
         return store;
     }

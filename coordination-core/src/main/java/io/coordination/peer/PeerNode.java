@@ -27,7 +27,7 @@ final class PeerNode {
 
     private static final long NANOS_PER_MICRO = 1_000;
 
-    private final PeerContext membership;
+    private final PeerContext context;
     private final long fingerprint;
     private final Ceiling ceiling;
 
@@ -35,7 +35,7 @@ final class PeerNode {
     private @Nullable Voter voter;
 
     /** A newer process with this node id, if one exists. This process then stops sending messages. */
-    private @Nullable ProcessId successor;
+    private @Nullable ProcessId supersededBy;
 
     private Moment lastReading;
 
@@ -46,27 +46,27 @@ final class PeerNode {
     private long suspendedNanos;
 
     PeerNode(
-            PeerContext membership,
+            PeerContext context,
             HybridClock clock,
             Recovery.Mode recoveryMode,
             Ceiling ceiling,
-            Consumer<Resource> hints,
+            Consumer<Resource> wakeUpListener,
             Moment now) {
-        this.membership = membership;
-        this.fingerprint = membership.group().fingerprint();
+        this.context = context;
+        this.fingerprint = context.group().fingerprint();
         this.ceiling = ceiling;
         this.lastReading = now;
-        this.requester = new Requester(new RequestSender(membership, clock, this::requestBlockReason, hints));
-        if (membership.group().isVoter(membership.node())) {
+        this.requester = new Requester(new RequestSender(context, clock, this::requestBlockReason, wakeUpListener));
+        if (context.group().isVoter(context.node())) {
             this.voter = voter(recoveryMode, now);
         }
     }
 
     // ---- calls from the lock manager
 
-    void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply, Moment clocks) {
-        Moment now = correctForSuspension(clocks);
-        if (successor != null) {
+    void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply, Moment clockReading) {
+        Moment now = correctForSuspension(clockReading);
+        if (supersededBy != null) {
             String reason = String.valueOf(requestBlockReason());
             reply.accept(new AcquireAnswer.Unknown(NoMajorityException.requestNotAllowed(request.resource(), reason)));
         } else {
@@ -74,8 +74,8 @@ final class PeerNode {
         }
     }
 
-    void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply, Moment clocks) {
-        requester.renew(request, result -> reply.accept(toCallerClock(result)), correctForSuspension(clocks));
+    void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply, Moment clockReading) {
+        requester.renew(request, result -> reply.accept(toCallerClock(result)), correctForSuspension(clockReading));
     }
 
     /**
@@ -84,49 +84,49 @@ final class PeerNode {
      * @param next the node id that gets the lease next if it requests it soon
      * @param reply runs when the wait for {@link Confirmations} ends
      */
-    void release(Resource resource, Ticket ticket, @Nullable String next, Runnable reply, Moment clocks) {
-        requester.release(resource, ticket, next, reply, correctForSuspension(clocks));
+    void release(Resource resource, Ticket ticket, @Nullable String next, Runnable reply, Moment clockReading) {
+        requester.release(resource, ticket, next, reply, correctForSuspension(clockReading));
     }
 
-    boolean seemsFree(Resource resource, Moment clocks) {
+    boolean seemsFree(Resource resource, Moment clockReading) {
         VoterRecord record = voter == null ? null : voter.record(resource);
-        return record == null || record.isUnused(clocks.nanos() + suspendedNanos);
+        return record == null || record.isUnused(clockReading.nanos() + suspendedNanos);
     }
 
     // ---- from other processes
 
-    void receive(Envelope envelope, Moment clocks) {
-        Moment now = correctForSuspension(clocks);
+    void receive(Envelope envelope, Moment clockReading) {
+        Moment now = correctForSuspension(clockReading);
         ProcessId from = envelope.from();
         PeerMessage message = envelope.message();
         boolean isForAnotherProcess = envelope.incarnation() != Envelope.ANY
-                && envelope.incarnation() != membership.self().incarnation();
-        if (successor != null || isForAnotherProcess) {
+                && envelope.incarnation() != context.self().incarnation();
+        if (supersededBy != null || isForAnotherProcess) {
             return;
         }
         if (message instanceof Refused refused) {
-            if (membership.group().isVoter(from.nodeId())) {
-                requester.requests.refusals.put(from.nodeId(), refused.reason());
+            if (context.group().isVoter(from.nodeId())) {
+                requester.requestSender.refusals.put(from.nodeId(), refused.reason());
             }
             return;
         }
         // The majorities of two different groups need not overlap
         if (envelope.fingerprint() != fingerprint) {
-            String reason = membership.node() + " is configured with a different group: "
-                    + membership.group().inWords() + ". Give all instances the same coordination.peers settings.";
-            membership.outbox().sendResponse(from, new Refused(reason));
+            String reason = context.node() + " is configured with a different group: "
+                    + context.group().inWords() + ". Give all instances the same coordination.peers settings.";
+            context.outbox().sendResponse(from, new Refused(reason));
             return;
         }
         detectSuccessor(from, now);
-        if (successor != null) {
+        if (supersededBy != null) {
             return;
         }
         // A voter confirms a Free even for a process whose requests it rejects
         if ((message instanceof OfVoter response && !response.confirmsFree()) || message instanceof State) {
-            requester.requests.refusals.remove(from.nodeId());
+            requester.requestSender.refusals.remove(from.nodeId());
         }
         if (message instanceof OfVoter result) {
-            if (membership.group().isVoter(from.nodeId())) {
+            if (context.group().isVoter(from.nodeId())) {
                 requester.onResponse(from, result, now);
                 checkForSuccessor(now);
             }
@@ -135,7 +135,7 @@ final class PeerNode {
                 voter.onAcquire(from, ask, now);
             } else if (message instanceof Free free) {
                 voter.onFree(from, free, now);
-            } else if (message instanceof Read read && membership.group().isVoter(from.nodeId())) {
+            } else if (message instanceof Read read && context.group().isVoter(from.nodeId())) {
                 voter.read(from, read, now);
             } else if (message instanceof State state) {
                 voter.onState(from, state, now);
@@ -144,9 +144,9 @@ final class PeerNode {
         }
     }
 
-    void tick(Moment clocks) {
-        Moment now = correctForSuspension(clocks);
-        if (voter != null && successor == null) {
+    void tick(Moment clockReading) {
+        Moment now = correctForSuspension(clockReading);
+        if (voter != null && supersededBy == null) {
             voter.tick(now);
         }
         requester.tick(now);
@@ -154,21 +154,21 @@ final class PeerNode {
 
     // ---- from the data directory
 
-    void ceilingRaised(long bound, Moment clocks) {
+    void onCeilingRaised(long bound, Moment clockReading) {
         ceiling.onRaised(bound);
-        onCeilingAttempt(clocks);
+        onCeilingAttempt(clockReading);
     }
 
     /** Records a failure. Returns whether the previous attempt had succeeded. */
-    boolean ceilingFailed(String reason, Moment clocks) {
+    boolean onCeilingRaiseFailed(String reason, Moment clockReading) {
         boolean isFirstFailure = ceiling.onRaiseFailed(reason);
-        onCeilingAttempt(clocks);
+        onCeilingAttempt(clockReading);
         return isFirstFailure;
     }
 
-    private void onCeilingAttempt(Moment clocks) {
-        Moment now = correctForSuspension(clocks);
-        if (voter != null && successor == null) {
+    private void onCeilingAttempt(Moment clockReading) {
+        Moment now = correctForSuspension(clockReading);
+        if (voter != null && supersededBy == null) {
             voter.onCeilingWriteCompleted(now);
         }
     }
@@ -177,26 +177,26 @@ final class PeerNode {
 
     long nextDeadline() {
         long requesterDeadline = requester.nextDeadline();
-        long nextDeadline = voter == null || successor != null
+        long nextDeadline = voter == null || supersededBy != null
                 ? requesterDeadline
                 : Math.min(requesterDeadline, voter.nextDeadline());
         return nextDeadline == Timers.NEVER ? nextDeadline : nextDeadline - suspendedNanos;
     }
 
     /** Returns a reading of the clocks, corrected for the time during which the machine was suspended. */
-    Moment corrected(Moment clocks) {
-        return suspendedNanos == 0 ? clocks : new Moment(clocks.nanos() + suspendedNanos, clocks.micros());
+    Moment corrected(Moment clockReading) {
+        return suspendedNanos == 0 ? clockReading : new Moment(clockReading.nanos() + suspendedNanos, clockReading.micros());
     }
 
     PeerState state() {
-        if (successor != null) {
+        if (supersededBy != null) {
             return PeerState.SUPERSEDED;
         }
         return isRecovered() ? PeerState.READY : PeerState.RECOVERING;
     }
 
     Map<String, String> refusals() {
-        return Map.copyOf(requester.requests.refusals);
+        return Map.copyOf(requester.requestSender.refusals);
     }
 
     /** Returns whether this process's vote counts, or true if it is not a voter. */
@@ -217,14 +217,14 @@ final class PeerNode {
 
     private Voter voter(Recovery.Mode recoveryMode, Moment now) {
         long floor = voter == null ? ceiling.floor() : Math.max(ceiling.floor(), voter.highestFloor());
-        return new Voter(membership, new Recovery(membership, recoveryMode, now), ceiling, floor, now);
+        return new Voter(context, new Recovery(context, recoveryMode, now), ceiling, floor, now);
     }
 
     private @Nullable String requestBlockReason() {
-        if (successor != null) {
-            return "a newer process of " + membership.node() + " was detected, with incarnation "
-                    + successor.incarnation()
-                    + "; this process has " + membership.self().incarnation()
+        if (supersededBy != null) {
+            return "a newer process of " + context.node() + " was detected, with incarnation "
+                    + supersededBy.incarnation()
+                    + "; this process has " + context.self().incarnation()
                     + ". Stop one of them, or give them different values for coordination.node-id.";
         }
         // A cold start relies on processes making no requests while their own voter is still recovering
@@ -235,17 +235,17 @@ final class PeerNode {
     }
 
     private void detectSuccessor(ProcessId process, Moment now) {
-        if (successor == null
-                && process.nodeId().equals(membership.node())
-                && process.incarnation() > membership.self().incarnation()) {
-            successor = process;
+        if (supersededBy == null
+                && process.nodeId().equals(context.node())
+                && process.incarnation() > context.self().incarnation()) {
+            supersededBy = process;
             requester.disownAll(now);
         }
     }
 
     private void checkForSuccessor(Moment now) {
-        if (membership.known().of(membership.node()) > membership.self().incarnation()) {
-            detectSuccessor(new ProcessId(membership.node(), membership.known().of(membership.node())), now);
+        if (context.knownIncarnations().of(context.node()) > context.self().incarnation()) {
+            detectSuccessor(new ProcessId(context.node(), context.knownIncarnations().of(context.node())), now);
         }
     }
 
@@ -271,17 +271,17 @@ final class PeerNode {
      * clock, the machine was suspended or restored to an earlier state, and this process may have lost grants, leases
      * and messages. The monotonic time is then advanced by the gap, so that no stamp is reused.
      */
-    private Moment correctForSuspension(Moment clocks) {
-        Moment now = corrected(clocks);
+    private Moment correctForSuspension(Moment clockReading) {
+        Moment now = corrected(clockReading);
         long elapsed = now.nanos() - lastReading.nanos();
         long drift = (now.micros() - lastReading.micros()) * NANOS_PER_MICRO - elapsed;
         lastReading = now;
         // The two clocks may run at different rates.
-        if (drift - elapsed / 50 <= membership.times().clockDifference()) {
+        if (drift - elapsed / 50 <= context.times().clockDifference()) {
             return now;
         }
         suspendedNanos += drift + drift / 50;
-        now = corrected(clocks);
+        now = corrected(clockReading);
         lastReading = now;
         requester.disownAll(now);
         if (voter != null) {

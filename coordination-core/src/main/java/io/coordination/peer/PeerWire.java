@@ -70,7 +70,7 @@ public final class PeerWire {
         return new Envelope(from, to, incarnation, fingerprint, message);
     }
 
-    static int size(KnownLease lease, ProcessId from) {
+    static int encodedSize(KnownLease lease, ProcessId from) {
         MessageWriter writer = new MessageWriter(from);
         writer.knownLease(lease);
         return writer.length();

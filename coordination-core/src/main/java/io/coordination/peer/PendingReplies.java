@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class PendingReplies {
 
     private final Claim claim;
-    private @Nullable Consumer<? super AcquireAnswer> acquire;
-    private @Nullable Consumer<? super RenewAnswer> renew;
+    private @Nullable Consumer<? super AcquireAnswer> acquireCallback;
+    private @Nullable Consumer<? super RenewAnswer> renewCallback;
     private long calledAt;
 
     PendingReplies(Claim claim) {
@@ -27,25 +27,25 @@ final class PendingReplies {
     }
 
     void expectAcquireResponse(Consumer<? super AcquireAnswer> callback, Moment now) {
-        if (acquire != null) {
+        if (acquireCallback != null) {
             respond(new AcquireAnswer.Unknown(
                     new TimeoutException("the request was repeated before the voters had responded")));
         }
-        acquire = callback;
+        acquireCallback = callback;
         calledAt = now.nanos();
     }
 
     void expectRenewResponse(Consumer<? super RenewAnswer> callback, Moment now) {
-        if (renew != null) {
+        if (renewCallback != null) {
             completeRenewal(new RenewAnswer.Unknown(
                     new TimeoutException("the request was repeated before the voters had responded")));
         }
-        renew = callback;
+        renewCallback = callback;
         calledAt = now.nanos();
     }
 
     void onReleased() {
-        if (acquire != null) {
+        if (acquireCallback != null) {
             respond(new AcquireAnswer.Unknown(
                     new TimeoutException("the lease was released before the voters had responded")));
         }
@@ -54,30 +54,30 @@ final class PendingReplies {
 
     /** Returns whether the lock manager is waiting for the lease. */
     boolean isAcquisitionPending() {
-        return acquire != null;
+        return acquireCallback != null;
     }
 
     boolean isRenewalPending() {
-        return renew != null;
+        return renewCallback != null;
     }
 
     /** Returns the time at which a response is due even if no voter responds. */
     long nextDeadline() {
-        if (acquire == null && renew == null) {
+        if (acquireCallback == null && renewCallback == null) {
             return Timers.NEVER;
         }
         long retry = claim.times().retry();
-        return calledAt + (acquire != null && isBlocked() ? retry : PeerTimes.MAX_BACKOFF_FACTOR * retry);
+        return calledAt + (acquireCallback != null && isBlocked() ? retry : PeerTimes.MAX_BACKOFF_FACTOR * retry);
     }
 
     void decide(Moment now) {
         if (claim.isHeld()) {
-            if (acquire != null) {
+            if (acquireCallback != null) {
                 respondGranted();
-            } else if (renew != null) {
+            } else if (renewCallback != null) {
                 decideRenewal(now);
             }
-        } else if (acquire != null) {
+        } else if (acquireCallback != null) {
             decideAcquisition(now);
         }
     }
@@ -86,7 +86,7 @@ final class PendingReplies {
         Moment from = claim.validFrom;
         if (from != null) {
             claim.collected = true;
-            respond(new AcquireAnswer.Granted(claim.base, from, hasOtherWaiters()));
+            respond(new AcquireAnswer.Granted(claim.tokenBase, from, hasOtherWaiters()));
         }
     }
 
@@ -101,7 +101,7 @@ final class PendingReplies {
             if (claim.votes.count(vote -> vote.answered) >= claim.quorum()) {
                 respondBusy(now);
             } else {
-                respond(new AcquireAnswer.Unknown(noMajority(vote -> vote.answered)));
+                respond(new AcquireAnswer.Unknown(createNoMajorityException(vote -> vote.answered)));
             }
         }
     }
@@ -114,7 +114,7 @@ final class PendingReplies {
         } else if (now.nanos() - calledAt
                 >= PeerTimes.MAX_BACKOFF_FACTOR * claim.times().retry()) {
             completeRenewal(new RenewAnswer.Unknown(
-                    noMajority(vote -> vote.echo != null && vote.echo.nanos() >= renewalStamp)));
+                    createNoMajorityException(vote -> vote.echo != null && vote.echo.nanos() >= renewalStamp)));
         }
     }
 
@@ -138,23 +138,23 @@ final class PendingReplies {
         respond(new AcquireAnswer.Busy(Duration.ofNanos(Math.max(0, retryAt - now.nanos())), holder));
     }
 
-    private NoMajorityException noMajority(Predicate<Vote> answered) {
-        RequestSender requests = claim.requests;
-        String reason = requests.blockedReason.get();
+    private NoMajorityException createNoMajorityException(Predicate<Vote> answered) {
+        RequestSender requestSender = claim.requests;
+        String reason = requestSender.blockedReason.get();
         if (reason != null) {
             return NoMajorityException.requestNotAllowed(claim.resource, reason);
         }
         return NoMajorityException.tooFewResponses(
-                claim.resource, voters(answered), voters(answered.negate()), claim.quorum(), requests.refusals);
+                claim.resource, findVoters(answered), findVoters(answered.negate()), claim.quorum(), requestSender.refusals);
     }
 
-    private List<String> voters(Predicate<Vote> filter) {
+    private List<String> findVoters(Predicate<Vote> filter) {
         return claim.votes.stream().filter(filter).map(vote -> vote.voter).toList();
     }
 
     private boolean isBlocked() {
         return claim.votes.count(vote -> vote.queued)
-                >= claim.requests.membership.group().blockingSize();
+                >= claim.requests.context.group().blockingMinoritySize();
     }
 
     /**
@@ -162,10 +162,10 @@ final class PendingReplies {
      * may merely have missed the {@code Free} message of a release that a majority has confirmed.
      */
     private boolean isBlockedByOneHolder() {
-        int blocking = claim.requests.membership.group().blockingSize();
+        int blockingSize = claim.requests.context.group().blockingMinoritySize();
         for (Vote candidate : claim.votes) {
             ProcessId holder = candidate.holder;
-            if (holder != null && claim.votes.count(vote -> vote.queued && holder.equals(vote.holder)) >= blocking) {
+            if (holder != null && claim.votes.count(vote -> vote.queued && holder.equals(vote.holder)) >= blockingSize) {
                 return true;
             }
         }
@@ -173,22 +173,22 @@ final class PendingReplies {
     }
 
     private boolean hasOtherWaiters() {
-        return claim.votes.count(vote -> vote.othersWait) > 0;
+        return claim.votes.count(vote -> vote.hasOtherWaiters) > 0;
     }
 
     private void respond(AcquireAnswer response) {
-        Consumer<? super AcquireAnswer> waiting = acquire;
-        acquire = null;
-        if (waiting != null) {
-            waiting.accept(response);
+        Consumer<? super AcquireAnswer> callback = acquireCallback;
+        acquireCallback = null;
+        if (callback != null) {
+            callback.accept(response);
         }
     }
 
     private void completeRenewal(RenewAnswer response) {
-        Consumer<? super RenewAnswer> waiting = renew;
-        renew = null;
-        if (waiting != null) {
-            waiting.accept(response);
+        Consumer<? super RenewAnswer> callback = renewCallback;
+        renewCallback = null;
+        if (callback != null) {
+            callback.accept(response);
         }
     }
 }

@@ -9,8 +9,8 @@ final class QueueEntry {
     final ProcessId owner;
     final Ticket ticket;
     final Moment stamp;
-    final long base;
-    final long lease;
+    final long tokenBase;
+    final long leaseNanos;
 
     /** The time on the voter's monotonic clock at which this entry expires, unless the waiter sends another request. */
     final long expiresAt;
@@ -24,8 +24,8 @@ final class QueueEntry {
         this.owner = owner;
         this.ticket = request.ticket();
         this.stamp = request.stamp();
-        this.base = request.base();
-        this.lease = request.lease().toNanos();
+        this.tokenBase = request.base();
+        this.leaseNanos = request.lease().toNanos();
         this.expiresAt = expiresAt;
     }
 }

@@ -33,7 +33,7 @@ final class Recovery {
         FRESH
     }
 
-    final PeerContext membership;
+    final PeerContext context;
     private final Mode mode;
     private final Moment startedAt;
 
@@ -41,19 +41,19 @@ final class Recovery {
     private boolean recovered;
     private @Nullable Map<String, Long> coldVector;
     private long attempt;
-    private long nextRead;
+    private long nextReadAt;
 
-    Recovery(PeerContext membership, Mode mode, Moment now) {
-        this.membership = membership;
+    Recovery(PeerContext context, Mode mode, Moment now) {
+        this.context = context;
         this.mode = mode;
         this.startedAt = now;
-        this.nextRead = now.nanos();
-        membership.known().learn(membership.node(), membership.self().incarnation());
+        this.nextReadAt = now.nanos();
+        context.knownIncarnations().record(context.node(), context.self().incarnation());
     }
 
     void onState(ProcessId from, State state, Moment now) {
-        if (!membership.group().isVoter(from.nodeId())
-                || from.nodeId().equals(membership.node())
+        if (!context.group().isVoter(from.nodeId())
+                || from.nodeId().equals(context.node())
                 || state.attempt() != attempt) {
             return;
         }
@@ -63,17 +63,17 @@ final class Recovery {
             responses.put(from.nodeId(), response);
         }
         response.add(state, now);
-        endIfPossible(now);
+        finishIfPossible(now);
     }
 
     void tick(Moment now) {
-        endIfPossible(now);
-        if (!recovered && nextRead <= now.nanos() && mode != Mode.WAIT) {
-            nextRead = now.nanos() + membership.times().retry();
+        finishIfPossible(now);
+        if (!recovered && nextReadAt <= now.nanos() && mode != Mode.WAIT) {
+            nextReadAt = now.nanos() + context.times().retry();
             attempt++;
-            for (String voter : membership.group().voters()) {
-                if (!voter.equals(membership.node())) {
-                    membership.outbox().sendRequest(voter, new Read(attempt));
+            for (String voter : context.group().voters()) {
+                if (!voter.equals(context.node())) {
+                    context.outbox().sendRequest(voter, new Read(attempt));
                 }
             }
         }
@@ -84,8 +84,8 @@ final class Recovery {
     }
 
     long nextDeadline() {
-        long quarantineEnd = startedAt.nanos() + membership.times().quarantine();
-        return mode == Mode.WAIT ? quarantineEnd : Math.min(quarantineEnd, nextRead);
+        long quarantineEnd = startedAt.nanos() + context.times().quarantine();
+        return mode == Mode.WAIT ? quarantineEnd : Math.min(quarantineEnd, nextReadAt);
     }
 
     @Nullable
@@ -97,15 +97,15 @@ final class Recovery {
     long floor(Moment now) {
         // After waiting, a voter relies on the clocks: no token base that it has forgotten is above its wall clock time
         long floor = now.micros();
-        for (VoterResponse response : adoptable()) {
+        for (VoterResponse response : findAdoptableResponses()) {
             floor = Math.max(floor, response.standing.floor());
         }
         return floor;
     }
 
     void adopt(ObjLongConsumer<KnownLease> lease) {
-        for (VoterResponse response : adoptable()) {
-            membership.known().learn(response.standing.incarnations());
+        for (VoterResponse response : findAdoptableResponses()) {
+            context.knownIncarnations().record(response.standing.incarnations());
             response.leases.forEach((known, until) -> lease.accept(known, until));
         }
     }
@@ -137,46 +137,46 @@ final class Recovery {
         // Workers may hold leases that no voter remembers. A token base from a clock that runs ahead may be above this
         // clock's time.
         if (mode != Mode.FRESH
-                || membership.group().workersMayAsk()
-                || now.nanos() - startedAt.nanos() < membership.times().clockDifference()
-                || responses.size() < membership.group().voters().size() - 1) {
+                || context.group().workersMayAsk()
+                || now.nanos() - startedAt.nanos() < context.times().clockDifference()
+                || responses.size() < context.group().voters().size() - 1) {
             return false;
         }
-        Map<String, Long> vector = vector();
+        Map<String, Long> incarnationVector = incarnationVector();
         return responses.values().stream()
                 .allMatch(response -> response.isComplete()
-                        && (response.recovering || response.coldVector != null && response.coldVector.equals(vector)));
+                        && (response.recovering || response.coldVector != null && response.coldVector.equals(incarnationVector)));
     }
 
     // ---- steps
 
-    private void endIfPossible(Moment now) {
+    private void finishIfPossible(Moment now) {
         if (recovered) {
             return;
         }
         responses.entrySet().removeIf(entry -> isSuperseded(entry.getKey(), entry.getValue()));
         // This many responses include a voter from every quorum that this voter was part of
-        if (mode != Mode.WAIT && adoptable().size() >= membership.group().blockingSize()) {
+        if (mode != Mode.WAIT && findAdoptableResponses().size() >= context.group().blockingMinoritySize()) {
             recovered = true;
         } else if (isColdStart(now)) {
             recovered = true;
-            coldVector = vector();
-        } else if (now.nanos() - startedAt.nanos() >= membership.times().quarantine()) {
+            coldVector = incarnationVector();
+        } else if (now.nanos() - startedAt.nanos() >= context.times().quarantine()) {
             recovered = true;
         }
     }
 
-    private List<VoterResponse> adoptable() {
+    private List<VoterResponse> findAdoptableResponses() {
         return responses.values().stream()
                 .filter(response -> response.isComplete() && !response.recovering)
                 .toList();
     }
 
-    private Map<String, Long> vector() {
-        Map<String, Long> vector = new TreeMap<>();
-        vector.put(membership.node(), membership.self().incarnation());
-        responses.forEach((node, response) -> vector.put(node, response.incarnation));
-        return vector;
+    private Map<String, Long> incarnationVector() {
+        Map<String, Long> incarnationVector = new TreeMap<>();
+        incarnationVector.put(context.node(), context.self().incarnation());
+        responses.forEach((node, response) -> incarnationVector.put(node, response.incarnation));
+        return incarnationVector;
     }
 
     /** The response of one other voter, which may still be incomplete. */
@@ -191,8 +191,8 @@ final class Recovery {
         /** The leases, each with its expiry on this process's monotonic clock. */
         final Map<KnownLease, Long> leases = new LinkedHashMap<>();
 
-        private final boolean[] parts;
-        private int missing;
+        private final boolean[] receivedParts;
+        private int missingPartCount;
 
         VoterResponse(long incarnation, State state) {
             this.incarnation = incarnation;
@@ -200,23 +200,23 @@ final class Recovery {
             this.recovering = state.recovering();
             this.standing = state.standing();
             this.coldVector = state.coldVector();
-            this.parts = new boolean[state.parts()];
-            this.missing = state.parts();
+            this.receivedParts = new boolean[state.parts()];
+            this.missingPartCount = state.parts();
         }
 
         void add(State state, Moment now) {
-            if (state.part() < 0 || state.part() >= parts.length || parts[state.part()]) {
+            if (state.part() < 0 || state.part() >= receivedParts.length || receivedParts[state.part()]) {
                 return;
             }
-            parts[state.part()] = true;
-            missing--;
+            receivedParts[state.part()] = true;
+            missingPartCount--;
             state.leases()
                     .forEach(lease ->
                             leases.put(lease, now.nanos() + lease.remaining().toNanos()));
         }
 
         boolean isComplete() {
-            return missing == 0;
+            return missingPartCount == 0;
         }
     }
 }

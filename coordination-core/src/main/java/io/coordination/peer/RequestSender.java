@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Timestamps and sends the requests of all claims of one process. */
 final class RequestSender {
 
-    final PeerContext membership;
+    final PeerContext context;
     /** Supplies the reason why this process may not send requests, or null if it may. */
     final Supplier<@Nullable String> blockedReason;
     /**
@@ -22,31 +22,31 @@ final class RequestSender {
     final Map<String, String> refusals = new TreeMap<>();
 
     /** Notifies the lock manager that a resource may be available. */
-    final Consumer<Resource> hints;
+    final Consumer<Resource> wakeUpListener;
 
     final HybridClock clock;
     long lastStamp = Long.MIN_VALUE;
 
     RequestSender(
-            PeerContext membership,
+            PeerContext context,
             HybridClock clock,
             Supplier<@Nullable String> blockedReason,
-            Consumer<Resource> hints) {
-        this.membership = membership;
+            Consumer<Resource> wakeUpListener) {
+        this.context = context;
         this.clock = clock;
         this.blockedReason = blockedReason;
-        this.hints = hints;
+        this.wakeUpListener = wakeUpListener;
     }
 
     void send(String voter, PeerMessage message) {
-        membership.outbox().sendRequest(voter, message);
+        context.outbox().sendRequest(voter, message);
     }
 
     /**
      * Returns a strictly increasing stamp. It may run ahead of the clock by one nanosecond for each stamp issued within
      * a single clock tick.
      */
-    Moment stamp(Moment now) {
+    Moment nextStamp(Moment now) {
         lastStamp = Math.max(lastStamp + 1, now.nanos());
         return new Moment(lastStamp, now.micros());
     }

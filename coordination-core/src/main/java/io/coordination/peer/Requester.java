@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Requester {
 
-    final RequestSender requests;
+    final RequestSender requestSender;
     final Confirmations confirmations;
     private final Map<Resource, Claim> claims = new HashMap<>();
     private final Timers<Resource> timers = new Timers<>();
 
-    Requester(RequestSender requests) {
-        this.requests = requests;
-        this.confirmations = new Confirmations(requests.membership.group(), requests.membership.times());
+    Requester(RequestSender requestSender) {
+        this.requestSender = requestSender;
+        this.confirmations = new Confirmations(requestSender.context.group(), requestSender.context.times());
     }
 
     // ---- calls from the lock manager
@@ -48,15 +48,15 @@ final class Requester {
             }
         }
         if (claim == null || claim.ended) {
-            claim = new Claim(requests, this::forget, request, now);
+            claim = new Claim(requestSender, this::removeClaim, request, now);
             claims.put(request.resource(), claim);
         } else if (!claim.ticket.equals(request.ticket())) {
             reply.accept(new AcquireAnswer.Busy(
-                    Duration.ofNanos(requests.membership.times().retry()), "another acquisition of this process"));
+                    Duration.ofNanos(requestSender.context.times().retry()), "another acquisition of this process"));
             return;
         }
         claim.acquire(reply, now);
-        timers.set(request.resource(), claim.due());
+        timers.set(request.resource(), claim.nextDeadline());
     }
 
     void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply, Moment now) {
@@ -65,32 +65,32 @@ final class Requester {
             reply.accept(new RenewAnswer.NotHeld());
         } else {
             claim.renew(reply, now);
-            timers.set(request.resource(), claim.ended ? Timers.NEVER : claim.due());
+            timers.set(request.resource(), claim.ended ? Timers.NEVER : claim.nextDeadline());
         }
     }
 
     void release(Resource resource, Ticket ticket, @Nullable String next, Runnable reply, Moment now) {
         Claim claim = claims.get(resource);
         if (claim != null && claim.ticket.equals(ticket)) {
-            confirmations.expect(resource, ticket, claim.release(next, now), now);
+            confirmations.expectConfirmations(resource, ticket, claim.release(next, now), now);
         }
-        confirmations.whenDone(resource, ticket, reply);
+        confirmations.runWhenDone(resource, ticket, reply);
     }
 
     // ---- responses from the voters
 
     void onResponse(ProcessId from, OfVoter response, Moment now) {
         confirmations.onResponse(from, response);
-        requests.membership.known().learn(response.standing().incarnations());
-        requests.clock.observe(response.standing().floor());
+        requestSender.context.knownIncarnations().record(response.standing().incarnations());
+        requestSender.clock.observe(response.standing().floor());
         Claim claim = claims.get(response.resource());
         if (claim == null) {
             if (response instanceof Grant || response instanceof Wanted) {
-                requests.send(from.nodeId(), new Free(response.resource(), requests.stamp(now), null));
+                requestSender.send(from.nodeId(), new Free(response.resource(), requestSender.nextStamp(now), null));
             }
             return;
         }
-        Vote vote = claim.votes.of(from.nodeId());
+        Vote vote = claim.votes.forVoter(from.nodeId());
         claim.expireIfDue(now);
         if (claim.ended) {
             return;
@@ -102,30 +102,30 @@ final class Requester {
         } else if (response instanceof Stale stale) {
             claim.onStale(vote, stale, now);
         } else if (response instanceof Wanted wanted) {
-            claim.wanted(vote, wanted, now);
+            claim.onWanted(vote, wanted, now);
         }
-        timers.set(response.resource(), claim.ended ? Timers.NEVER : claim.due());
+        timers.set(response.resource(), claim.ended ? Timers.NEVER : claim.nextDeadline());
     }
 
     void tick(Moment now) {
         confirmations.tick(now);
-        for (Resource resource = timers.takeDue(now.nanos());
+        for (Resource resource = timers.pollDue(now.nanos());
                 resource != null;
-                resource = timers.takeDue(now.nanos())) {
+                resource = timers.pollDue(now.nanos())) {
             Claim claim = claims.get(resource);
             if (claim != null) {
                 claim.expireIfDue(now);
             }
             if (claim != null && !claim.ended) {
                 claim.tick(now);
-                timers.set(resource, claim.ended ? Timers.NEVER : Math.max(claim.due(), now.nanos() + 1));
+                timers.set(resource, claim.ended ? Timers.NEVER : Math.max(claim.nextDeadline(), now.nanos() + 1));
             }
         }
     }
 
     /** Stops relying on all current leases (see {@link Claim#disown}) and on responses to earlier messages. */
     void disownAll(Moment now) {
-        requests.lastStamp = Math.max(requests.lastStamp, now.nanos());
+        requestSender.lastStamp = Math.max(requestSender.lastStamp, now.nanos());
         for (Claim claim : List.copyOf(claims.values())) {
             if (!claim.disown()) {
                 claim.release(null, now);
@@ -136,7 +136,7 @@ final class Requester {
     // ---- queries
 
     long nextDeadline() {
-        return Math.min(timers.nextDeadline(), confirmations.due());
+        return Math.min(timers.nextDeadline(), confirmations.deadline());
     }
 
     @Nullable
@@ -148,7 +148,7 @@ final class Requester {
         return claims.size();
     }
 
-    private void forget(Claim claim) {
+    private void removeClaim(Claim claim) {
         claims.remove(claim.resource, claim);
         timers.set(claim.resource, Timers.NEVER);
     }

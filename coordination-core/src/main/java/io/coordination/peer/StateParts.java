@@ -18,12 +18,12 @@ final class StateParts {
     private StateParts() {}
 
     /** Splits the leases. Returns at least one part, which may be empty. */
-    static List<List<KnownLease>> of(List<KnownLease> leases, ProcessId from) {
+    static List<List<KnownLease>> split(List<KnownLease> leases, ProcessId from) {
         List<List<KnownLease>> parts = new ArrayList<>();
         int partStart = 0;
         int bytes = 0;
         for (int i = 0; i < leases.size(); i++) {
-            int leaseBytes = PeerWire.size(leases.get(i), from);
+            int leaseBytes = PeerWire.encodedSize(leases.get(i), from);
             if (i - partStart == State.MAX_LEASES || bytes + leaseBytes > MAX_BYTES) {
                 parts.add(List.copyOf(leases.subList(partStart, i)));
                 partStart = i;

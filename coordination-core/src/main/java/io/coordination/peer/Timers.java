@@ -12,7 +12,7 @@ final class Timers<K> {
 
     private final Map<K, Timer<K>> set = new HashMap<>();
     private final TreeSet<Timer<K>> byDeadline = new TreeSet<>();
-    private long nextNumber;
+    private long nextSequenceNumber;
 
     void set(K key, long at) {
         Timer<K> existing = set.get(key);
@@ -24,7 +24,7 @@ final class Timers<K> {
             set.remove(key);
         }
         if (at != NEVER) {
-            Timer<K> timer = new Timer<>(key, at, nextNumber++);
+            Timer<K> timer = new Timer<>(key, at, nextSequenceNumber++);
             set.put(key, timer);
             byDeadline.add(timer);
         }
@@ -36,7 +36,7 @@ final class Timers<K> {
 
     /** Removes and returns the key that has been due the longest, or null if none is due. */
     @Nullable
-    K takeDue(long now) {
+    K pollDue(long now) {
         if (nextDeadline() > now) {
             return null;
         }
@@ -46,11 +46,11 @@ final class Timers<K> {
         return first.key;
     }
 
-    private record Timer<K>(K key, long at, long number) implements Comparable<Timer<K>> {
+    private record Timer<K>(K key, long at, long sequenceNumber) implements Comparable<Timer<K>> {
 
         @Override
         public int compareTo(Timer<K> other) {
-            return at != other.at ? Long.compare(at, other.at) : Long.compare(number, other.number);
+            return at != other.at ? Long.compare(at, other.at) : Long.compare(sequenceNumber, other.sequenceNumber);
         }
     }
 }

@@ -16,12 +16,12 @@ final class Vote {
     Moment echo;
 
     long incarnation;
-    long base;
+    long tokenBase;
 
     /** The stamp at which the claim last yielded this voter's grant. Grants for older stamps no longer count. */
-    long yieldMark = Long.MIN_VALUE;
+    long yieldedAt = Long.MIN_VALUE;
 
-    boolean othersWait;
+    boolean hasOtherWaiters;
     boolean answered;
     boolean queued;
 
@@ -38,14 +38,14 @@ final class Vote {
         this.voter = voter;
     }
 
-    void granted(Grant grant, long voterIncarnation) {
+    void onGranted(Grant grant, long voterIncarnation) {
         answered = true;
         queued = false;
         behindEarlier = false;
         echo = grant.echo();
         incarnation = voterIncarnation;
-        base = grant.base();
-        othersWait = grant.othersWait();
+        tokenBase = grant.base();
+        hasOtherWaiters = grant.othersWait();
     }
 
     void queued(Queued response, Moment now) {
@@ -56,8 +56,8 @@ final class Vote {
         freeAt = now.nanos() + response.remaining().toNanos();
     }
 
-    void yielded(Moment stamp) {
-        yieldMark = stamp.nanos();
+    void onYielded(Moment stamp) {
+        yieldedAt = stamp.nanos();
         echo = null;
     }
 }

@@ -35,18 +35,18 @@ final class Voter {
      */
     private static final int MAX_PENDING_REQUESTS = 1_000;
 
-    private final PeerContext membership;
+    private final PeerContext context;
     private final Recovery recovery;
     private final Ceiling ceiling;
 
     /** Two generations of records, swapped once per record retention period, which avoids a timer per record. */
-    private Map<Resource, VoterRecord> young = new HashMap<>();
+    private Map<Resource, VoterRecord> youngRecords = new HashMap<>();
 
-    private Map<Resource, VoterRecord> old = new HashMap<>();
+    private Map<Resource, VoterRecord> oldRecords = new HashMap<>();
     private final Timers<Resource> timers = new Timers<>();
 
     private final List<PendingRequest> pendingRequests = new ArrayList<>();
-    private long nextSwap;
+    private long nextSwapAt;
     private final VoterResponder responder;
 
     /**
@@ -54,12 +54,12 @@ final class Voter {
      *
      * @param floor no fencing token base at or below this value is granted
      */
-    Voter(PeerContext membership, Recovery recovery, Ceiling ceiling, long floor, Moment now) {
-        this.membership = membership;
+    Voter(PeerContext context, Recovery recovery, Ceiling ceiling, long floor, Moment now) {
+        this.context = context;
         this.recovery = recovery;
         this.ceiling = ceiling;
-        this.responder = new VoterResponder(membership, Math.max(0, floor));
-        this.nextSwap = now.nanos() + membership.times().recordRetention();
+        this.responder = new VoterResponder(context, Math.max(0, floor));
+        this.nextSwapAt = now.nanos() + context.times().recordRetention();
     }
 
     // ---- events
@@ -83,7 +83,7 @@ final class Voter {
             }
             return;
         }
-        VoterRecord record = find(request);
+        VoterRecord record = findAndPromote(request);
         if (record == null && size() >= MAX_RESOURCES) {
             responder.refuse(from, "more than " + MAX_RESOURCES + " resources are held or waited for");
             return;
@@ -97,11 +97,11 @@ final class Voter {
         if (!request.ticket().owner().equals(from)) {
             return "the request carries a ticket of " + request.ticket().owner() + ". Please report this as a bug.";
         }
-        if (request.lease().toNanos() > membership.times().longestGrant()) {
+        if (request.lease().toNanos() > context.times().longestGrant()) {
             return "the requested lease of " + request.lease() + " exceeds the maximum of "
-                    + membership.group().longestGrant() + ". Set the same coordination.peers.grant on all instances.";
+                    + context.group().longestGrant() + ". Set the same coordination.peers.grant on all instances.";
         }
-        return membership.group().workersMayAsk() || membership.group().isVoter(from.nodeId())
+        return context.group().workersMayAsk() || context.group().isVoter(from.nodeId())
                 ? null
                 : from.nodeId() + " is not a voter, and workers may not request locks."
                         + " Set coordination.peers.workers=true on all instances, or make it a voter.";
@@ -129,7 +129,7 @@ final class Voter {
         }
         // A request that is still waiting for the ceiling must not be granted after its release is confirmed
         pendingRequests.removeIf(waiting -> waiting.isEndedBy(from, free));
-        VoterRecord record = find(free);
+        VoterRecord record = findAndPromote(free);
         if (record == null && free.next() != null && size() < MAX_RESOURCES) {
             record = createRecord(free.resource());
         }
@@ -145,7 +145,7 @@ final class Voter {
      * grant carries it.
      */
     void read(ProcessId from, Read read, Moment now) {
-        membership.known().learn(from.nodeId(), from.incarnation());
+        context.knownIncarnations().record(from.nodeId(), from.incarnation());
         boolean isRecovering = !recovery.isRecovered();
         List<KnownLease> leases = isRecovering
                 ? List.of()
@@ -153,8 +153,8 @@ final class Voter {
                         .map(record -> record.lease(now))
                         .filter(Objects::nonNull)
                         .toList();
-        List<List<KnownLease>> parts = StateParts.of(leases, membership.self());
-        Standing standing = new Standing(membership.known().all(), highestFloor());
+        List<List<KnownLease>> parts = StateParts.split(leases, context.self());
+        Standing standing = new Standing(context.knownIncarnations().all(), highestFloor());
         for (int part = 0; part < parts.size(); part++) {
             List<KnownLease> partLeases = parts.get(part);
             responder.send(
@@ -188,18 +188,18 @@ final class Voter {
             }
             finishRecovery(now);
         }
-        for (Resource resource = timers.takeDue(now.nanos());
+        for (Resource resource = timers.pollDue(now.nanos());
                 resource != null;
-                resource = timers.takeDue(now.nanos())) {
+                resource = timers.pollDue(now.nanos())) {
             VoterRecord record = record(resource);
             if (record != null) {
                 record.tick(now);
                 timers.set(resource, Math.max(record.nextDeadline(), now.nanos() + 1));
             }
         }
-        if (nextSwap <= now.nanos()) {
-            nextSwap = now.nanos() + membership.times().recordRetention();
-            swap(now);
+        if (nextSwapAt <= now.nanos()) {
+            nextSwapAt = now.nanos() + context.times().recordRetention();
+            swapGenerations(now);
         }
     }
 
@@ -213,17 +213,17 @@ final class Voter {
         if (!recovery.isRecovered()) {
             return recovery.nextDeadline();
         }
-        return Math.min(timers.nextDeadline(), size() == 0 ? Timers.NEVER : nextSwap);
+        return Math.min(timers.nextDeadline(), size() == 0 ? Timers.NEVER : nextSwapAt);
     }
 
     int size() {
-        return young.size() + old.size();
+        return youngRecords.size() + oldRecords.size();
     }
 
     @Nullable
     VoterRecord record(Resource resource) {
-        VoterRecord record = young.get(resource);
-        return record == null ? old.get(resource) : record;
+        VoterRecord record = youngRecords.get(resource);
+        return record == null ? oldRecords.get(resource) : record;
     }
 
     // ---- steps
@@ -242,12 +242,12 @@ final class Voter {
         });
     }
 
-    private @Nullable VoterRecord find(OfRequester message) {
-        VoterRecord record = young.get(message.resource());
+    private @Nullable VoterRecord findAndPromote(OfRequester message) {
+        VoterRecord record = youngRecords.get(message.resource());
         if (record == null) {
-            record = old.remove(message.resource());
+            record = oldRecords.remove(message.resource());
             if (record != null) {
-                young.put(message.resource(), record);
+                youngRecords.put(message.resource(), record);
             }
         }
         return record;
@@ -255,20 +255,20 @@ final class Voter {
 
     private VoterRecord createRecord(Resource resource) {
         VoterRecord record = new VoterRecord(responder, resource);
-        young.put(resource, record);
+        youngRecords.put(resource, record);
         return record;
     }
 
-    private void swap(Moment now) {
-        old.forEach((resource, record) -> {
+    private void swapGenerations(Moment now) {
+        oldRecords.forEach((resource, record) -> {
             if (record.isIdle(now)) {
                 responder.globalFloor = Math.max(responder.globalFloor, record.floor());
             } else {
-                young.put(resource, record);
+                youngRecords.put(resource, record);
             }
         });
-        old = young;
-        young = new HashMap<>();
+        oldRecords = youngRecords;
+        youngRecords = new HashMap<>();
     }
 
     long highestFloor() {
@@ -276,7 +276,7 @@ final class Voter {
     }
 
     private Stream<VoterRecord> records() {
-        return Stream.concat(young.values().stream(), old.values().stream());
+        return Stream.concat(youngRecords.values().stream(), oldRecords.values().stream());
     }
 
     private record PendingRequest(ProcessId from, Ask request) {

@@ -52,15 +52,15 @@ final class VoterRecord {
     // ---- events
 
     void request(ProcessId from, Ask request, Moment now) {
-        expire(now);
-        if (lease != null && lease.isOwnedBy(from) && endsPreviousTenure(lease, request)) {
+        removeExpired(now);
+        if (lease != null && lease.isOwnedBy(from) && isFromNewTenure(lease, request)) {
             lease = null;
         }
         if (lease != null && lease.isOwnedBy(from)) {
             onOwnerRequest(lease, from, request, now);
             return;
         }
-        QueueEntry known = entryOf(from);
+        QueueEntry known = findEntry(from);
         if (known != null && known.stamp.nanos() >= request.stamp().nanos()) {
             return;
         }
@@ -83,7 +83,7 @@ final class VoterRecord {
             return;
         }
         enqueue(known, from, request, now);
-        serve(now);
+        grantToNextWaiter(now);
         notifyHeadIfStale();
         if (!isOwnedBy(from)) {
             sendQueued(from, request, now);
@@ -91,7 +91,7 @@ final class VoterRecord {
     }
 
     void free(ProcessId from, Free free, Moment now) {
-        expire(now);
+        removeExpired(now);
         if (lease != null
                 && lease.isOwnedBy(from)
                 && lease.echo().nanos() < free.stamp().nanos()) {
@@ -105,12 +105,12 @@ final class VoterRecord {
         if (removed && from.nodeId().equals(reservedFor)) {
             reservedFor = null;
         }
-        serve(now);
+        grantToNextWaiter(now);
     }
 
     void tick(Moment now) {
-        expire(now);
-        serve(now);
+        removeExpired(now);
+        grantToNextWaiter(now);
     }
 
     /**
@@ -122,12 +122,12 @@ final class VoterRecord {
         if (adopted == null) {
             lease = new VoterLease(known.owner(), known.echo(), known.ticket(), VoterLease.UNKNOWN, until);
         } else {
-            boolean same = adopted.owner() != null && adopted.owner().equals(known.owner());
-            boolean newer = known.echo().nanos() > adopted.echo().nanos();
+            boolean isSameOwner = adopted.owner() != null && adopted.owner().equals(known.owner());
+            boolean isNewer = known.echo().nanos() > adopted.echo().nanos();
             lease = new VoterLease(
-                    same ? adopted.owner() : null,
-                    same && newer ? known.echo() : adopted.echo(),
-                    same && newer ? known.ticket() : adopted.ticket(),
+                    isSameOwner ? adopted.owner() : null,
+                    isSameOwner && isNewer ? known.echo() : adopted.echo(),
+                    isSameOwner && isNewer ? known.ticket() : adopted.ticket(),
                     adopted.base(),
                     Math.max(adopted.until(), until));
         }
@@ -148,7 +148,7 @@ final class VoterRecord {
     }
 
     boolean isIdle(Moment now) {
-        expire(now);
+        removeExpired(now);
         return lease == null && queue.isEmpty() && reservedFor == null;
     }
 
@@ -163,7 +163,7 @@ final class VoterRecord {
 
     @Nullable
     KnownLease lease(Moment now) {
-        expire(now);
+        removeExpired(now);
         if (lease == null) {
             return null;
         }
@@ -171,7 +171,7 @@ final class VoterRecord {
         return new KnownLease(resource, lease.owner(), lease.echo(), lease.ticket(), remaining);
     }
 
-    int waiting() {
+    int waiterCount() {
         return queue.size();
     }
 
@@ -181,7 +181,7 @@ final class VoterRecord {
      * Returns whether the owner's request has a later ticket, which means that its previous tenure has ended, even if
      * its {@code Free} message was lost.
      */
-    boolean endsPreviousTenure(VoterLease current, Ask request) {
+    boolean isFromNewTenure(VoterLease current, Ask request) {
         return !request.held()
                 && request.stamp().nanos() > current.echo().nanos()
                 && current.isBaseKnown()
@@ -200,7 +200,7 @@ final class VoterRecord {
      * Returns whether a fencing token base is at or below the floor. Tokens increase, so such a base belongs to an
      * earlier tenure.
      */
-    boolean isStaleBase(long base) {
+    boolean isStaleTokenBase(long base) {
         return base <= Math.max(floor, responder.globalFloor);
     }
 
@@ -208,7 +208,7 @@ final class VoterRecord {
      * Whether the owner's request refers to its current tenure. The token base of an adopted lease is unknown, so it is
      * checked again.
      */
-    boolean confirms(VoterLease current, Ask request) {
+    boolean isForCurrentTenure(VoterLease current, Ask request) {
         return request.held() || request.base() == current.base();
     }
 
@@ -216,14 +216,14 @@ final class VoterRecord {
      * Returns whether the owner must keep its current token base. An owner without a majority gets no new base while an
      * earlier ticket waits for it to yield, because a new base would raise the floor above the base of that waiter.
      */
-    boolean keepsBase(VoterLease current, Ask request) {
+    boolean shouldKeepTokenBase(VoterLease current, Ask request) {
         return !request.held()
                 && current.isBaseKnown()
                 && !queue.isEmpty()
                 && queue.get(0).ticket.compareTo(current.ticket()) < 0;
     }
 
-    void expire(Moment now) {
+    void removeExpired(Moment now) {
         if (lease != null && lease.until() <= now.nanos()) {
             lease = null;
         }
@@ -235,7 +235,7 @@ final class VoterRecord {
     }
 
     /** Grants a free lease to the earliest entry in the queue. */
-    void serve(Moment now) {
+    void grantToNextWaiter(Moment now) {
         if (lease != null) {
             return;
         }
@@ -246,7 +246,7 @@ final class VoterRecord {
             if (reservedFor != null && !reservedFor.equals(entry.owner.nodeId())) {
                 continue;
             }
-            if (isStaleBase(entry.base)) {
+            if (isStaleTokenBase(entry.tokenBase)) {
                 sendStale(entry);
                 if (reserveForStaleEntry(entry, now)) {
                     return;
@@ -256,7 +256,7 @@ final class VoterRecord {
             queue.remove(entry);
             reservedFor = null;
             // This grant is not a direct response, so it echoes the last stamp that this voter received from the waiter
-            grant(entry.owner, entry.ticket, entry.stamp, entry.base, entry.lease, now);
+            grant(entry.owner, entry.ticket, entry.stamp, entry.tokenBase, entry.leaseNanos, now);
             notifyHeadIfStale();
             return;
         }
@@ -284,7 +284,7 @@ final class VoterRecord {
             if (entry.owner.nodeId().equals(reservedFor)) {
                 return false;
             }
-            if (!isStaleBase(entry.base) || !entry.reservedOnce) {
+            if (!isStaleTokenBase(entry.tokenBase) || !entry.reservedOnce) {
                 return true;
             }
         }
@@ -296,7 +296,7 @@ final class VoterRecord {
      * is free.
      */
     void notifyHeadIfStale() {
-        if (!queue.isEmpty() && isStaleBase(queue.get(0).base)) {
+        if (!queue.isEmpty() && isStaleTokenBase(queue.get(0).tokenBase)) {
             sendStale(queue.get(0));
         }
     }
@@ -316,17 +316,17 @@ final class VoterRecord {
         if (request.yield()) {
             if (current.echo().nanos() < request.stamp().nanos()) {
                 lease = null;
-                enqueue(entryOf(from), from, request, now);
-                serve(now);
+                enqueue(findEntry(from), from, request, now);
+                grantToNextWaiter(now);
                 if (!isOwnedBy(from)) {
                     sendQueued(from, request, now);
                 }
             }
         } else if (!isOutdated(current, request.stamp())) {
-            if (!confirms(current, request) && isStaleBase(request.base())) {
+            if (!isForCurrentTenure(current, request) && isStaleTokenBase(request.base())) {
                 responder.send(from, new Stale(resource, request.stamp(), responder.standing(floor)));
             } else {
-                long base = keepsBase(current, request) ? current.base() : request.base();
+                long base = shouldKeepTokenBase(current, request) ? current.base() : request.base();
                 grant(
                         from,
                         request.ticket(),
@@ -340,7 +340,7 @@ final class VoterRecord {
     }
 
     private void grant(ProcessId to, Ticket ticket, Moment stamp, long base, long leaseNanos, Moment now) {
-        long until = now.nanos() + responder.membership.times().exclusion(leaseNanos);
+        long until = now.nanos() + responder.context.times().exclusion(leaseNanos);
         lease = new VoterLease(to, stamp, ticket, base, lease == null ? until : Math.max(lease.until(), until));
         floor = Math.max(floor, base);
         responder.send(to, new Grant(resource, stamp, responder.standing(floor), base, !queue.isEmpty()));
@@ -353,12 +353,12 @@ final class VoterRecord {
                 now.nanos()
                         + 3
                                 * responder
-                                        .membership
+                                        .context
                                         .times()
                                         .keepAlive(request.lease().toNanos()));
         if (known != null) {
             queue.remove(known);
-            entry.reservedOnce = known.reservedOnce && known.base == request.base();
+            entry.reservedOnce = known.reservedOnce && known.tokenBase == request.base();
         }
         int index = 0;
         while (index < queue.size() && queue.get(index).ticket.compareTo(request.ticket()) < 0) {
@@ -371,8 +371,8 @@ final class VoterRecord {
         VoterLease current = lease;
         boolean behindEarlier = current != null && current.ticket().compareTo(request.ticket()) < 0
                 || !queue.isEmpty() && queue.get(0).ticket.compareTo(request.ticket()) < 0;
-        long unreserved = reservedFor != null ? reservedUntil : now.nanos();
-        long free = current != null ? current.until() : unreserved;
+        long reservationEnd = reservedFor != null ? reservedUntil : now.nanos();
+        long free = current != null ? current.until() : reservationEnd;
         Duration remaining = Duration.ofNanos(Math.max(0, free - now.nanos()));
         ProcessId owner = current == null ? null : current.owner();
         responder.send(
@@ -391,14 +391,14 @@ final class VoterRecord {
     private void reserve(String node, boolean byName, Moment now) {
         reservedFor = node;
         reservedByName = byName;
-        reservedUntil = now.nanos() + responder.membership.times().reservation();
+        reservedUntil = now.nanos() + responder.context.times().reservation();
     }
 
     private boolean isOwnedBy(ProcessId process) {
         return lease != null && lease.isOwnedBy(process);
     }
 
-    private @Nullable QueueEntry entryOf(ProcessId owner) {
+    private @Nullable QueueEntry findEntry(ProcessId owner) {
         return queue.stream()
                 .filter(entry -> entry.owner.equals(owner))
                 .findFirst()

@@ -18,7 +18,7 @@ final class Votes implements Iterable<Vote> {
         this.votes = voters.stream().map(Vote::new).toList();
     }
 
-    Vote of(String voter) {
+    Vote forVoter(String voter) {
         return votes.get(voters.indexOf(voter));
     }
 
@@ -37,7 +37,7 @@ final class Votes implements Iterable<Vote> {
     }
 
     /** Returns the stamps of the matching grants, newest first. */
-    List<Moment> echoes(Predicate<Vote> filter) {
+    List<Moment> grantStamps(Predicate<Vote> filter) {
         List<Moment> newestFirst = new ArrayList<>(votes.size());
         for (Vote vote : votes) {
             Moment echo = vote.echo;

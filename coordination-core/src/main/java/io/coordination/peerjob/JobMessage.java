@@ -35,7 +35,7 @@ record JobMessage(Kind kind, long requester, long round, List<StoredJob> jobs) {
         return jobs.get(0);
     }
 
-    JobMessage response(Kind responseKind, StoredJob job) {
+    JobMessage createResponse(Kind responseKind, StoredJob job) {
         return new JobMessage(responseKind, requester, round, List.of(job));
     }
 }

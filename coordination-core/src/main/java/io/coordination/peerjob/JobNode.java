@@ -24,12 +24,12 @@ final class JobNode {
      * The maximum number of proposals in flight, so that a large number of jobs does not fill the send queues of the
      * links.
      */
-    private static final int WINDOW = 64;
+    private static final int MAX_IN_FLIGHT = 64;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final long RETRY_INTERVAL = Duration.ofMillis(250).toNanos();
-    private static final long POLL_INTERVAL = Duration.ofMillis(50).toNanos();
-    private static final long MIN_BACKOFF = Duration.ofMillis(1).toNanos();
+    private static final long RETRY_INTERVAL_NANOS = Duration.ofMillis(250).toNanos();
+    private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
+    private static final long MIN_BACKOFF_NANOS = Duration.ofMillis(1).toNanos();
 
     /** A proposal with its timers. */
     private static final class Call {
@@ -53,10 +53,10 @@ final class JobNode {
     private final BiConsumer<String, JobMessage> outbox;
     private final Replica replica = new Replica();
     private final Recovery recovery;
-    private final Queue<Call> waiting = new ArrayDeque<>();
-    private final Map<Long, Call> byRound = new LinkedHashMap<>();
+    private final Queue<Call> queuedCalls = new ArrayDeque<>();
+    private final Map<Long, Call> callsByRound = new LinkedHashMap<>();
     private Voters voters;
-    private long rounds;
+    private long lastRound;
     private long lastCompletedAt = Long.MIN_VALUE;
     private boolean isInUse;
 
@@ -85,10 +85,10 @@ final class JobNode {
 
     void submit(Proposal proposal, long now) {
         isInUse = true;
-        waiting.add(new Call(proposal, now + TIMEOUT.toNanos()));
+        queuedCalls.add(new Call(proposal, now + TIMEOUT.toNanos()));
     }
 
-    void received(ProcessId from, JobWire.Bundle bundle, Moment now) {
+    void onReceived(ProcessId from, JobWire.Bundle bundle, Moment now) {
         isInUse = true;
         bundle.incarnations().forEach(this::recordIncarnation);
         for (JobMessage message : bundle.messages()) {
@@ -117,15 +117,15 @@ final class JobNode {
 
     private void onResponse(ProcessId from, JobMessage response, Moment now) {
         if (response.kind() == Kind.PAGE) {
-            recovery.received(from.nodeId(), response);
+            recovery.onPage(from.nodeId(), response);
             return;
         }
-        Call call = byRound.get(response.round());
+        Call call = callsByRound.get(response.round());
         if (call == null || call.proposal.result.isDone()) {
             return;
         }
         if (call.proposal.onResponse(from, response, call.requiredResponses, this::isReplaced, now)) {
-            byRound.remove(response.round());
+            callsByRound.remove(response.round());
             send(call, now.nanos());
         } else if (call.proposal.result.isDone()) {
             lastCompletedAt = now.nanos();
@@ -139,10 +139,10 @@ final class JobNode {
      * writer succeeds.
      */
     private long backoff(Call call, long now) {
-        long roundTrip = Math.max(MIN_BACKOFF, now - call.sentAt);
+        long roundTrip = Math.max(MIN_BACKOFF_NANOS, now - call.sentAt);
         long spread = roundTrip << Math.min(call.proposal.attempts() + 1, 6);
         long jitter = (self.hashCode() + now) * 0x9E3779B97F4A7C15L >>> 1;
-        return 2 * roundTrip + jitter % Math.min(spread, RETRY_INTERVAL);
+        return 2 * roundTrip + jitter % Math.min(spread, RETRY_INTERVAL_NANOS);
     }
 
     /** Returns the time at which the next tick is due. */
@@ -151,17 +151,17 @@ final class JobNode {
             return Alarm.NEVER;
         }
         long due = recovery.tick(voters, now);
-        byRound.values().removeIf(call -> hasEnded(call, now));
-        while (byRound.size() < WINDOW && !waiting.isEmpty()) {
-            Call call = waiting.remove();
+        callsByRound.values().removeIf(call -> checkCompletedOrTimedOut(call, now));
+        while (callsByRound.size() < MAX_IN_FLIGHT && !queuedCalls.isEmpty()) {
+            Call call = queuedCalls.remove();
             // Time spent in the queue does not count as long as the voters are responding
             call.deadline = Math.max(call.deadline, lastCompletedAt + TIMEOUT.toNanos());
-            if (!hasEnded(call, now)) {
-                byRound.put(++rounds, call);
+            if (!checkCompletedOrTimedOut(call, now)) {
+                callsByRound.put(++lastRound, call);
             }
         }
-        for (Long round : List.copyOf(byRound.keySet())) {
-            Call call = byRound.get(round);
+        for (Long round : List.copyOf(callsByRound.keySet())) {
+            Call call = callsByRound.get(round);
             if (call != null) {
                 attemptIfDue(round, call, now);
                 due = Math.min(due, Math.min(call.retryAt, call.deadline));
@@ -176,24 +176,24 @@ final class JobNode {
         }
         // An instance that cannot acquire a job's lock would claim ticks that it cannot run
         if (voters.targets().size() < voters.requiredResponses() || !canLock.getAsBoolean()) {
-            call.retryAt = now + POLL_INTERVAL;
+            call.retryAt = now + POLL_INTERVAL_NANOS;
             return;
         }
-        byRound.remove(round);
+        callsByRound.remove(round);
         call.proposal.begin();
         send(call, now);
     }
 
     private void send(Call call, long now) {
-        JobMessage request = call.proposal.request(self.incarnation(), ++rounds);
-        byRound.put(request.round(), call);
+        JobMessage request = call.proposal.createRequest(self.incarnation(), ++lastRound);
+        callsByRound.put(request.round(), call);
         call.requiredResponses = voters.requiredResponses();
         call.sentAt = now;
-        call.retryAt = now + RETRY_INTERVAL * call.proposal.attempts();
+        call.retryAt = now + RETRY_INTERVAL_NANOS * call.proposal.attempts();
         voters.targets().forEach(voter -> outbox.accept(voter, request));
     }
 
-    private boolean hasEnded(Call call, long now) {
+    private boolean checkCompletedOrTimedOut(Call call, long now) {
         if (call.deadline <= now && !call.proposal.result.isDone()) {
             call.proposal.fail(
                     canLock.getAsBoolean()

@@ -42,13 +42,13 @@ final class JobWire {
     /** Encodes a bundle into at least one body. Each body contains all incarnations. */
     static List<Body> write(Bundle bundle) {
         List<Body> bodies = new ArrayList<>();
-        WireWriter out = begin(bundle);
+        WireWriter out = writeHeader(bundle);
         for (JobMessage message : bundle.messages()) {
             int size = message.jobs().stream().mapToInt(JobWire::maximumSize).sum();
             if (out.length() + size > BODY_CAPACITY
-                    && out.length() > begin(bundle).length()) {
+                    && out.length() > writeHeader(bundle).length()) {
                 bodies.add(out.body());
-                out = begin(bundle);
+                out = writeHeader(bundle);
             }
             write(out, message);
         }
@@ -56,7 +56,7 @@ final class JobWire {
         return bodies;
     }
 
-    private static WireWriter begin(Bundle bundle) {
+    private static WireWriter writeHeader(Bundle bundle) {
         WireWriter out = new WireWriter();
         out.number(bundle.incarnations().size(), MAXIMUM_VOTERS);
         new TreeMap<>(bundle.incarnations()).forEach((voter, incarnation) -> {
@@ -114,8 +114,8 @@ final class JobWire {
         String name = in.text(MAX_NAME_LENGTH);
         long promised = in.signed();
         long accepted = in.signed();
-        JobStore.Row row = new JobStore.Row(in.signed(), ascii(in, MAX_STATE_LENGTH));
-        String history = ascii(in, JobStore.HISTORY_LENGTH);
+        JobStore.Row row = new JobStore.Row(in.signed(), readAscii(in, MAX_STATE_LENGTH));
+        String history = readAscii(in, JobStore.HISTORY_LENGTH);
         List<Long> writes = new ArrayList<>();
         for (int remaining = in.count(StoredJob.MAXIMUM_WRITES, 1); remaining > 0; remaining--) {
             writes.add(in.near(accepted));
@@ -123,7 +123,7 @@ final class JobWire {
         return new StoredJob(name, promised, accepted, row, history, writes);
     }
 
-    private static String ascii(WireReader in, int maxLength) throws MalformedMessageException {
+    private static String readAscii(WireReader in, int maxLength) throws MalformedMessageException {
         String text = new String(in.bytes(maxLength), US_ASCII);
         // Decoding replaces non-ASCII bytes with this character
         if (text.indexOf('\uFFFD') >= 0) {

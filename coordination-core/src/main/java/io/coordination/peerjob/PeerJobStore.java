@@ -80,9 +80,9 @@ public final class PeerJobStore implements JobStore {
                 voters,
                 group.longestGrant(),
                 canLock,
-                (to, message) -> outgoingTo(to).add(message));
-        this.stepper = new Stepper(time, scheduler, this::settle);
-        channel.receive(DESTINATION, this::received);
+                (to, message) -> getOrCreateOutgoingQueue(to).add(message));
+        this.stepper = new Stepper(time, scheduler, this::tickAndFlush);
+        channel.receive(DESTINATION, this::onMessage);
         var unused = channel.watch(this::onMemberChanged);
     }
 
@@ -155,7 +155,7 @@ public final class PeerJobStore implements JobStore {
     @Override
     public @Nullable String warning() {
         Voters snapshot = voters;
-        return snapshot.dependsOnOutdated()
+        return snapshot.isDependentOnOutdatedVoters()
                 ? "The voters " + snapshot.outdated() + " keep no jobs, and the remaining voters are not a majority."
                         + " A tick may run twice, and the history may be lost."
                         + " Update all voters, and keep a minimumHold until then."
@@ -193,7 +193,7 @@ public final class PeerJobStore implements JobStore {
                     && change.linked() != null
                     && snapshot.reachable().contains(voter)) {
                 // A voter without its own jobs starts copying when it receives the first body, even an empty one
-                outgoingTo(voter);
+                getOrCreateOutgoingQueue(voter);
             }
         });
     }
@@ -201,13 +201,13 @@ public final class PeerJobStore implements JobStore {
     private Voters currentVoters() {
         // Check both before and after listing the members, so that a link that opens or closes in between does not
         // appear outdated
-        Set<String> receivers = group.voters().stream().filter(this::storesJobs).collect(Collectors.toSet());
+        Set<String> receivers = group.voters().stream().filter(this::hasJobStore).collect(Collectors.toSet());
         Set<String> reachable = new TreeSet<>(Set.of(self.nodeId()));
         Set<String> outdated = new TreeSet<>();
         for (Member member : channel.members()) {
             if (member.linked() != null) {
-                boolean storesJobs = receivers.contains(member.node()) || storesJobs(member.node());
-                (storesJobs ? reachable : outdated).add(member.node());
+                boolean hasJobStore = receivers.contains(member.node()) || hasJobStore(member.node());
+                (hasJobStore ? reachable : outdated).add(member.node());
             }
         }
         reachable.retainAll(group.voters());
@@ -215,23 +215,23 @@ public final class PeerJobStore implements JobStore {
         return new Voters(self.nodeId(), group.voters(), reachable, outdated);
     }
 
-    private boolean storesJobs(String voter) {
+    private boolean hasJobStore(String voter) {
         return channel.hasReceiver(voter, DESTINATION);
     }
 
-    private void received(ProcessId from, Body body) throws MalformedMessageException {
+    private void onMessage(ProcessId from, Body body) throws MalformedMessageException {
         Bundle bundle = JobWire.read(body);
-        stepper.act(now -> node.received(from, bundle, time.now()));
+        stepper.act(now -> node.onReceived(from, bundle, time.now()));
     }
 
-    private List<JobMessage> outgoingTo(String to) {
+    private List<JobMessage> getOrCreateOutgoingQueue(String to) {
         return outgoing.computeIfAbsent(to, key -> new ArrayList<>());
     }
 
     /**
      * Runs the due timers, then sends the pending messages, batched by recipient. Returns when the next tick is due.
      */
-    private long settle(long now) {
+    private long tickAndFlush(long now) {
         long due = node.tick(now);
         outgoing.forEach((to, messages) -> {
             Bundle bundle = new Bundle(new HashMap<>(node.incarnations), messages);
@@ -243,7 +243,7 @@ public final class PeerJobStore implements JobStore {
 
     private void send(String to, Bundle bundle) {
         if (to.equals(self.nodeId())) {
-            stepper.act(now -> node.received(self, bundle, time.now()));
+            stepper.act(now -> node.onReceived(self, bundle, time.now()));
         } else {
             JobWire.write(bundle).forEach(body -> channel.send(to, Lane.DATA, DESTINATION, body));
         }

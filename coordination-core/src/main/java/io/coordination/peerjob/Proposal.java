@@ -26,7 +26,7 @@ final class Proposal {
     final String name;
     final CompletableFuture<Result> result = new CompletableFuture<>();
 
-    private final Kind read;
+    private final Kind readKind;
     private final @Nullable Change change;
     private final Map<ProcessId, StoredJob> responses = new HashMap<>();
 
@@ -34,26 +34,26 @@ final class Proposal {
     private final List<Long> triedBallots = new ArrayList<>();
 
     private Kind phase;
-    private StoredJob sent;
+    private StoredJob sentJob;
     private int attempts;
     private boolean isContested;
 
-    Proposal(String name, Kind read, @Nullable Change change) {
+    Proposal(String name, Kind readKind, @Nullable Change change) {
         this.name = name;
-        this.read = read;
+        this.readKind = readKind;
         this.change = change;
-        this.phase = read;
-        this.sent = StoredJob.absent(name);
+        this.phase = readKind;
+        this.sentJob = StoredJob.absent(name);
     }
 
     /** Begins an attempt. */
     void begin() {
         attempts++;
-        enter(read, StoredJob.absent(name));
+        enterPhase(readKind, StoredJob.absent(name));
     }
 
-    JobMessage request(long requester, long round) {
-        return new JobMessage(phase, requester, round, List.of(sent));
+    JobMessage createRequest(long requester, long round) {
+        return new JobMessage(phase, requester, round, List.of(sentJob));
     }
 
     int attempts() {
@@ -87,7 +87,7 @@ final class Proposal {
         }
         StoredJob latest = responses.values().stream().reduce(StoredJob::merge).orElseThrow();
         if (phase == Kind.ACCEPT) {
-            complete(sent);
+            complete(sentJob);
             return false;
         }
         return phase == Kind.PREPARE ? propose(latest) : prepareIfNeeded(latest, requiredResponses, now);
@@ -95,12 +95,12 @@ final class Proposal {
 
     private boolean prepareIfNeeded(StoredJob latest, int requiredResponses, Moment now) {
         // A voter with a higher promise may only have copied this content, and another writer may be replacing it
-        long agreeing = responses.values().stream()
+        long agreeingCount = responses.values().stream()
                 .filter(job -> job.accepted() == latest.accepted() && job.promised() == job.accepted())
                 .count();
         boolean isChosen =
-                agreeing >= requiredResponses && triedBallots.stream().allMatch(ballot -> ballot <= latest.accepted());
-        if (isChosen && !matchesVersion(latest)) {
+                agreeingCount >= requiredResponses && triedBallots.stream().allMatch(ballot -> ballot <= latest.accepted());
+        if (isChosen && !hasExpectedVersion(latest)) {
             complete(latest);
             return false;
         }
@@ -110,28 +110,28 @@ final class Proposal {
             return false;
         }
         // Ballots follow the clock, so that the later content wins after voters have lost their state
-        enter(Kind.PREPARE, StoredJob.absent(name).withPromise(Math.max(latest.promised() + 1, now.micros())));
+        enterPhase(Kind.PREPARE, StoredJob.absent(name).withPromise(Math.max(latest.promised() + 1, now.micros())));
         return true;
     }
 
     private boolean propose(StoredJob latest) {
-        long ballot = sent.promised();
-        if (change != null && matchesVersion(latest)) {
+        long ballot = sentJob.promised();
+        if (change != null && hasExpectedVersion(latest)) {
             triedBallots.add(ballot);
-            enter(Kind.ACCEPT, latest.changedBy(change, ballot));
+            enterPhase(Kind.ACCEPT, latest.withChange(change, ballot));
         } else {
-            enter(Kind.ACCEPT, latest.withBallot(ballot));
+            enterPhase(Kind.ACCEPT, latest.withBallot(ballot));
         }
         return true;
     }
 
-    private boolean matchesVersion(StoredJob job) {
+    private boolean hasExpectedVersion(StoredJob job) {
         return change != null && job.row().version() == change.expected();
     }
 
-    private void enter(Kind next, StoredJob content) {
+    private void enterPhase(Kind next, StoredJob content) {
         phase = next;
-        sent = content;
+        sentJob = content;
         responses.clear();
         isContested = false;
     }

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
  */
 final class Recovery {
 
-    private static final long RETRY_INTERVAL = Duration.ofMillis(250).toNanos();
+    private static final long RETRY_INTERVAL_NANOS = Duration.ofMillis(250).toNanos();
 
     /** The next page to request from one voter. */
     private record Cursor(long page, String after, long requestAt) {}
@@ -69,17 +69,17 @@ final class Recovery {
         }
         List<StoredJob> after = List.of(StoredJob.absent(cursor.after));
         outbox.accept(voter, new JobMessage(Kind.COPY, self.incarnation(), cursor.page, after));
-        return new Cursor(cursor.page, cursor.after, now + RETRY_INTERVAL);
+        return new Cursor(cursor.page, cursor.after, now + RETRY_INTERVAL_NANOS);
     }
 
-    void received(String voter, JobMessage page) {
+    void onPage(String voter, JobMessage page) {
         Cursor cursor = pending.get(voter);
         if (cursor == null || cursor.page != page.round()) {
             return;
         }
         pending.remove(voter);
         for (StoredJob job : page.jobs()) {
-            replica.adopt(job);
+            replica.mergeCopy(job);
             pending.put(voter, new Cursor(cursor.page + 1, job.name(), Long.MIN_VALUE));
         }
     }

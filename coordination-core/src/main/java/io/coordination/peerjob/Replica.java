@@ -19,21 +19,21 @@ final class Replica {
         StoredJob requested = request.job();
         StoredJob stored = jobs.getOrDefault(requested.name(), StoredJob.absent(requested.name()));
         if (request.kind() == Kind.READ || request.kind() == Kind.READ_HISTORY) {
-            return request.response(Kind.YES, request.kind() == Kind.READ ? stored.withoutHistory() : stored);
+            return request.createResponse(Kind.YES, request.kind() == Kind.READ ? stored.withoutHistory() : stored);
         }
         if (jobs.size() >= MAXIMUM_JOBS && !jobs.containsKey(requested.name())) {
-            return request.response(Kind.FULL, stored);
+            return request.createResponse(Kind.FULL, stored);
         }
         // No ballot is promised twice, so two writers cannot both get a majority for the same number
         if (request.kind() == Kind.PREPARE && requested.promised() > stored.promised()) {
             jobs.put(requested.name(), stored.withPromise(requested.promised()));
-            return request.response(Kind.YES, stored);
+            return request.createResponse(Kind.YES, stored);
         }
         if (request.kind() == Kind.ACCEPT && requested.accepted() >= stored.promised()) {
             jobs.put(requested.name(), requested);
-            return request.response(Kind.YES, StoredJob.absent(requested.name()));
+            return request.createResponse(Kind.YES, StoredJob.absent(requested.name()));
         }
-        return request.response(Kind.NO, stored.withoutHistory());
+        return request.createResponse(Kind.NO, stored.withoutHistory());
     }
 
     JobMessage page(JobMessage request) {
@@ -49,7 +49,7 @@ final class Replica {
         return new JobMessage(Kind.PAGE, request.requester(), request.round(), page);
     }
 
-    void adopt(StoredJob copy) {
+    void mergeCopy(StoredJob copy) {
         jobs.merge(copy.name(), copy, StoredJob::merge);
     }
 }

@@ -33,7 +33,7 @@ record StoredJob(String name, long promised, long accepted, Row row, String hist
         return new StoredJob(name, promised, accepted, row, "", writes);
     }
 
-    StoredJob changedBy(Change change, long ballot) {
+    StoredJob withChange(Change change, long ballot) {
         return new StoredJob(
                 name,
                 ballot,

@@ -18,7 +18,7 @@ record Voters(String self, List<String> all, Set<String> reachable, Set<String> 
     /**
      * Whether a majority exists only if outdated voters are counted. Two instances may then contact different voters.
      */
-    boolean dependsOnOutdated() {
+    boolean isDependentOnOutdatedVoters() {
         return reachable.size() < quorum() && reachable.size() + outdated.size() >= quorum();
     }
 
@@ -27,11 +27,11 @@ record Voters(String self, List<String> all, Set<String> reachable, Set<String> 
      * voters.
      */
     Set<String> targets() {
-        return reachable.isEmpty() && dependsOnOutdated() ? Set.of(self) : reachable;
+        return reachable.isEmpty() && isDependentOnOutdatedVoters() ? Set.of(self) : reachable;
     }
 
     /** The number of targets that must agree. */
     int requiredResponses() {
-        return dependsOnOutdated() ? targets().size() : quorum();
+        return isDependentOnOutdatedVoters() ? targets().size() : quorum();
     }
 }

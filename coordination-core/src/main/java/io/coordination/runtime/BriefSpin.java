@@ -10,16 +10,16 @@ public final class BriefSpin {
     private BriefSpin() {}
 
     /**
-     * {@return the last result of {@code done}} Polls until it is true or a few microseconds have passed; on a single
+     * {@return the last result of {@code condition}} Polls until it is true or a few microseconds have passed; on a single
      * processor, it polls only once.
      */
-    public static boolean until(BooleanSupplier done) {
+    public static boolean until(BooleanSupplier condition) {
         for (int i = 0; i < MAX_SPINS; i++) {
-            if (done.getAsBoolean()) {
+            if (condition.getAsBoolean()) {
                 return true;
             }
             Thread.onSpinWait();
         }
-        return done.getAsBoolean();
+        return condition.getAsBoolean();
     }
 }

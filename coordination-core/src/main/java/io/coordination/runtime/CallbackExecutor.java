@@ -16,37 +16,37 @@ final class CallbackExecutor implements Executor {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.runtime");
 
-    private final Executor threads;
-    private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+    private final Executor delegate;
+    private final Queue<Runnable> pendingTasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isWorkerStarting = new AtomicBoolean();
 
-    CallbackExecutor(Executor threads) {
-        this.threads = threads;
+    CallbackExecutor(Executor delegate) {
+        this.delegate = delegate;
     }
 
     @Override
     public void execute(Runnable task) {
-        waiting.add(task);
+        pendingTasks.add(task);
         startNextWorker();
     }
 
     private void startNextWorker() {
-        if (waiting.isEmpty() || !isWorkerStarting.compareAndSet(false, true)) {
+        if (pendingTasks.isEmpty() || !isWorkerStarting.compareAndSet(false, true)) {
             return;
         }
         try {
-            threads.execute(this::runNext);
+            delegate.execute(this::runNext);
         } catch (RuntimeException | Error rejected) {
             isWorkerStarting.set(false);
             log.warn("No thread is available for application callbacks. Running them on the calling thread.", rejected);
-            for (Runnable task = waiting.poll(); task != null; task = waiting.poll()) {
+            for (Runnable task = pendingTasks.poll(); task != null; task = pendingTasks.poll()) {
                 task.run();
             }
         }
     }
 
     private void runNext() {
-        Runnable nextTask = waiting.poll();
+        Runnable nextTask = pendingTasks.poll();
         isWorkerStarting.set(false);
         startNextWorker();
         if (nextTask != null) {

@@ -14,7 +14,7 @@ public final class EffectQueue {
     private static final Logger log = SanitizingLogger.named("io.coordination.runtime");
 
     private final Queue<Runnable> effects = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger calls = new AtomicInteger();
+    private final AtomicInteger pendingRunRequests = new AtomicInteger();
 
     /** Adds an effect. Call {@link #run} once the state change that produced the effect is complete. */
     public void add(Runnable effect) {
@@ -23,10 +23,10 @@ public final class EffectQueue {
 
     /** Runs the queued effects. If another thread is already running effects, that thread runs them instead. */
     public void run() {
-        if (effects.isEmpty() || calls.getAndIncrement() != 0) {
+        if (effects.isEmpty() || pendingRunRequests.getAndIncrement() != 0) {
             return;
         }
-        int seen = 1;
+        int handledRequests = 1;
         do {
             for (Runnable effect = effects.poll(); effect != null; effect = effects.poll()) {
                 try {
@@ -37,7 +37,7 @@ public final class EffectQueue {
                             failure);
                 }
             }
-            seen = calls.addAndGet(-seen);
-        } while (seen != 0);
+            handledRequests = pendingRunRequests.addAndGet(-handledRequests);
+        } while (handledRequests != 0);
     }
 }

@@ -7,13 +7,13 @@ package io.coordination.runtime;
 public final class InterruptibleThread {
 
     private final Thread thread = Thread.currentThread();
-    private int shieldCount;
+    private int deferralDepth;
     private boolean isInterruptDeferred;
 
     /** Interrupts the thread. May be called from any thread. */
     void interrupt() {
         synchronized (this) {
-            if (shieldCount > 0) {
+            if (deferralDepth > 0) {
                 isInterruptDeferred = true;
             } else {
                 thread.interrupt();
@@ -29,7 +29,7 @@ public final class InterruptibleThread {
     /** Starts deferring interrupts, including one that is already pending. Must be called on this thread. */
     public void shield() {
         synchronized (this) {
-            shieldCount++;
+            deferralDepth++;
             isInterruptDeferred |= Thread.interrupted();
         }
     }
@@ -40,7 +40,7 @@ public final class InterruptibleThread {
      */
     public void unshield() {
         synchronized (this) {
-            if (--shieldCount == 0 && isInterruptDeferred) {
+            if (--deferralDepth == 0 && isInterruptDeferred) {
                 isInterruptDeferred = false;
                 thread.interrupt();
             }

@@ -25,11 +25,11 @@ public final class Observers<T> {
     }
 
     /** Notifies all observers synchronously. */
-    public void tell(Consumer<? super T> event) {
+    public void tell(Consumer<? super T> notification) {
         for (int i = 0; i < observers.size(); i++) {
             T observer = observers.get(i);
             try {
-                event.accept(observer);
+                notification.accept(observer);
             } catch (RuntimeException | LinkageError | StackOverflowError failure) {
                 log.error("An observer has failed; the remaining observers are still notified: {}", observer, failure);
             }

@@ -12,10 +12,10 @@ import org.slf4j.Logger;
  */
 public final class Outage {
 
-    private static final long WARNING_DELAY = Duration.ofSeconds(3).toNanos();
+    private static final long WARNING_DELAY_NANOS = Duration.ofSeconds(3).toNanos();
 
-    private final String work;
-    private final String store;
+    private final String workDescription;
+    private final String storeName;
     private final Logger log;
     private final AtomicLong warnAt = new AtomicLong(Alarm.NEVER);
     private final AtomicBoolean hasWarned = new AtomicBoolean();
@@ -23,30 +23,30 @@ public final class Outage {
     /**
      * Creates an instance for work that uses the database.
      *
-     * @param work a description of the work, used as the subject of log messages
+     * @param workDescription a description of the work, used as the subject of log messages
      */
-    public Outage(String work) {
-        this(work, "database", SanitizingLogger.named("io.coordination.durable"));
+    public Outage(String workDescription) {
+        this(workDescription, "database", SanitizingLogger.named("io.coordination.durable"));
     }
 
     /** Creates an instance for work that uses a different kind of store and has its own logger. */
-    public Outage(String work, String store, Logger log) {
-        this.work = work;
-        this.store = store;
+    public Outage(String workDescription, String storeName, Logger log) {
+        this.workDescription = workDescription;
+        this.storeName = storeName;
         this.log = log;
     }
 
-    public void failed(Throwable failure, long now) {
-        if (warnAt.accumulateAndGet(now + WARNING_DELAY, Math::min) <= now && !hasWarned.getAndSet(true)) {
-            log.warn("{} is waiting for the {} and will retry: {}", work, store, failure.toString());
+    public void onFailure(Throwable failure, long now) {
+        if (warnAt.accumulateAndGet(now + WARNING_DELAY_NANOS, Math::min) <= now && !hasWarned.getAndSet(true)) {
+            log.warn("{} is waiting for the {} and will retry: {}", workDescription, storeName, failure.toString());
         }
-        log.debug("{} failed to use the {}", work, store, failure);
+        log.debug("{} failed to use the {}", workDescription, storeName, failure);
     }
 
-    public void succeeded() {
+    public void onSuccess() {
         warnAt.set(Alarm.NEVER);
         if (hasWarned.getAndSet(false)) {
-            log.info("{} has recovered.", work);
+            log.info("{} has recovered.", workDescription);
         }
     }
 }

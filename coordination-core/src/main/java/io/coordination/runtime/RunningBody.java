@@ -23,11 +23,11 @@ public final class RunningBody {
     /**
      * Creates a handle for a task whose interrupts are deferred whenever its thread defers interrupts.
      *
-     * @param shielded represents the calling thread, or null if it never defers interrupts
+     * @param interruptibleThread represents the calling thread, or null if it never defers interrupts
      * @param outer the handle of the enclosing task, or null if there is none
      */
-    public RunningBody(@Nullable InterruptibleThread shielded, @Nullable RunningBody outer) {
-        this.interruptible = shielded == null ? new InterruptibleThread() : shielded;
+    public RunningBody(@Nullable InterruptibleThread interruptibleThread, @Nullable RunningBody outer) {
+        this.interruptible = interruptibleThread == null ? new InterruptibleThread() : interruptibleThread;
         this.outer = outer;
     }
 
@@ -103,7 +103,7 @@ public final class RunningBody {
      * not one meant for an enclosing task.
      */
     public void leave() {
-        if (end()) {
+        if (markEnded()) {
             Thread.interrupted();
             interruptible.clearDeferredInterrupt();
         }
@@ -117,7 +117,7 @@ public final class RunningBody {
     }
 
     /** Marks the task as ended, and returns whether it was interrupted. */
-    private boolean end() {
+    private boolean markEnded() {
         synchronized (this) {
             hasEnded = true;
             return interrupted;

@@ -48,7 +48,7 @@ final class SanitizedException extends RuntimeException {
 
     /** Checks both {@code toString} and the message, because logging libraries may print either. */
     private static boolean isSafe(Throwable failure) {
-        String texts = failure + " " + failure.getMessage();
-        return LogText.of(texts).equals(texts);
+        String printedText = failure + " " + failure.getMessage();
+        return LogText.of(printedText).equals(printedText);
     }
 }

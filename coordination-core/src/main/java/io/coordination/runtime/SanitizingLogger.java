@@ -39,21 +39,21 @@ public final class SanitizingLogger extends LegacyAbstractLogger {
             String pattern,
             Object @Nullable [] arguments,
             @Nullable Throwable failure) {
-        LoggingEventBuilder line = target.atLevel(level);
-        if (line instanceof CallerBoundaryAware boundaryAware) {
+        LoggingEventBuilder eventBuilder = target.atLevel(level);
+        if (eventBuilder instanceof CallerBoundaryAware boundaryAware) {
             boundaryAware.setCallerBoundary(getFullyQualifiedCallerName());
         }
-        line.setCause(failure == null ? null : SanitizedException.of(failure))
+        eventBuilder.setCause(failure == null ? null : SanitizedException.of(failure))
                 .log(
                         pattern,
                         arguments == null
                                 ? new Object[0]
                                 : Arrays.stream(arguments)
-                                        .map(SanitizingLogger::sanitized)
+                                        .map(SanitizingLogger::sanitize)
                                         .toArray());
     }
 
-    private static Object sanitized(Object argument) {
+    private static Object sanitize(Object argument) {
         String text = MessageFormatter.basicArrayFormat("{}", new Object[] {argument});
         String safe = LogText.of(text);
         return safe.equals(text) ? argument : safe;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SerialTask {
 
-    private static final Duration RETRY_AFTER = Duration.ofMillis(250);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
     private final Runnable task;
     private final Executor executor;
@@ -51,30 +51,30 @@ public final class SerialTask {
             isRunning = true;
         }
         try {
-            executor.execute(this::runAll);
+            executor.execute(this::runWhileRequested);
         } catch (RuntimeException | Error rejected) {
             synchronized (this) {
                 isRunning = false;
             }
-            failed(rejected);
+            onFailure(rejected);
         }
     }
 
     /** Requests a run after the given delay, unless an earlier run is already scheduled. */
     public void requestAfter(Duration delay) {
-        long at = time.nanos() + delay.toNanos();
+        long dueAt = time.nanos() + delay.toNanos();
         synchronized (this) {
-            if (isStopped || timerAt <= at) {
+            if (isStopped || timerAt <= dueAt) {
                 return;
             }
-            timerAt = at;
+            timerAt = dueAt;
         }
-        Object unused = scheduler.at(at, () -> onTimer(at));
+        Object unused = scheduler.at(dueAt, () -> onTimer(dueAt));
     }
 
-    private void onTimer(long at) {
+    private void onTimer(long dueAt) {
         synchronized (this) {
-            if (timerAt != at) {
+            if (timerAt != dueAt) {
                 return;
             }
             timerAt = Alarm.NEVER;
@@ -82,13 +82,13 @@ public final class SerialTask {
         request();
     }
 
-    private void runAll() {
+    private void runWhileRequested() {
         while (takeRequest()) {
             try {
                 task.run();
-                outage.succeeded();
+                outage.onSuccess();
             } catch (RuntimeException | Error failure) {
-                failed(failure);
+                onFailure(failure);
             }
         }
         completeIfStopped();
@@ -102,9 +102,9 @@ public final class SerialTask {
         }
     }
 
-    private void failed(Throwable failure) {
-        outage.failed(failure, time.nanos());
-        requestAfter(RETRY_AFTER);
+    private void onFailure(Throwable failure) {
+        outage.onFailure(failure, time.nanos());
+        requestAfter(RETRY_DELAY);
     }
 
     public boolean isStopped() {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Stepper {
 
     private final TimeSource time;
-    private final LongUnaryOperator settle;
+    private final LongUnaryOperator afterStep;
     private final Alarm alarm;
     private final @Nullable Scheduler ownScheduler;
     private final EffectQueue effects = new EffectQueue();
@@ -27,15 +27,15 @@ public final class Stepper {
     /**
      * Creates a stepper.
      *
-     * @param shared a scheduler that uses the time scale of {@code time}, or null to create one
-     * @param settle runs at the end of each step; performs the work that is due, and returns the time at which it must
+     * @param sharedScheduler a scheduler that uses the time scale of {@code time}, or null to create one
+     * @param afterStep runs at the end of each step; performs the work that is due, and returns the time at which it must
      *     be called again
      */
-    public Stepper(TimeSource time, @Nullable Scheduler shared, LongUnaryOperator settle) {
+    public Stepper(TimeSource time, @Nullable Scheduler sharedScheduler, LongUnaryOperator afterStep) {
         this.time = time;
-        this.settle = settle;
-        Scheduler scheduler = shared != null ? shared : new SystemScheduler(time);
-        this.ownScheduler = shared != null ? null : scheduler;
+        this.afterStep = afterStep;
+        Scheduler scheduler = sharedScheduler != null ? sharedScheduler : new SystemScheduler(time);
+        this.ownScheduler = sharedScheduler != null ? null : scheduler;
         this.alarm = new Alarm(scheduler, () -> {
             act(now -> {});
             return Alarm.NEVER;
@@ -50,7 +50,7 @@ public final class Stepper {
         try {
             long now = time.nanos();
             result = step.apply(now);
-            due = settle.applyAsLong(now);
+            due = afterStep.applyAsLong(now);
         } finally {
             lock.unlock();
         }

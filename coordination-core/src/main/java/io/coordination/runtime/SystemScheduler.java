@@ -25,7 +25,7 @@ public final class SystemScheduler implements Scheduler {
     /** Creates a scheduler that uses the time scale of {@code time}. */
     public SystemScheduler(TimeSource time) {
         this.time = time;
-        this.executor = new ScheduledThreadPoolExecutor(1, Workers.daemons(() -> "coordination-timer"));
+        this.executor = new ScheduledThreadPoolExecutor(1, Workers.daemonThreadFactory(() -> "coordination-timer"));
         executor.setRemoveOnCancelPolicy(true);
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);

@@ -23,7 +23,7 @@ public final class Workers {
     /** {@return an executor with one thread per running task} The caller must bound the number of tasks. */
     public static Executor onDemand(String name) {
         return new ThreadPoolExecutor(
-                0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), numbered(name));
+                0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), numberedThreadFactory(name));
     }
 
     /**
@@ -38,24 +38,24 @@ public final class Workers {
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(queueCapacity),
-                numbered(name));
+                numberedThreadFactory(name));
         executor.allowCoreThreadTimeOut(true);
         return executor;
     }
 
-    private static ThreadFactory numbered(String name) {
+    private static ThreadFactory numberedThreadFactory(String name) {
         AtomicInteger number = new AtomicInteger();
-        return daemons(() -> name + "-" + number.incrementAndGet());
+        return daemonThreadFactory(() -> name + "-" + number.incrementAndGet());
     }
 
     /**
      * Creates threads with the calling thread's context class loader, regardless of which thread later triggers their
      * creation.
      */
-    static ThreadFactory daemons(Supplier<String> names) {
+    static ThreadFactory daemonThreadFactory(Supplier<String> nameSupplier) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         return task -> {
-            Thread thread = new Thread(task, names.get());
+            Thread thread = new Thread(task, nameSupplier.get());
             thread.setDaemon(true);
             thread.setContextClassLoader(loader);
             return thread;

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The default implementation of {@link TransitionContext}.
  *
- * @param rollbacks collects the rollbacks that actions register
+ * @param rollbackCollector collects the rollbacks that actions register
  */
 record DefaultTransitionContext<S, E>(
-        String key, S from, S to, @Nullable E event, Consumer<Work<S, E>> rollbacks)
+        String key, S from, S to, @Nullable E event, Consumer<Work<S, E>> rollbackCollector)
         implements TransitionContext<S, E> {
 
     /** Creates a context that does not accept rollbacks. */
@@ -23,6 +23,6 @@ record DefaultTransitionContext<S, E>(
 
     @Override
     public void onRollback(Work<S, E> rollback) {
-        rollbacks.accept(rollback);
+        rollbackCollector.accept(rollback);
     }
 }

@@ -23,7 +23,7 @@ final class DefinitionValidator {
      */
     static <S, E> List<String> problems(
             @Nullable S initial,
-            Set<S> ends,
+            Set<S> endStates,
             Map<S, List<Transition<S, E>>> declared,
             Map<S, List<Transition<S, E>>> allTransitions) {
         List<String> problems = new ArrayList<>();
@@ -31,21 +31,21 @@ final class DefinitionValidator {
             problems.add("it has no initial state. Specify one.");
         }
         declared.forEach((state, transitions) -> {
-            if (ends.contains(state) && !transitions.isEmpty()) {
+            if (endStates.contains(state) && !transitions.isEmpty()) {
                 problems.add(state + " is an end state, but " + transitions.size()
                         + " transitions begin there. Remove them, or do not declare it as an end state.");
             }
         });
-        Set<S> reachable = initial == null ? allTransitions.keySet() : reachable(initial, allTransitions);
+        Set<S> reachableStates = initial == null ? allTransitions.keySet() : reachableStates(initial, allTransitions);
         allTransitions.forEach((state, transitions) -> {
-            if (hasNoExit(transitions) && !ends.isEmpty() && !ends.contains(state)) {
-                problems.add(state + " is never left, and is not one of the end states " + ends
+            if (hasNoExit(transitions) && !endStates.isEmpty() && !endStates.contains(state)) {
+                problems.add(state + " is never left, and is not one of the end states " + endStates
                         + ". Declare it as an end state, or add a transition from it.");
             }
-            addShadowed(state, transitions, problems);
+            reportShadowedTransitions(state, transitions, problems);
         });
         allTransitions.keySet().stream()
-                .filter(state -> !reachable.contains(state))
+                .filter(state -> !reachableStates.contains(state))
                 .forEach(state -> problems.add(
                         state + " is never reached from " + initial + ". Add a transition, or remove it."));
         return problems;
@@ -59,7 +59,7 @@ final class DefinitionValidator {
      * A transition is unreachable if it is preceded by an unconditional transition for the same event or to the same
      * state.
      */
-    private static <S, E> void addShadowed(S state, List<Transition<S, E>> transitions, List<String> problems) {
+    private static <S, E> void reportShadowedTransitions(S state, List<Transition<S, E>> transitions, List<String> problems) {
         for (int i = 0; i < transitions.size(); i++) {
             Transition<S, E> later = transitions.get(i);
             transitions.subList(0, i).stream()
@@ -73,16 +73,16 @@ final class DefinitionValidator {
         }
     }
 
-    private static <S, E> Set<S> reachable(S from, Map<S, List<Transition<S, E>>> allTransitions) {
-        Set<S> reachable = new HashSet<>(Set.of(from));
-        Deque<S> frontier = new ArrayDeque<>(reachable);
+    private static <S, E> Set<S> reachableStates(S from, Map<S, List<Transition<S, E>>> allTransitions) {
+        Set<S> reachableStates = new HashSet<>(Set.of(from));
+        Deque<S> frontier = new ArrayDeque<>(reachableStates);
         while (!frontier.isEmpty()) {
             for (Transition<S, E> transition : allTransitions.getOrDefault(frontier.remove(), List.of())) {
-                if (reachable.add(transition.to())) {
+                if (reachableStates.add(transition.to())) {
                     frontier.add(transition.to());
                 }
             }
         }
-        return reachable;
+        return reachableStates;
     }
 }

@@ -52,7 +52,7 @@ final class SharedState<S, E> {
      */
     private final @Nullable SharedState<S, E> marker;
 
-    private StoredState known;
+    private StoredState lastKnownState;
 
     /** The exception that the store threw in the caller's transaction. */
     private @Nullable RuntimeException failure;
@@ -67,11 +67,11 @@ final class SharedState<S, E> {
         this.shouldReport = shouldReport;
         this.store = store;
         this.definition = definition;
-        this.names = definition.stored();
+        this.names = definition.stateNames();
         this.machine = machine;
         this.key = Objects.requireNonNull(key, "key");
         this.lease = lease;
-        this.known = initialStoredState();
+        this.lastKnownState = initialStoredState();
         SharedStateStore nonTransactionalStore = store.outsideOfTransactions();
         this.marker = nonTransactionalStore == store || !definition.hasRecoveries()
                 ? null
@@ -95,12 +95,12 @@ final class SharedState<S, E> {
      * Reports whether the latest write was committed, either when the caller's transaction ends or immediately if there
      * is none.
      */
-    void afterTransaction(Consumer<Boolean> committed) {
-        store.afterTransaction(committed);
+    void afterTransaction(Consumer<Boolean> commitResult) {
+        store.afterTransaction(commitResult);
     }
 
     /** Rethrows, once, the exception that the store threw in the caller's transaction. */
-    void throwFailure() {
+    void rethrowFailure() {
         RuntimeException thrown = failure;
         failure = null;
         if (thrown != null) {
@@ -114,13 +114,13 @@ final class SharedState<S, E> {
     VersionedState<S> load() {
         failure = null;
         try {
-            known = read();
-            Pending pending = known.pending();
+            lastKnownState = read();
+            Pending pending = lastKnownState.pending();
             if (pending != null && pending.isExpired()) {
                 recover(pending);
             }
             if (marker != null) {
-                marker.known = marker.read();
+                marker.lastKnownState = marker.read();
                 recoverMarker(marker);
             }
         } catch (SharedStateException e) {
@@ -134,7 +134,7 @@ final class SharedState<S, E> {
         if (failure != null) {
             throw failure;
         }
-        return new VersionedState<>(state(), known.version());
+        return new VersionedState<>(state(), lastKnownState.version());
     }
 
     private StoredState read() throws Exception {
@@ -159,9 +159,9 @@ final class SharedState<S, E> {
     }
 
     private S state() {
-        S state = names.find(known.state(), known.transition());
+        S state = names.find(lastKnownState.state(), lastKnownState.transition());
         if (state == null) {
-            throw new SharedStateException("The state of " + name() + " is " + LogText.of(known.state())
+            throw new SharedStateException("The state of " + name() + " is " + LogText.of(lastKnownState.state())
                     + ", and its definition has " + definition.states()
                     + ". Give all instances the same definition, and keep an obsolete state in it until no"
                     + " entity is in that state.");
@@ -173,7 +173,7 @@ final class SharedState<S, E> {
 
     /** Records that the actions of a transition are about to begin, if the transition has a recovery. */
     WriteOutcome begin(Transition<S, E> transition) {
-        long version = known.version();
+        long version = lastKnownState.version();
         try {
             if (pending() != null) {
                 Object unused = load();
@@ -181,7 +181,7 @@ final class SharedState<S, E> {
         } catch (RuntimeException unavailable) {
             return new WriteOutcome(TransitionStatus.REJECTED, unavailable);
         }
-        if (known.version() != version) {
+        if (lastKnownState.version() != version) {
             return WriteOutcome.CONFLICT;
         }
         Pending pending = pending();
@@ -196,7 +196,7 @@ final class SharedState<S, E> {
             return WriteOutcome.WRITTEN;
         }
         S to = transition.to();
-        StoredState next = with(new Pending(names.label(to), recovery.after()), names.id(nonce(), to));
+        StoredState next = withPending(new Pending(names.label(to), recovery.after()), names.id(nextNonce(), to));
         WriteOutcome beginOutcome =
                 marker != null && store.isInTransaction() ? beginWithMarker(marker, next) : write(next);
         // Even if the write succeeded, no action has run yet.
@@ -205,14 +205,14 @@ final class SharedState<S, E> {
                 : beginOutcome;
     }
 
-    private WriteOutcome beginWithMarker(SharedState<S, E> row, StoredState next) {
-        WriteOutcome beginOutcome = row.write(next);
+    private WriteOutcome beginWithMarker(SharedState<S, E> markerRow, StoredState next) {
+        WriteOutcome beginOutcome = markerRow.write(next);
         if (beginOutcome.isWritten()) {
-            store.afterTransaction(committed -> {
-                Pending pending = row.known.pending();
-                if (!committed && pending != null) {
+            store.afterTransaction(commitResult -> {
+                Pending pending = markerRow.lastKnownState.pending();
+                if (!commitResult && pending != null) {
                     // Expire the marker immediately, so that the next request undoes the actions.
-                    row.rewrite(new Pending(pending.to(), Duration.ZERO));
+                    markerRow.rewrite(new Pending(pending.to(), Duration.ZERO));
                 }
             });
         }
@@ -224,30 +224,30 @@ final class SharedState<S, E> {
      * state changes.
      */
     private @Nullable Pending pending() {
-        return known.pending() == null && marker != null && marker.known.version() >= known.version()
-                ? marker.known.pending()
-                : known.pending();
+        return lastKnownState.pending() == null && marker != null && marker.lastKnownState.version() >= lastKnownState.version()
+                ? marker.lastKnownState.pending()
+                : lastKnownState.pending();
     }
 
     WriteOutcome commit(Transition<S, E> transition) {
         if (lease != null && (lease.state() == LeaseState.LOST || lease.state() == LeaseState.RELEASED)) {
             return new WriteOutcome(TransitionStatus.FENCED, null);
         }
-        String id = names.id(nonce(), transition.to());
+        String id = names.id(nextNonce(), transition.to());
         return write(new StoredState(
-                names.label(transition.to()), known.version() + 1, token(), id, id, definition.digest(), null));
+                names.label(transition.to()), lastKnownState.version() + 1, token(), id, id, definition.digest(), null));
     }
 
     void clearPending() {
-        if (known.pending() != null) {
+        if (lastKnownState.pending() != null) {
             rewrite(null);
-        } else if (marker != null && marker.known.pending() != null) {
+        } else if (marker != null && marker.lastKnownState.pending() != null) {
             marker.rewrite(null);
         }
     }
 
     private void rewrite(@Nullable Pending pending) {
-        WriteOutcome outcome = write(with(pending));
+        WriteOutcome outcome = write(withPending(pending));
         if (outcome.status() == TransitionStatus.UNKNOWN) {
             log.warn(
                     "Failed to clear the pending change of {}: other instances must wait until it" + " expires.",
@@ -263,16 +263,16 @@ final class SharedState<S, E> {
      */
     private void recover(Pending pending) throws Exception {
         S from = state();
-        S to = names.find(pending.to(), known.stamp());
-        Transition<S, E> transition = definition.from(from).stream()
+        S to = names.find(pending.to(), lastKnownState.stamp());
+        Transition<S, E> transition = definition.fromState(from).stream()
                 .filter(candidate ->
                         candidate.recovery() != null && candidate.to().equals(to))
                 .findFirst()
                 .orElse(null);
         Recovery<S, E> recovery = transition == null ? null : transition.recovery();
-        Duration time = recovery == null ? Duration.ofSeconds(1) : recovery.after();
-        if (!write(with(new Pending(pending.to(), time))).isWritten()) {
-            known = read();
+        Duration recoveryTimeout = recovery == null ? Duration.ofSeconds(1) : recovery.after();
+        if (!write(withPending(new Pending(pending.to(), recoveryTimeout))).isWritten()) {
+            lastKnownState = read();
             return;
         }
         log.warn(
@@ -300,15 +300,15 @@ final class SharedState<S, E> {
      * Writes the state first. If the other instance was merely slow, either its change is rejected later, or this write
      * is rejected and nothing is undone here.
      */
-    private void recoverMarker(SharedState<S, E> row) throws Exception {
+    private void recoverMarker(SharedState<S, E> markerRow) throws Exception {
         Pending pending = pending();
-        if (known.pending() != null || pending == null || !pending.isExpired()) {
+        if (lastKnownState.pending() != null || pending == null || !pending.isExpired()) {
             return;
         }
-        if (write(with(null)).isWritten()) {
-            row.recover(pending);
+        if (write(withPending(null)).isWritten()) {
+            markerRow.recover(pending);
         } else {
-            known = read();
+            lastKnownState = read();
         }
     }
 
@@ -319,8 +319,8 @@ final class SharedState<S, E> {
         Exception writeFailure = null;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
-                if (store.replace(machine, key, known.stamp(), next)) {
-                    known = next;
+                if (store.replace(machine, key, lastKnownState.stamp(), next)) {
+                    lastKnownState = next;
                     return WriteOutcome.WRITTEN;
                 }
                 return writeFailure == null ? rejectedOutcome(next) : resolveOutcome(next);
@@ -331,20 +331,20 @@ final class SharedState<S, E> {
                 writeFailure = e;
             }
         }
-        return withdraw(next, writeFailure);
+        return invalidateUnconfirmedWrite(next, writeFailure);
     }
 
     /**
      * Rewrites the current state. If that succeeds, the unconfirmed write can never take effect, because it expects the
      * previous stamp.
      */
-    private WriteOutcome withdraw(StoredState unconfirmedState, @Nullable Exception writeFailure) {
-        StoredState current = with(known.pending());
+    private WriteOutcome invalidateUnconfirmedWrite(StoredState unconfirmedState, @Nullable Exception writeFailure) {
+        StoredState current = withPending(lastKnownState.pending());
         try {
-            if (!store.replace(machine, key, known.stamp(), current)) {
+            if (!store.replace(machine, key, lastKnownState.stamp(), current)) {
                 return resolveOutcome(unconfirmedState);
             }
-            known = current;
+            lastKnownState = current;
             return new WriteOutcome(TransitionStatus.REJECTED, writeFailure);
         } catch (Exception ex) {
             return new WriteOutcome(TransitionStatus.UNKNOWN, writeFailure);
@@ -380,8 +380,8 @@ final class SharedState<S, E> {
         StoredState stored = store.load(machine, key);
         if (stored != null
                 && (stored.stamp().equals(next.stamp())
-                        || stored.transition().equals(next.transition()) && next.version() > known.version())) {
-            known = stored;
+                        || stored.transition().equals(next.transition()) && next.version() > lastKnownState.version())) {
+            lastKnownState = stored;
             return WriteOutcome.WRITTEN;
         }
         return stored != null && stored.version() > next.version()
@@ -391,20 +391,20 @@ final class SharedState<S, E> {
                 : WriteOutcome.CONFLICT;
     }
 
-    private StoredState with(@Nullable Pending change) {
-        return with(change, StateNames.idForSameState(nonce(), known.stamp()));
+    private StoredState withPending(@Nullable Pending change) {
+        return withPending(change, StateNames.idForSameState(nextNonce(), lastKnownState.stamp()));
     }
 
-    private StoredState with(@Nullable Pending change, String stamp) {
+    private StoredState withPending(@Nullable Pending change, String stamp) {
         return new StoredState(
-                known.state(), known.version(), token(), known.transition(), stamp, known.definition(), change);
+                lastKnownState.state(), lastKnownState.version(), token(), lastKnownState.transition(), stamp, lastKnownState.definition(), change);
     }
 
     private long token() {
         return lease == null ? 0 : lease.token().value();
     }
 
-    private static String nonce() {
+    private static String nextNonce() {
         return NONCES.get().substring(0, StateNames.RANDOM_CHARACTERS);
     }
 }

@@ -44,7 +44,7 @@ public final class SharedStates {
      * @throws InvalidDefinitionException if other instances could not distinguish the definition's states
      */
     public <S, E> AtomicStateManager<S, E> of(StateDefinition<S, E> definition, String key) {
-        return machine(definition, key, null);
+        return createMachine(definition, key, null);
     }
 
     /**
@@ -52,12 +52,12 @@ public final class SharedStates {
      * {@link TransitionStatus#FENCED} if a later holder has made a change or the lease is lost.
      */
     public <S, E> AtomicStateManager<S, E> of(StateDefinition<S, E> definition, String key, Lease lease) {
-        return machine(definition, key, Objects.requireNonNull(lease, "lease"));
+        return createMachine(definition, key, Objects.requireNonNull(lease, "lease"));
     }
 
-    private <S, E> AtomicStateManager<S, E> machine(
+    private <S, E> AtomicStateManager<S, E> createMachine(
             StateDefinition<S, E> definition, String key, @Nullable Lease lease) {
-        List<String> problems = definition.stored().problems();
+        List<String> problems = definition.stateNames().problems();
         if (!problems.isEmpty()) {
             throw new InvalidDefinitionException(definition.name(), problems);
         }

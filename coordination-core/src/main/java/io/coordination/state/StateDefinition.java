@@ -35,7 +35,7 @@ public final class StateDefinition<S, E> {
     /** Keyed by source state, in the order in which they are tried. */
     private final Map<S, List<Transition<S, E>>> transitions;
 
-    private final StateNames<S> stored;
+    private final StateNames<S> stateNames;
     private final String digest;
 
     StateDefinition(String name, S initial, Set<S> ends, Map<S, List<Transition<S, E>>> transitions) {
@@ -43,12 +43,12 @@ public final class StateDefinition<S, E> {
         this.initial = initial;
         this.ends = ends;
         this.transitions = transitions;
-        this.stored = new StateNames<>(states());
-        this.digest = StateNames.uuidOf(toMermaid(value -> String.valueOf(StateNames.nameOf(value))));
+        this.stateNames = new StateNames<>(states());
+        this.digest = StateNames.toNameBasedUuid(toMermaid(value -> String.valueOf(StateNames.nameOf(value))));
     }
 
-    StateNames<S> stored() {
-        return stored;
+    StateNames<S> stateNames() {
+        return stateNames;
     }
 
     /** Returns a digest that is equal on all instances that have the same states and transitions. */
@@ -81,7 +81,7 @@ public final class StateDefinition<S, E> {
         return transitions.values().stream().flatMap(List::stream).anyMatch(candidate -> candidate.recovery() != null);
     }
 
-    List<Transition<S, E>> from(S state) {
+    List<Transition<S, E>> fromState(S state) {
         return transitions.getOrDefault(state, List.of());
     }
 
@@ -96,8 +96,8 @@ public final class StateDefinition<S, E> {
         StringBuilder text = new StringBuilder("stateDiagram-v2\n");
         ids.forEach((state, id) -> text.append("    " + id + " : " + sanitize(formatter.apply(state)) + "\n"));
         text.append("    [*] --> " + ids.get(initial) + "\n");
-        transitions.forEach((from, outgoingTransitions) -> outgoingTransitions.forEach(outgoing -> text.append(
-                "    " + ids.get(from) + " --> " + ids.get(outgoing.to()) + label(outgoing, formatter) + "\n")));
+        transitions.forEach((fromState, outgoingTransitions) -> outgoingTransitions.forEach(outgoing -> text.append(
+                "    " + ids.get(fromState) + " --> " + ids.get(outgoing.to()) + label(outgoing, formatter) + "\n")));
         ends.forEach(end -> text.append("    " + ids.get(end) + " --> [*]\n"));
         return text.toString();
     }

@@ -32,7 +32,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     private final @Nullable SharedState<S, E> shared;
 
     /** A fair lock, so that requests are served in arrival order. */
-    private final ReentrantLock turn = new ReentrantLock(true);
+    private final ReentrantLock lock = new ReentrantLock(true);
 
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile VersionedState<S> current;
@@ -47,7 +47,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
      */
     private @Nullable Deque<TransitionRequest<S, E>> deferred;
 
-    private long number;
+    private long requestCount;
 
     /** True while guards are being evaluated, because guards must not request transitions. */
     private boolean isEvaluatingGuards;
@@ -97,7 +97,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     public boolean canFire(E event) {
         TransitionRequest<S, E> request = new TransitionRequest<>(event, null, null);
         try {
-            return choose(request, state()) != null;
+            return chooseTransition(request, state()) != null;
         } catch (Exception | Error failure) {
             return false;
         }
@@ -111,11 +111,11 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     @Override
     public Subscription watch(StateListener<S> listener) {
-        changeListeners(list -> list.add(listener));
-        return () -> changeListeners(list -> list.remove(listener));
+        updateListeners(list -> list.add(listener));
+        return () -> updateListeners(list -> list.remove(listener));
     }
 
-    private void changeListeners(Consumer<List<StateListener<S>>> change) {
+    private void updateListeners(Consumer<List<StateListener<S>>> change) {
         synchronized (this) {
             List<StateListener<S>> changed = new ArrayList<>(listeners);
             change.accept(changed);
@@ -154,7 +154,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     private CompletableFuture<TransitionResult<S>> runAsync(@Nullable E event, @Nullable S state) {
         CompletableFuture<TransitionResult<S>> result = new CompletableFuture<>();
         TransitionRequest<S, E> request = new TransitionRequest<>(event, state, result);
-        if (turn.isHeldByCurrentThread()) {
+        if (lock.isHeldByCurrentThread()) {
             defer(request);
         } else {
             settings.workers().execute(() -> {
@@ -169,33 +169,33 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private TransitionResult<S> run(TransitionRequest<S, E> request) throws InterruptedException {
-        if (turn.isHeldByCurrentThread()) {
+        if (lock.isHeldByCurrentThread()) {
             defer(request);
             return result(TransitionStatus.DEFERRED, null, null);
         }
-        if (!awaitTurn()) {
+        if (!acquireLock()) {
             return result(TransitionStatus.REJECTED, null, null);
         }
         try {
             if (settings.closed().get()) {
                 return result(TransitionStatus.REJECTED, null, null);
             }
-            TransitionResult<S> result = attempt(request);
+            TransitionResult<S> result = execute(request);
             runDeferred();
             return result;
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
-    private boolean awaitTurn() throws InterruptedException {
+    private boolean acquireLock() throws InterruptedException {
         // Unlike the untimed tryLock(), the timed variant does not overtake waiting threads.
-        if (turn.tryLock(0, TimeUnit.NANOSECONDS)) {
+        if (lock.tryLock(0, TimeUnit.NANOSECONDS)) {
             return true;
         }
         try {
             return waiting.incrementAndGet() <= settings.maximumWaiting()
-                    && turn.tryLock(settings.waitAtMost().toNanos(), TimeUnit.NANOSECONDS);
+                    && lock.tryLock(settings.waitAtMost().toNanos(), TimeUnit.NANOSECONDS);
         } finally {
             waiting.decrementAndGet();
         }
@@ -212,14 +212,14 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     /** Runs the requests made by actions and listeners, ahead of any waiting threads. */
     private void runDeferred() {
-        for (int done = 0; deferred != null && !deferred.isEmpty(); done++) {
-            if (done == MAX_CHAINED_TRANSITIONS) {
+        for (int chainedCount = 0; deferred != null && !deferred.isEmpty(); chainedCount++) {
+            if (chainedCount == MAX_CHAINED_TRANSITIONS) {
                 breakCycle(deferred);
                 break;
             }
             TransitionRequest<S, E> next = deferred.remove();
             try {
-                next.complete(attempt(next));
+                next.complete(execute(next));
             } catch (RuntimeException failure) {
                 next.fail(failure);
                 rejectDeferred(0);
@@ -249,7 +249,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     // ---- called while holding the lock
 
-    private TransitionResult<S> attempt(TransitionRequest<S, E> request) {
+    private TransitionResult<S> execute(TransitionRequest<S, E> request) {
         if (shared != null && isStale) {
             refresh(shared);
         }
@@ -261,17 +261,17 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         int attempts = 0;
         do {
             from = current;
-            result = tryFrom(from, request);
+            result = tryTransition(from, request);
         } while (++attempts < MAX_ATTEMPTS && shouldRetry(request, result));
         if (!result.isDone()) {
             rejectDeferred(before);
         }
-        settle(record(request, result, startedAt), from, current);
+        onTransitionEnded(record(request, result, startedAt), from, current);
         return result;
     }
 
     private TransitionRecord<S> record(TransitionRequest<S, E> request, TransitionResult<S> result, long startedAt) {
-        TransitionRecord<S> entry = request.end(++number, result, startedAt, settings.time());
+        TransitionRecord<S> entry = request.recordOutcome(++requestCount, result, startedAt, settings.time());
         addToHistory(entry);
         settings.observers().tell(observer -> observer.ended(this, entry));
         for (Throwable failure : result.rollbackFailures()) {
@@ -280,11 +280,11 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         return entry;
     }
 
-    private TransitionResult<S> tryFrom(VersionedState<S> from, TransitionRequest<S, E> request) {
+    private TransitionResult<S> tryTransition(VersionedState<S> from, TransitionRequest<S, E> request) {
         Transition<S, E> chosen;
         isEvaluatingGuards = true;
         try {
-            chosen = choose(request, from.state());
+            chosen = chooseTransition(request, from.state());
         } catch (Exception | Error failure) {
             // A failing guard has no result, so later guards are not evaluated.
             return result(TransitionStatus.GUARD_ERROR, request.target, failure);
@@ -292,7 +292,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
             isEvaluatingGuards = false;
         }
         if (chosen == null) {
-            return refusal(request, from.state());
+            return createRejectedResult(request, from.state());
         }
         boolean cannotFail = shared == null && chosen.actions().isEmpty() && !chosen.isInternal();
         TransitionResult<S> result = cannotFail
@@ -305,12 +305,12 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         return result;
     }
 
-    private @Nullable Transition<S, E> choose(TransitionRequest<S, E> request, S from) throws Exception {
-        return request.choose(definition.from(from), name, key(), from, settings.time());
+    private @Nullable Transition<S, E> chooseTransition(TransitionRequest<S, E> request, S from) throws Exception {
+        return request.selectTransition(definition.fromState(from), name, key(), from, settings.time());
     }
 
-    private TransitionResult<S> refusal(TransitionRequest<S, E> request, S from) {
-        return definition.from(from).stream()
+    private TransitionResult<S> createRejectedResult(TransitionRequest<S, E> request, S from) {
+        return definition.fromState(from).stream()
                 .filter(request::matches)
                 .findFirst()
                 .map(first -> result(TransitionStatus.GUARD_REJECTED, first.to(), null))
@@ -321,7 +321,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
      * Notifies listeners of a change as soon as it is known to be committed. Reverts the change if the caller's
      * transaction is rolled back.
      */
-    private void settle(TransitionRecord<S> entry, VersionedState<S> before, VersionedState<S> latest) {
+    private void onTransitionEnded(TransitionRecord<S> entry, VersionedState<S> before, VersionedState<S> latest) {
         if (shared == null) {
             notifyListeners(entry, before, latest);
             return;
@@ -335,7 +335,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
                 current = current.version() > before.version() ? before : current;
             }
         });
-        shared.throwFailure();
+        shared.rethrowFailure();
     }
 
     private void notifyListeners(TransitionRecord<S> entry, VersionedState<S> before, VersionedState<S> latest) {

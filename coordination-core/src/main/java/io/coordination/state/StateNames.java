@@ -48,12 +48,12 @@ final class StateNames<S> {
             } else if (byName.putIfAbsent(name, state) != null) {
                 problems.add("two states are called " + name + ". Give them different names.");
             }
-            String digest = uuidOf(String.valueOf(name));
+            String digest = toNameBasedUuid(String.valueOf(name));
             digests.put(state, digest.substring(digest.length() - DIGEST_CHARACTERS));
         }
     }
 
-    static String uuidOf(String text) {
+    static String toNameBasedUuid(String text) {
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
@@ -63,7 +63,7 @@ final class StateNames<S> {
     }
 
     String label(S state) {
-        String label = overridesToString(state) ? state.toString() : String.valueOf(nameOf(state));
+        String label = hasCustomToString(state) ? state.toString() : String.valueOf(nameOf(state));
         return label.length() <= MAX_LABEL_LENGTH ? label : label.substring(0, MAX_LABEL_LENGTH);
     }
 
@@ -79,12 +79,12 @@ final class StateNames<S> {
     /** Returns the state that a write refers to, or null if it is not in the definition. */
     @Nullable
     S find(String label, String id) {
-        S named = first(state -> id.endsWith(String.valueOf(digests.get(state))));
-        S labelled = named != null ? named : first(state -> label.equals(label(state)));
-        return labelled != null ? labelled : first(state -> label.equals(nameOf(state)));
+        S byDigest = findFirst(state -> id.endsWith(String.valueOf(digests.get(state))));
+        S byLabel = byDigest != null ? byDigest : findFirst(state -> label.equals(label(state)));
+        return byLabel != null ? byLabel : findFirst(state -> label.equals(nameOf(state)));
     }
 
-    private @Nullable S first(Predicate<S> predicate) {
+    private @Nullable S findFirst(Predicate<S> predicate) {
         return digests.keySet().stream().filter(predicate).findFirst().orElse(null);
     }
 
@@ -99,14 +99,14 @@ final class StateNames<S> {
             if (value instanceof Record) {
                 return nameOfRecord(value);
             }
-            return overridesToString(value) ? value.toString() : nameOfConstant(value);
+            return hasCustomToString(value) ? value.toString() : nameOfConstant(value);
         } catch (ReflectiveOperationException | RuntimeException inaccessible) {
-            return overridesToString(value) ? value.toString() : null;
+            return hasCustomToString(value) ? value.toString() : null;
         }
     }
 
     /** Whether the value's {@code toString} returns more than its class name and identity hash code. */
-    private static boolean overridesToString(Object value) {
+    private static boolean hasCustomToString(Object value) {
         String identityString = value.getClass().getName() + "@" + Integer.toHexString(System.identityHashCode(value));
         return !identityString.equals(value.toString());
     }

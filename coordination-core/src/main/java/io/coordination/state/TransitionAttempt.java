@@ -53,14 +53,14 @@ final class TransitionAttempt<S, E> {
         startedTransition = transition;
         request.isRepeatable = transition.isRepeatable();
         // COMMITTED or TIMED_OUT, whichever comes first
-        AtomicReference<@Nullable TransitionStatus> end = new AtomicReference<>();
+        AtomicReference<@Nullable TransitionStatus> outcome = new AtomicReference<>();
         DefaultTransitionContext<S, E> context =
                 new DefaultTransitionContext<>(key, from.state(), transition.to(), request.event, this::addRollback);
-        Throwable failure = runActions(transition, context, end);
-        if (failure == null && end.compareAndSet(null, TransitionStatus.COMMITTED)) {
-            WriteOutcome change =
+        Throwable failure = runActions(transition, context, outcome);
+        if (failure == null && outcome.compareAndSet(null, TransitionStatus.COMMITTED)) {
+            WriteOutcome commitOutcome =
                     shared == null || transition.isInternal() ? WriteOutcome.WRITTEN : shared.commit(transition);
-            if (change.isWritten()) {
+            if (commitOutcome.isWritten()) {
                 undoIfRolledBack(context);
                 return result(
                         transition.isInternal() ? TransitionStatus.INTERNAL : TransitionStatus.COMMITTED,
@@ -69,11 +69,11 @@ final class TransitionAttempt<S, E> {
                         List.of());
             }
             // Do not undo the actions if the change may have been written.
-            boolean isUnknown = change.status() == TransitionStatus.UNKNOWN;
-            return result(change.status(), transition, change.cause(), isUnknown ? List.of() : undo(context));
+            boolean isUnknown = commitOutcome.status() == TransitionStatus.UNKNOWN;
+            return result(commitOutcome.status(), transition, commitOutcome.cause(), isUnknown ? List.of() : undo(context));
         }
         List<Throwable> rollbackFailures = undo(context);
-        boolean hasTimedOut = end.get() == TransitionStatus.TIMED_OUT;
+        boolean hasTimedOut = outcome.get() == TransitionStatus.TIMED_OUT;
         if (failure instanceof InterruptedException && !hasTimedOut) {
             // The interrupt was meant for the caller.
             InterruptibleThread.interruptAgain();
@@ -98,7 +98,7 @@ final class TransitionAttempt<S, E> {
     private @Nullable Throwable runActions(
             Transition<S, E> transition,
             DefaultTransitionContext<S, E> context,
-            AtomicReference<@Nullable TransitionStatus> end) {
+            AtomicReference<@Nullable TransitionStatus> outcome) {
         if (transition.actions().isEmpty()) {
             return null;
         }
@@ -109,7 +109,7 @@ final class TransitionAttempt<S, E> {
                 : settings.scheduler()
                         .at(
                                 settings.time().nanos() + transition.timeout().toNanos(),
-                                () -> onTimeout(transition, body, end));
+                                () -> onTimeout(transition, body, outcome));
         try {
             for (Action<S, E> action : transition.actions()) {
                 action.work().run(context);
@@ -129,8 +129,8 @@ final class TransitionAttempt<S, E> {
     }
 
     private void onTimeout(
-            Transition<S, E> transition, RunningBody body, AtomicReference<@Nullable TransitionStatus> end) {
-        if (end.compareAndSet(null, TransitionStatus.TIMED_OUT)) {
+            Transition<S, E> transition, RunningBody body, AtomicReference<@Nullable TransitionStatus> outcome) {
+        if (outcome.compareAndSet(null, TransitionStatus.TIMED_OUT)) {
             body.interrupt();
             request.complete(result(TransitionStatus.TIMED_OUT, transition, null, List.of()));
         }
@@ -178,8 +178,8 @@ final class TransitionAttempt<S, E> {
         List<Throwable> rollbackFailures = new ArrayList<>();
         Runnable restoreTransaction = settings.transactions().leaveEnded();
         // Interrupting the caller stops actions, but not their rollback.
-        InterruptibleThread shield = new InterruptibleThread();
-        shield.shield();
+        InterruptibleThread currentThread = new InterruptibleThread();
+        currentThread.shield();
         try {
             for (Work<S, E> rollback : rollbacks == null ? List.<Work<S, E>>of() : rollbacks) {
                 try {
@@ -190,7 +190,7 @@ final class TransitionAttempt<S, E> {
             }
             return rollbackFailures;
         } finally {
-            shield.unshield();
+            currentThread.unshield();
             restoreTransaction.run();
             if (shared != null && startedTransition != null && startedTransition.recovery() != null) {
                 shared.clearPending();

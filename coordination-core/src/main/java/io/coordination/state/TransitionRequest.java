@@ -21,7 +21,7 @@ final class TransitionRequest<S, E> {
      * The time at which the first guard or action began, or -1 if none did. Requests without guards or actions are not
      * timed.
      */
-    private long calledAt = -1;
+    private long firstCallAt = -1;
 
     /** Whether the request can be retried from another state, because no non-repeatable action has run. */
     boolean isRepeatable = true;
@@ -40,8 +40,8 @@ final class TransitionRequest<S, E> {
     }
 
     void recordFirstCall(TimeSource time) {
-        if (calledAt < 0) {
-            calledAt = time.nanos();
+        if (firstCallAt < 0) {
+            firstCallAt = time.nanos();
         }
     }
 
@@ -50,7 +50,7 @@ final class TransitionRequest<S, E> {
      * exception thrown by a guard.
      */
     @Nullable
-    Transition<S, E> choose(List<Transition<S, E>> transitions, String name, String key, S from, TimeSource time)
+    Transition<S, E> selectTransition(List<Transition<S, E>> transitions, String name, String key, S from, TimeSource time)
             throws Exception {
         for (int i = 0; i < transitions.size(); i++) {
             Transition<S, E> candidate = transitions.get(i);
@@ -82,7 +82,7 @@ final class TransitionRequest<S, E> {
     }
 
     /** Returns the history entry. {@code micros} is the wall-clock time at which the request began. */
-    TransitionRecord<S> end(long number, TransitionResult<S> outcome, long micros, TimeSource time) {
+    TransitionRecord<S> recordOutcome(long number, TransitionResult<S> outcome, long micros, TimeSource time) {
         record = new TransitionRecord<>(
                 number,
                 outcome.status(),
@@ -91,7 +91,7 @@ final class TransitionRequest<S, E> {
                 event == null ? null : String.valueOf(event),
                 outcome.version(),
                 Instant.ofEpochSecond(micros / 1_000_000, micros % 1_000_000 * 1_000),
-                calledAt < 0 ? Duration.ZERO : Duration.ofNanos(time.nanos() - calledAt),
+                firstCallAt < 0 ? Duration.ZERO : Duration.ofNanos(time.nanos() - firstCallAt),
                 outcome.cause() == null ? null : String.valueOf(outcome.cause()));
         return record;
     }

@@ -15,7 +15,7 @@ public final class Alarm {
     public static final long NEVER = Long.MAX_VALUE;
 
     private final Scheduler scheduler;
-    private final LongSupplier onRing;
+    private final LongSupplier callback;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile long scheduledAt = NEVER;
     private Scheduler.@Nullable Scheduled scheduled;
@@ -27,12 +27,12 @@ public final class Alarm {
     }
 
     /**
-     * Creates an alarm. {@code onRing} must perform the due work without blocking, and return the time at which the
+     * Creates an alarm. {@code callback} must perform the due work without blocking, and return the time at which the
      * alarm should fire next.
      */
-    public Alarm(Scheduler scheduler, LongSupplier onRing) {
+    public Alarm(Scheduler scheduler, LongSupplier callback) {
         this.scheduler = scheduler;
-        this.onRing = onRing;
+        this.callback = callback;
     }
 
     /** Ensures that the alarm fires no later than the given time on the scheduler's clock. */
@@ -47,7 +47,7 @@ public final class Alarm {
                     scheduled.cancel();
                 }
                 scheduledAt = nanos;
-                scheduled = scheduler.at(nanos, this::ring);
+                scheduled = scheduler.at(nanos, this::fire);
             }
         } finally {
             lock.unlock();
@@ -67,7 +67,7 @@ public final class Alarm {
         }
     }
 
-    private void ring() {
+    private void fire() {
         lock.lock();
         try {
             scheduledAt = NEVER;
@@ -75,6 +75,6 @@ public final class Alarm {
         } finally {
             lock.unlock();
         }
-        ringNoLaterThan(onRing.getAsLong());
+        ringNoLaterThan(callback.getAsLong());
     }
 }

@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 public final class ProcessKey {
     static final String ALGORITHM = "EC";
 
-    private final KeyPair pair;
+    private final KeyPair keyPair;
 
     /** Created when the first other process is found, so that a single instance starts faster. */
-    private @Nullable SingleCertificateKeyManager certificate;
+    private @Nullable SingleCertificateKeyManager keyManager;
 
     /** Generates a key pair, which is kept only in memory. */
     public ProcessKey() throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(ALGORITHM);
         generator.initialize(new ECGenParameterSpec("secp256r1"));
-        pair = generator.generateKeyPair();
+        keyPair = generator.generateKeyPair();
     }
 
     /**
@@ -31,19 +31,19 @@ public final class ProcessKey {
      * escaping in a URI.
      */
     public String fingerprint() {
-        return PinnedKey.fingerprintOf(pair.getPublic());
+        return PinnedKeyTrustManager.fingerprintOf(keyPair.getPublic());
     }
 
     /**
      * {@return the TLS peer for the process with the given fingerprint}
      *
-     * @param certificates creates engines with the operator's certificates, or null if there are none
+     * @param sslEngineFactory creates engines with the operator's certificates, or null if there are none
      */
-    public TlsPeer towards(String fingerprint, @Nullable Supplier<SSLEngine> certificates)
+    public TlsPeer forPeer(String fingerprint, @Nullable Supplier<SSLEngine> sslEngineFactory)
             throws GeneralSecurityException {
-        if (certificate == null) {
-            certificate = new SingleCertificateKeyManager(pair.getPrivate(), SelfSignedCertificate.of(pair));
+        if (keyManager == null) {
+            keyManager = new SingleCertificateKeyManager(keyPair.getPrivate(), SelfSignedCertificate.of(keyPair));
         }
-        return new TlsPeer(certificate, new PinnedKey(fingerprint), certificates);
+        return new TlsPeer(keyManager, new PinnedKeyTrustManager(fingerprint), sslEngineFactory);
     }
 }

@@ -30,38 +30,38 @@ final class SelfSignedCertificate {
 
     private SelfSignedCertificate() {}
 
-    static X509Certificate of(KeyPair pair) throws GeneralSecurityException {
-        byte[] algorithm = der(SEQUENCE, der(OBJECT_IDENTIFIER, ECDSA_WITH_SHA_256));
-        byte[] name = der(
+    static X509Certificate of(KeyPair keyPair) throws GeneralSecurityException {
+        byte[] algorithm = encodeDer(SEQUENCE, encodeDer(OBJECT_IDENTIFIER, ECDSA_WITH_SHA_256));
+        byte[] name = encodeDer(
                 SEQUENCE,
-                der(SET, der(SEQUENCE, der(OBJECT_IDENTIFIER, COMMON_NAME), der(UTF8_STRING, ascii("coordination")))));
+                encodeDer(SET, encodeDer(SEQUENCE, encodeDer(OBJECT_IDENTIFIER, COMMON_NAME), encodeDer(UTF8_STRING, asciiBytes("coordination")))));
         byte[] validity =
-                der(SEQUENCE, der(UTC_TIME, ascii("700101000000Z")), der(GENERALIZED_TIME, ascii("99991231235959Z")));
-        byte[] serialNumber = der(INTEGER, new byte[] {1});
-        byte[] content = der(
+                encodeDer(SEQUENCE, encodeDer(UTC_TIME, asciiBytes("700101000000Z")), encodeDer(GENERALIZED_TIME, asciiBytes("99991231235959Z")));
+        byte[] serialNumber = encodeDer(INTEGER, new byte[] {1});
+        byte[] content = encodeDer(
                 SEQUENCE,
                 serialNumber,
                 algorithm,
                 name,
                 validity,
                 name,
-                pair.getPublic().getEncoded());
+                keyPair.getPublic().getEncoded());
 
         Signature signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(pair.getPrivate());
+        signature.initSign(keyPair.getPrivate());
         signature.update(content);
         byte[] unusedBits = {0};
-        byte[] certificate = der(SEQUENCE, content, algorithm, der(BIT_STRING, unusedBits, signature.sign()));
+        byte[] certificate = encodeDer(SEQUENCE, content, algorithm, encodeDer(BIT_STRING, unusedBits, signature.sign()));
         return (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(certificate));
     }
 
-    private static byte[] ascii(String text) {
+    private static byte[] asciiBytes(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Encodes a tag, length and content. The content must be shorter than 64 KiB. */
-    private static byte[] der(int tag, byte[]... parts) {
+    private static byte[] encodeDer(int tag, byte[]... parts) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         for (byte[] part : parts) {
             content.writeBytes(part);

@@ -18,31 +18,31 @@ public final class TlsPeer {
     private static final String PROTOCOL = "TLSv1.3";
 
     private final SSLContext context;
-    private final String[] suites;
-    private final PinnedKey pinned;
-    private final @Nullable Supplier<SSLEngine> certificates;
+    private final String[] cipherSuites;
+    private final PinnedKeyTrustManager trustManager;
+    private final @Nullable Supplier<SSLEngine> sslEngineFactory;
 
-    TlsPeer(SingleCertificateKeyManager keyManager, PinnedKey pinned, @Nullable Supplier<SSLEngine> certificates)
+    TlsPeer(SingleCertificateKeyManager keyManager, PinnedKeyTrustManager trustManager, @Nullable Supplier<SSLEngine> sslEngineFactory)
             throws GeneralSecurityException {
-        this.pinned = pinned;
-        this.certificates = certificates;
+        this.trustManager = trustManager;
+        this.sslEngineFactory = sslEngineFactory;
         context = SSLContext.getInstance(PROTOCOL);
-        context.init(new KeyManager[] {keyManager}, new TrustManager[] {pinned}, null);
+        context.init(new KeyManager[] {keyManager}, new TrustManager[] {trustManager}, null);
         // Sessions are never resumed, but a cache size of zero would mean no limit
         context.getClientSessionContext().setSessionCacheSize(1);
         context.getServerSessionContext().setSessionCacheSize(1);
         // Exclude ChaCha20, which FIPS does not allow
-        suites = Stream.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384")
+        cipherSuites = Stream.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384")
                 .filter(List.of(context.createSSLEngine().getSupportedCipherSuites())::contains)
                 .toArray(String[]::new);
-        if (suites.length == 0) {
+        if (cipherSuites.length == 0) {
             throw new NoSuchAlgorithmException("No TLS 1.3 cipher suite with AES-GCM is available.");
         }
     }
 
     /** {@return a session for a connection on which the operator's certificates have already been verified} */
     public TlsSession open(TlsSession.Side side) throws SSLException {
-        return pinnedSession(side, "coordination");
+        return createPinnedSession(side, "coordination");
     }
 
     /**
@@ -51,18 +51,18 @@ public final class TlsPeer {
      * a registered process can make this process parse a large handshake.
      */
     public TlsSession openWithCertificates(TlsSession.Side side) throws SSLException {
-        return certificates == null
+        return sslEngineFactory == null
                 ? open(side)
-                : new TlsSession(certificates.get(), side, null, pinnedSession(side, "coordination-certificates"));
+                : new TlsSession(sslEngineFactory.get(), side, null, createPinnedSession(side, "coordination-certificates"));
     }
 
     /** @param applicationProtocol the ALPN name, which makes the handshake fail if only one end has certificates */
-    private TlsSession pinnedSession(TlsSession.Side side, String applicationProtocol) throws SSLException {
-        SSLParameters parameters = new SSLParameters(suites, new String[] {PROTOCOL});
+    private TlsSession createPinnedSession(TlsSession.Side side, String applicationProtocol) throws SSLException {
+        SSLParameters parameters = new SSLParameters(cipherSuites, new String[] {PROTOCOL});
         parameters.setApplicationProtocols(new String[] {applicationProtocol});
-        parameters.setAlgorithmConstraints(new FipsGroups());
+        parameters.setAlgorithmConstraints(new FipsGroupConstraints());
         SSLEngine engine = context.createSSLEngine();
         engine.setSSLParameters(parameters);
-        return new TlsSession(engine, side, pinned, null);
+        return new TlsSession(engine, side, trustManager, null);
     }
 }

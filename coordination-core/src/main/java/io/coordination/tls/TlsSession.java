@@ -29,33 +29,33 @@ public final class TlsSession {
      * A handshake with pinned keys needs about 1 KiB, or up to 3 KiB with a post-quantum key exchange. The JDK may
      * retain 33 bytes for each byte of a hello message.
      */
-    private static final int MAXIMUM_HANDSHAKE_BYTES = 3_500;
+    private static final int MAX_HANDSHAKE_BYTES = 3_500;
 
     private final SSLEngine engine;
-    private final @Nullable PinnedKey pinned;
+    private final @Nullable PinnedKeyTrustManager trustManager;
     private final @Nullable TlsSession outer;
     private boolean isEstablished;
     private int handshakeBytes;
 
     /** Plaintext that is buffered until the handshake completes. */
-    private ByteBuffer unsent = ByteBuffer.allocate(0);
+    private ByteBuffer pendingPlaintext = ByteBuffer.allocate(0);
 
     /** An incomplete incoming record. The engine rejects records longer than 17 KiB. */
-    private ByteBuffer unread = ByteBuffer.allocate(0);
+    private ByteBuffer partialRecord = ByteBuffer.allocate(0);
 
     /** Records to send. */
-    private ByteBuffer records = ByteBuffer.allocate(0);
+    private ByteBuffer outgoingRecords = ByteBuffer.allocate(0);
 
     /** @param outer the session that carries this session's records, or null if there is none */
-    TlsSession(SSLEngine engine, Side side, @Nullable PinnedKey pinned, @Nullable TlsSession outer)
+    TlsSession(SSLEngine engine, Side side, @Nullable PinnedKeyTrustManager trustManager, @Nullable TlsSession outer)
             throws SSLException {
         this.engine = engine;
-        this.pinned = pinned;
+        this.trustManager = trustManager;
         this.outer = outer;
         engine.setUseClientMode(side == Side.CLIENT);
         engine.setNeedClientAuth(true);
         engine.beginHandshake();
-        advance();
+        advanceHandshake();
     }
 
     /** {@return whether the remote end has been authenticated} */
@@ -64,14 +64,14 @@ public final class TlsSession {
     }
 
     /** Encrypts the given bytes, or buffers a copy until the handshake completes. {@link #drain} returns the result. */
-    public void write(ByteBuffer plain) throws SSLException {
+    public void write(ByteBuffer plaintext) throws SSLException {
         if (!isEstablished) {
-            unsent = concatenate(unsent, plain);
+            pendingPlaintext = concatenate(pendingPlaintext, plaintext);
             return;
         }
-        while (plain.hasRemaining()) {
-            wrap(plain);
-            advance();
+        while (plaintext.hasRemaining()) {
+            wrap(plaintext);
+            advanceHandshake();
         }
     }
 
@@ -80,8 +80,8 @@ public final class TlsSession {
      * bytes to send.
      */
     public ByteBuffer drain() throws SSLException {
-        ByteBuffer drained = records.duplicate().flip();
-        records.clear();
+        ByteBuffer drained = outgoingRecords.duplicate().flip();
+        outgoingRecords.clear();
         if (outer == null) {
             return drained;
         }
@@ -92,27 +92,27 @@ public final class TlsSession {
     /** {@return the plaintext of all records that are now complete, in a new array} The argument may be overwritten. */
     public ByteBuffer read(ByteBuffer received) throws SSLException {
         ByteBuffer next = outer == null ? received : outer.read(received);
-        unread = unread.hasRemaining() ? concatenate(unread, next) : next;
+        partialRecord = partialRecord.hasRemaining() ? concatenate(partialRecord, next) : next;
         // A record is always longer than its plaintext
-        ByteBuffer plain = ByteBuffer.allocate(unread.remaining());
-        while (unread.hasRemaining()) {
-            SSLEngineResult result = engine.unwrap(unread, plain);
+        ByteBuffer plaintext = ByteBuffer.allocate(partialRecord.remaining());
+        while (partialRecord.hasRemaining()) {
+            SSLEngineResult result = engine.unwrap(partialRecord, plaintext);
             if (result.getStatus() == Status.BUFFER_UNDERFLOW) {
                 break;
             } else if (result.getStatus() == Status.BUFFER_OVERFLOW) {
                 // The engine requires space for a whole record, even if only part of it has arrived
                 int bufferSize = engine.getSession().getApplicationBufferSize();
-                if (plain.remaining() < bufferSize) {
-                    plain = ByteBuffer.allocate(plain.position() + bufferSize).put(plain.flip());
+                if (plaintext.remaining() < bufferSize) {
+                    plaintext = ByteBuffer.allocate(plaintext.position() + bufferSize).put(plaintext.flip());
                     continue;
                 }
             } else if (!isEstablished) {
                 checkHandshake(result);
             }
             requireProgress(result);
-            advance();
+            advanceHandshake();
         }
-        return plain.flip();
+        return plaintext.flip();
     }
 
     /** Validates the handshake so far. Called before the delegated task that parses the record. */
@@ -120,8 +120,8 @@ public final class TlsSession {
         handshakeBytes += result.bytesConsumed();
         if (result.bytesProduced() > 0) {
             throw new SSLException("the remote end sent data before the handshake had completed");
-        } else if (pinned != null && handshakeBytes > MAXIMUM_HANDSHAKE_BYTES) {
-            throw new SSLException("the handshake has more than " + MAXIMUM_HANDSHAKE_BYTES + " bytes");
+        } else if (trustManager != null && handshakeBytes > MAX_HANDSHAKE_BYTES) {
+            throw new SSLException("the handshake has more than " + MAX_HANDSHAKE_BYTES + " bytes");
         }
     }
 
@@ -138,11 +138,11 @@ public final class TlsSession {
             // Such a provider updates its keys automatically after a number of records
             return;
         }
-        advance();
+        advanceHandshake();
     }
 
     /** Advances the handshake as far as possible without more input. */
-    private void advance() throws SSLException {
+    private void advanceHandshake() throws SSLException {
         while (true) {
             HandshakeStatus status = engine.getHandshakeStatus();
             if (status == HandshakeStatus.NEED_TASK) {
@@ -150,34 +150,34 @@ public final class TlsSession {
             } else if (status == HandshakeStatus.NEED_WRAP) {
                 wrap(ByteBuffer.allocate(0));
             } else if (status == HandshakeStatus.NOT_HANDSHAKING && !isEstablished) {
-                establish();
+                completeHandshake();
             } else {
                 return;
             }
         }
     }
 
-    private void establish() throws SSLException {
+    private void completeHandshake() throws SSLException {
         try {
             // Fails if the remote end presented no certificate
             var chain = engine.getSession().getPeerCertificates();
-            if (pinned != null) {
+            if (trustManager != null) {
                 // Check again, because an engine does not consult its trust manager when it resumes a session
-                pinned.check(chain);
+                trustManager.verifyChain(chain);
             }
         } catch (CertificateException e) {
             throw new SSLPeerUnverifiedException(e.getMessage());
         }
         isEstablished = true;
-        write(unsent);
+        write(pendingPlaintext);
     }
 
-    private void wrap(ByteBuffer plain) throws SSLException {
+    private void wrap(ByteBuffer plaintext) throws SSLException {
         int bufferSize = engine.getSession().getPacketBufferSize();
-        if (records.remaining() < bufferSize) {
-            records = ByteBuffer.allocate(2 * records.position() + bufferSize).put(records.flip());
+        if (outgoingRecords.remaining() < bufferSize) {
+            outgoingRecords = ByteBuffer.allocate(2 * outgoingRecords.position() + bufferSize).put(outgoingRecords.flip());
         }
-        requireProgress(engine.wrap(plain, records));
+        requireProgress(engine.wrap(plaintext, outgoingRecords));
     }
 
     private static void requireProgress(SSLEngineResult result) throws SSLException {

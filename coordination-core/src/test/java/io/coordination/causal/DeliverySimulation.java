@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
  */
 final class DeliverySimulation {
 
-    private static final int MESSAGES = 60;
+    private static final int MESSAGE_COUNT = 60;
     private static final int MAX_STEPS = 100_000;
     private static final String DEPARTING_MEMBER = "c";
 
@@ -29,10 +29,10 @@ final class DeliverySimulation {
     private final BitSet sentByDepartingMember = new BitSet();
     private final boolean willLeave;
     private boolean hasLeft;
-    private int sent;
+    private int sentCount;
     private int bufferedCount;
-    private int refused;
-    private int duplicates;
+    private int rejectedCount;
+    private int duplicateCount;
 
     DeliverySimulation(long seed) {
         this.seed = seed;
@@ -52,9 +52,9 @@ final class DeliverySimulation {
         for (int steps = 0; !isFinished(); steps++) {
             assertThat(steps).as("steps of seed %d", seed).isLessThan(MAX_STEPS);
             Member member = members.get(random.nextInt(members.size()));
-            if (sent < MESSAGES && random.nextInt(4) == 0) {
+            if (sentCount < MESSAGE_COUNT && random.nextInt(4) == 0) {
                 send(member);
-            } else if (willLeave && !hasLeft && sent > MESSAGES / 2) {
+            } else if (willLeave && !hasLeft && sentCount > MESSAGE_COUNT / 2) {
                 leave();
             } else if (hasLeft && !member.knowsOfDeparture && random.nextInt(50) == 0) {
                 member.knowsOfDeparture = true;
@@ -67,7 +67,7 @@ final class DeliverySimulation {
             member.handled.or(sentByDepartingMember);
             assertThat(member.handled.cardinality())
                     .as("handled by %s", describe(member))
-                    .isEqualTo(sent);
+                    .isEqualTo(sentCount);
             assertThat(member.manager.buffered())
                     .as("buffered by %s", describe(member))
                     .isZero();
@@ -78,16 +78,16 @@ final class DeliverySimulation {
         return bufferedCount;
     }
 
-    int refused() {
-        return refused;
+    int rejectedCount() {
+        return rejectedCount;
     }
 
-    int duplicates() {
-        return duplicates;
+    int duplicateCount() {
+        return duplicateCount;
     }
 
     private boolean isFinished() {
-        return sent == MESSAGES
+        return sentCount == MESSAGE_COUNT
                 && hasLeft == willLeave
                 && members.stream()
                         .allMatch(member -> member.inFlight.isEmpty() && member.knowsOfDeparture == willLeave);
@@ -101,9 +101,9 @@ final class DeliverySimulation {
     }
 
     private void send(Member sender) {
-        Message message = new Message(sent++, sender.name, sender.manager.stamp(), (BitSet) sender.causalPast.clone());
+        Message message = new Message(sentCount++, sender.name, sender.manager.stamp(), (BitSet) sender.causalPast.clone());
         sentByDepartingMember.set(message.id, sender.name.equals(DEPARTING_MEMBER) && willLeave);
-        sender.add(message);
+        sender.markHandled(message);
         for (Member member : members) {
             for (int copies = member == sender ? 0 : 1 + random.nextInt(2); copies > 0; copies--) {
                 member.inFlight.add(message);
@@ -122,13 +122,13 @@ final class DeliverySimulation {
                     .isLessThan(buffered.number());
             bufferedCount++;
         } else if (reception instanceof Duplicate<Message>) {
-            duplicates++;
+            duplicateCount++;
         } else if (member.knowsOfDeparture && sentByDepartingMember.get(message.id)) {
             assertThat(reception).isEqualTo(new Refused<>(Why.UNKNOWN_MEMBER));
         } else {
             assertThat(reception).as("%s at %s", message, describe(member)).isEqualTo(new Refused<>(Why.NO_ROOM));
             member.inFlight.add(message);
-            refused++;
+            rejectedCount++;
         }
     }
 
@@ -144,7 +144,7 @@ final class DeliverySimulation {
         assertThat(missing)
                 .as("not handled by %s before %s", describe(member), message)
                 .isEqualTo(new BitSet());
-        member.add(message);
+        member.markHandled(message);
     }
 
     private String describe(Member member) {
@@ -177,7 +177,7 @@ final class DeliverySimulation {
             this.manager = manager;
         }
 
-        void add(Message message) {
+        void markHandled(Message message) {
             handled.set(message.id);
             causalPast.or(message.causalPast);
             causalPast.set(message.id);

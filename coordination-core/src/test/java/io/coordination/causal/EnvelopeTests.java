@@ -28,7 +28,7 @@ class EnvelopeTests {
         Body written = Envelope.durable(ID, PAYLOAD);
 
         assertThat(HexFormat.of().formatHex(written.bytes())).isEqualTo(VERSION_1);
-        assertThat(Envelope.open(message(written), String.class)).isEqualTo(new Envelope(ID, PAYLOAD, null));
+        assertThat(Envelope.unwrap(message(written), String.class)).isEqualTo(new Envelope(ID, PAYLOAD, null));
     }
 
     @Test
@@ -37,7 +37,7 @@ class EnvelopeTests {
 
         assertThat(HexFormat.of().formatHex(written.bytes()))
                 .isEqualTo("006d657373616765" + "02" + "0a626f782d612f31372331" + "0422686922");
-        assertThat(Envelope.open(message(written), String.class))
+        assertThat(Envelope.unwrap(message(written), String.class))
                 .isEqualTo(new Envelope(message(written).id(), PAYLOAD, "box-a/17#1"));
     }
 
@@ -45,20 +45,20 @@ class EnvelopeTests {
     @ValueSource(strings = {"", "\"hi\"", "\0", "\0messag", "\0Message"})
     void otherPayloadsPassThroughUnchanged(String payload) throws MalformedMessageException {
         Published message = message(Body.of(payload.getBytes(StandardCharsets.UTF_8)));
-        assertThat(Envelope.open(message, String.class)).isEqualTo(new Envelope(message.id(), message.payload(), null));
+        assertThat(Envelope.unwrap(message, String.class)).isEqualTo(new Envelope(message.id(), message.payload(), null));
     }
 
     @Test
     void internalMessagesHaveNoEnvelope() throws MalformedMessageException {
         Published message = message(Envelope.durable(ID, PAYLOAD));
-        assertThat(Envelope.open(message, Body.class)).isEqualTo(new Envelope(message.id(), message.payload(), null));
+        assertThat(Envelope.unwrap(message, Body.class)).isEqualTo(new Envelope(message.id(), message.payload(), null));
     }
 
     @Test
     void unknownEnvelopeKindIsRejectedWithAnExplanation() {
-        byte[] later = Envelope.durable(ID, PAYLOAD).bytes();
-        later[8] = 3;
-        assertThatThrownBy(() -> Envelope.open(message(Body.of(later)), String.class))
+        byte[] futureVersionBytes = Envelope.durable(ID, PAYLOAD).bytes();
+        futureVersionBytes[8] = 3;
+        assertThatThrownBy(() -> Envelope.unwrap(message(Body.of(futureVersionBytes)), String.class))
                 .hasMessageContaining("kind 3, which only a later version supports");
     }
 

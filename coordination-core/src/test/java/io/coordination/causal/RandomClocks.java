@@ -15,7 +15,7 @@ final class RandomClocks {
 
     private static final int MAX_EVENTS = 2;
 
-    private final VectorClock shared = VectorClock.among(MEMBERS);
+    private final VectorClock zeroClock = VectorClock.among(MEMBERS);
     private final SplittableRandom random;
 
     RandomClocks(long seed) {
@@ -32,17 +32,17 @@ final class RandomClocks {
     Sample next() {
         Map<String, Long> counts = new TreeMap<>();
         MEMBERS.forEach(member -> counts.put(member, (long) random.nextInt(MAX_EVENTS + 1)));
-        return new Sample(clockOf(counts), counts);
+        return new Sample(createClock(counts), counts);
     }
 
-    private VectorClock clockOf(Map<String, Long> counts) {
+    private VectorClock createClock(Map<String, Long> counts) {
         Map<String, Long> sparseCounts = new TreeMap<>(counts);
         sparseCounts.values().removeIf(count -> count == 0 && random.nextBoolean());
         return switch (random.nextInt(4)) {
             case 0 -> VectorClock.of(sparseCounts);
             case 1 -> VectorClock.parse(VectorClock.of(sparseCounts).toString());
             case 2 -> withCounts(VectorClock.empty(), sparseCounts);
-            default -> withCounts(shared, sparseCounts);
+            default -> withCounts(zeroClock, sparseCounts);
         };
     }
 

@@ -23,18 +23,18 @@ import java.util.TreeMap;
  */
 final class SyncSamples {
 
-    private static final long MILLIS = 1_783_000_000_000L;
+    private static final long INCARNATION = 1_783_000_000_000L;
 
-    static final ProcessId BOX_A = new ProcessId("box-a", MILLIS);
-    private static final ProcessId BOX_B = new ProcessId("box-b", MILLIS + 100_000);
-    private static final ProcessId BOX_C = new ProcessId("Kasse Süd", MILLIS + 200_000);
+    static final ProcessId BOX_A = new ProcessId("box-a", INCARNATION);
+    private static final ProcessId BOX_B = new ProcessId("box-b", INCARNATION + 100_000);
+    private static final ProcessId BOX_C = new ProcessId("Kasse Süd", INCARNATION + 200_000);
 
     /** A cut that is transferred to or from {@link #BOX_A}. */
     static final Cut CUT = new Cut(
             Map.of(BOX_A, 7L, BOX_B, 300L),
-            Map.of(new ProcessId("box-b", MILLIS), 12L),
+            Map.of(new ProcessId("box-b", INCARNATION), 12L),
             Map.of(BOX_A, 9L, BOX_B, 301L),
-            Map.of("board", text("[\"A-12\"]"), "sums", new byte[0]));
+            Map.of("board", content("[\"A-12\"]"), "sums", new byte[0]));
 
     private SyncSamples() {}
 
@@ -69,7 +69,7 @@ final class SyncSamples {
                                 new Progress(BOX_C, Presence.NOT_LINKED, 6, 5, 4, 3, 2),
                                 new Progress(BOX_A, Presence.LINKED, 200, 200, 198, 190, 180),
                                 new Progress(BOX_B, Presence.LINKED, 300, 301, 301, 301, 301),
-                                Progress.terminated(new ProcessId("box-b", MILLIS), 12))));
+                                Progress.terminated(new ProcessId("box-b", INCARNATION), 12))));
         samples.put("digest, has missed something", new Digest(0, 78, Phase.RESYNCING, List.of()));
         samples.put("digest, leaves", new Digest(BOX_C.incarnation(), Long.MAX_VALUE, Phase.LEAVING, List.of()));
         samples.put(
@@ -77,17 +77,17 @@ final class SyncSamples {
                 new ResendRequest(
                         BOX_B, List.of(new Range(7, 7), new Range(9, 264), new Range(1_000, Long.MAX_VALUE))));
         samples.put("forgotten", new Forgotten(BOX_A, 199));
-        samples.put("cut wanted, first", new CutRequest(MILLIS << 10, 0, Map.of()));
+        samples.put("cut wanted, first", new CutRequest(INCARNATION << 10, 0, Map.of()));
         samples.put("cut wanted, next part", new CutRequest(-1, 341, Map.of(BOX_A, 3L, BOX_B, 4L)));
-        samples.put("cut part", new CutPart(MILLIS << 10, 0, 1, Body.of(text("state"))));
+        samples.put("cut part", new CutPart(INCARNATION << 10, 0, 1, Body.of(content("state"))));
         return samples;
     }
 
     private static Published published(MessageId id, List<MessageId> dependencies, Guarantee guarantee) {
-        return new Published(id, dependencies, "seats", Body.of(text("{\"seat\":\"A-12\"}")), guarantee);
+        return new Published(id, dependencies, "seats", Body.of(content("{\"seat\":\"A-12\"}")), guarantee);
     }
 
-    private static byte[] text(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
+    private static byte[] content(String content) {
+        return content.getBytes(StandardCharsets.UTF_8);
     }
 }

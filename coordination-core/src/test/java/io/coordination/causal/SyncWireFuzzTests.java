@@ -1,13 +1,13 @@
 package io.coordination.causal;
 
-import io.coordination.channel.WireFuzz;
-import io.coordination.channel.WireLines;
+import io.coordination.channel.WireFuzzer;
+import io.coordination.channel.WireSampleFiles;
 import org.junit.jupiter.api.Test;
 
 class SyncWireFuzzTests {
 
-    private final WireFuzz fuzz =
-            new WireFuzz(body -> SyncWriter.write(SyncSamples.BOX_A, SyncReader.read(SyncSamples.BOX_A, body)));
+    private final WireFuzzer fuzz =
+            new WireFuzzer(body -> SyncWriter.write(SyncSamples.BOX_A, SyncReader.read(SyncSamples.BOX_A, body)));
 
     @Test
     void corruptedMessagesAreReadOrRejected() {
@@ -18,6 +18,6 @@ class SyncWireFuzzTests {
 
     @Test
     void hostileInputsAreRejectedCheaplyWithAReason() {
-        fuzz.assertHostileInputsRejected(WireLines.of(SyncWireFuzzTests.class, "wire-nasty.txt"));
+        fuzz.assertHostileInputsRejected(WireSampleFiles.of(SyncWireFuzzTests.class, "wire-nasty.txt"));
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
-import io.coordination.channel.WireLines;
+import io.coordination.channel.WireSampleFiles;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,28 +16,28 @@ import org.junit.jupiter.api.Test;
  */
 class SyncWireVersionTests {
 
-    private static final String CUT = "a cut, whole";
+    private static final String CUT_SAMPLE_NAME = "a cut, whole";
 
-    private static final Map<String, Body> VERSION_1 = WireLines.of(SyncWireVersionTests.class, "wire-version-1.txt");
+    private static final Map<String, Body> VERSION_1 = WireSampleFiles.of(SyncWireVersionTests.class, "wire-version-1.txt");
 
     @Test
     void messagesAreWrittenAsVersion1() {
         Map<String, Body> written = new TreeMap<>();
         SyncSamples.all().forEach((name, message) -> written.put(name, SyncWriter.write(SyncSamples.BOX_A, message)));
-        written.put(CUT, Body.of(SyncWriter.write(SyncSamples.BOX_A, SyncSamples.CUT)));
-        WireLines.assertWrittenAsReleased(written, VERSION_1);
+        written.put(CUT_SAMPLE_NAME, Body.of(SyncWriter.write(SyncSamples.BOX_A, SyncSamples.CUT)));
+        WireSampleFiles.assertWrittenAsReleased(written, VERSION_1);
     }
 
     @Test
     void messagesUseTheVersion1Destination() {
-        assertThat(MessageReceiver.MESSAGES.name()).isEqualTo("messages");
+        assertThat(MessageReceiver.DESTINATION.name()).isEqualTo("messages");
     }
 
     @Test
     void version1IsRead() throws MalformedMessageException {
         SortedMap<String, SyncMessage> samples = SyncSamples.all();
         for (Map.Entry<String, Body> recorded : VERSION_1.entrySet()) {
-            if (!recorded.getKey().equals(CUT)) {
+            if (!recorded.getKey().equals(CUT_SAMPLE_NAME)) {
                 assertThat(SyncReader.read(SyncSamples.BOX_A, recorded.getValue()))
                         .as(recorded.getKey())
                         .isEqualTo(samples.get(recorded.getKey()));
@@ -46,7 +46,7 @@ class SyncWireVersionTests {
     }
 
     @Test
-    void everyKindHasARecordedSample() {
+    void everyMessageTypeHasARecordedSample() {
         assertThat(VERSION_1.values().stream().map(body -> (int) body.bytes()[0]))
                 .contains(
                         SyncWriter.PUBLISHED,

@@ -64,7 +64,7 @@ class VectorClockManagerTests {
     }
 
     @Test
-    void messageNamingUnknownMemberIsRefusedUntilItIsAdded() {
+    void messageWithUnknownMemberIsRejectedUntilItIsAdded() {
         assertThat(receive("e", "e:1")).isEqualTo(new Refused<>(Why.UNKNOWN_MEMBER));
         assertThat(receive("b", "b:1,e:1")).isEqualTo(new Refused<>(Why.UNKNOWN_MEMBER));
         manager.add("e");
@@ -74,7 +74,7 @@ class VectorClockManagerTests {
     }
 
     @Test
-    void impossibleStampIsRefused() {
+    void impossibleStampIsRejected() {
         manager.stamp();
         assertThat(receive("b", "c:1"))
                 .as("the stamp does not include the message itself")
@@ -89,7 +89,7 @@ class VectorClockManagerTests {
     }
 
     @Test
-    void fullBufferRefusesMessagesWithoutGettingStuck() {
+    void fullBufferRejectsMessagesWithoutGettingStuck() {
         receive("b", "b:3");
         receive("b", "b:2");
         receive("c", "b:1,c:1");
@@ -165,19 +165,19 @@ class VectorClockManagerTests {
 
     @Test
     void everyMemberDeliversAllMessagesInCausalOrder() {
-        int waited = 0;
-        int refused = 0;
-        int repeated = 0;
+        int bufferedCount = 0;
+        int rejectedCount = 0;
+        int duplicateCount = 0;
         for (long seed = 0; seed < 500; seed++) {
             DeliverySimulation simulation = new DeliverySimulation(seed);
             simulation.run();
-            waited += simulation.bufferedCount();
-            refused += simulation.refused();
-            repeated += simulation.duplicates();
+            bufferedCount += simulation.bufferedCount();
+            rejectedCount += simulation.rejectedCount();
+            duplicateCount += simulation.duplicateCount();
         }
-        assertThat(waited).as("messages that arrived too early").isGreaterThan(10_000);
-        assertThat(refused).as("messages rejected because the buffer was full").isGreaterThan(1_000);
-        assertThat(repeated).as("duplicate messages").isGreaterThan(10_000);
+        assertThat(bufferedCount).as("messages that arrived too early").isGreaterThan(10_000);
+        assertThat(rejectedCount).as("messages rejected because the buffer was full").isGreaterThan(1_000);
+        assertThat(duplicateCount).as("duplicate messages").isGreaterThan(10_000);
     }
 
     /** Uses the stamp itself as the message payload. */

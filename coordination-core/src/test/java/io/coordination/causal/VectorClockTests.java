@@ -53,15 +53,15 @@ class VectorClockTests {
 
     @Test
     void memberWithoutEventsEqualsAbsentMember() {
-        VectorClock counted = ZERO.with("b", 1).with("z", 0);
-        VectorClock absent = VectorClock.of(Map.of("b", 1L));
-        assertThat(counted).isEqualTo(absent).hasSameHashCodeAs(absent).hasToString("b:1");
-        assertThat(counted.toBytes()).isEqualTo(absent.toBytes());
-        assertThat(counted.entries()).isEqualTo(Map.of("b", 1L));
-        assertThat(counted.get("a")).isZero();
-        assertThat(absent.get("a")).isZero();
+        VectorClock withZeroCounts = ZERO.with("b", 1).with("z", 0);
+        VectorClock withoutZeroCounts = VectorClock.of(Map.of("b", 1L));
+        assertThat(withZeroCounts).isEqualTo(withoutZeroCounts).hasSameHashCodeAs(withoutZeroCounts).hasToString("b:1");
+        assertThat(withZeroCounts.toBytes()).isEqualTo(withoutZeroCounts.toBytes());
+        assertThat(withZeroCounts.entries()).isEqualTo(Map.of("b", 1L));
+        assertThat(withZeroCounts.get("a")).isZero();
+        assertThat(withoutZeroCounts.get("a")).isZero();
         assertThat(ZERO).isEqualTo(VectorClock.empty()).hasToString("");
-        assertThat(counted).isNotEqualTo(absent.next("a"));
+        assertThat(withZeroCounts).isNotEqualTo(withoutZeroCounts.next("a"));
     }
 
     @Test
@@ -203,15 +203,15 @@ class VectorClockTests {
 
     @Test
     void orderMatchesComparisonOfAllCounts() {
-        RandomClocks random = new RandomClocks(1);
+        RandomClocks clocks = new RandomClocks(1);
         for (int i = 0; i < 20_000; i++) {
-            Sample base = random.next();
-            Sample other = random.next();
-            boolean isWithin = MEMBERS.stream().allMatch(member -> count(base, member) <= count(other, member));
-            boolean contains = MEMBERS.stream().allMatch(member -> count(base, member) >= count(other, member));
-            ClockOrder order = isWithin
-                    ? contains ? ClockOrder.EQUAL : ClockOrder.BEFORE
-                    : contains ? ClockOrder.AFTER : ClockOrder.CONCURRENT;
+            Sample base = clocks.next();
+            Sample other = clocks.next();
+            boolean isLessOrEqual = MEMBERS.stream().allMatch(member -> count(base, member) <= count(other, member));
+            boolean isGreaterOrEqual = MEMBERS.stream().allMatch(member -> count(base, member) >= count(other, member));
+            ClockOrder order = isLessOrEqual
+                    ? isGreaterOrEqual ? ClockOrder.EQUAL : ClockOrder.BEFORE
+                    : isGreaterOrEqual ? ClockOrder.AFTER : ClockOrder.CONCURRENT;
             assertThat(base.clock().compare(other.clock()))
                     .as("%s and %s", base, other)
                     .isEqualTo(order)
@@ -227,12 +227,12 @@ class VectorClockTests {
 
     @Test
     void happensBeforeIsTransitive() {
-        RandomClocks random = new RandomClocks(2);
+        RandomClocks clocks = new RandomClocks(2);
         int chains = 0;
         for (int i = 0; i < 50_000; i++) {
-            VectorClock first = random.next().clock();
-            VectorClock second = random.next().clock();
-            VectorClock third = random.next().clock();
+            VectorClock first = clocks.next().clock();
+            VectorClock second = clocks.next().clock();
+            VectorClock third = clocks.next().clock();
             if (first.compare(second) == ClockOrder.BEFORE && second.compare(third) == ClockOrder.BEFORE) {
                 assertThat(first.compare(third)).isEqualTo(ClockOrder.BEFORE);
                 assertThat(first.sum()).isLessThan(third.sum());
@@ -244,11 +244,11 @@ class VectorClockTests {
 
     @Test
     void mergedClockIsTheLeastUpperBound() {
-        RandomClocks random = new RandomClocks(3);
+        RandomClocks clocks = new RandomClocks(3);
         for (int i = 0; i < 20_000; i++) {
-            Sample base = random.next();
-            Sample other = random.next();
-            VectorClock third = random.next().clock();
+            Sample base = clocks.next();
+            Sample other = clocks.next();
+            VectorClock third = clocks.next().clock();
             VectorClock merged = base.clock().merge(other.clock());
             for (String member : MEMBERS) {
                 assertThat(merged.get(member))

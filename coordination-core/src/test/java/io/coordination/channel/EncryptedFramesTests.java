@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class EncryptedFramesTests {
 
-    private static final Map<String, Body> RELEASED = WireLines.of(EncryptedFramesTests.class, "format-2.txt");
+    private static final Map<String, Body> RELEASED_BYTES = WireSampleFiles.of(EncryptedFramesTests.class, "format-2.txt");
     private static final Moment NOW = new Moment(0, 1_783_000_000_000_000L);
     private static final ProcessId DIALER = new ProcessId("box-a", 1_783_000_000_000L);
     private static final ProcessId ACCEPTOR = new ProcessId("Kasse Süd", 1_783_000_100_000L);
@@ -37,11 +37,11 @@ class EncryptedFramesTests {
     private final Map<String, Body> written = new TreeMap<>();
 
     @BeforeEach
-    void link() throws LinkRefusedException {
+    void performHandshake() throws LinkRefusedException {
         hello = dialer.hello(NOW);
         Frame.Welcome welcome = acceptor.respond(hello, NOW);
         Frame.Proof proof = dialer.respond(welcome, ACCEPTOR.nodeId(), NOW);
-        acceptor.check(proof);
+        acceptor.verifyDialerProof(proof);
         written.put("proof of the ACCEPTOR", Body.of(Base64.getDecoder().decode(welcome.proof())));
         written.put("proof of the DIALER", Body.of(Base64.getDecoder().decode(proof.proof())));
     }
@@ -49,37 +49,37 @@ class EncryptedFramesTests {
     @Test
     void proofsAndMessagesMatchReleasedBytes() throws LinkRefusedException {
         for (Role sender : Role.values()) {
-            LinkCipher cipher = cipherOf(sender);
+            LinkCipher cipher = createCipher(sender);
             for (Frame.Message message : MESSAGES) {
                 Frame.Message encrypted =
                         (Frame.Message) cipher.encrypt(List.of(message)).get(0);
-                written.put(name(message, sender), encrypted.body());
+                written.put(sampleName(message, sender), encrypted.body());
             }
         }
 
         assertThat(hello.greeting().fields())
                 .containsEntry("to", "Kasse Süd/1783000100000")
                 .containsEntry("rank", "1100");
-        WireLines.assertWrittenAsReleased(written, RELEASED);
+        WireSampleFiles.assertWrittenAsReleased(written, RELEASED_BYTES);
     }
 
     @ParameterizedTest
     @EnumSource
     void releasedMessagesAreDecrypted(Role sender) throws LinkRefusedException {
-        LinkCipher cipher = cipherOf(sender == Role.DIALER ? Role.ACCEPTOR : Role.DIALER);
+        LinkCipher cipher = createCipher(sender == Role.DIALER ? Role.ACCEPTOR : Role.DIALER);
 
         for (Frame.Message message : MESSAGES) {
-            Body encrypted = RELEASED.get(name(message, sender));
+            Body encrypted = RELEASED_BYTES.get(sampleName(message, sender));
             assertThat(cipher.decrypt(new Frame.Message(message.number(), message.destination(), encrypted)))
                     .containsExactly(message);
         }
     }
 
-    private LinkCipher cipherOf(Role role) {
+    private LinkCipher createCipher(Role role) {
         return (role == Role.DIALER ? dialer : acceptor).cipherAfterAcceptance(role, LinkCipher.NONE);
     }
 
-    private static String name(Frame.Message message, Role sender) {
+    private static String sampleName(Frame.Message message, Role sender) {
         return "message " + message.number() + " of the " + sender;
     }
 

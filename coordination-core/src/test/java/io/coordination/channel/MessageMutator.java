@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 /** Generates corrupted messages and random bytes, deterministically from a seed. */
 public final class MessageMutator {
 
-    private static final byte[][] NUMBERS = {
+    private static final byte[][] EDGE_CASE_BYTES = {
         {0},
         {0x7F},
         {(byte) 0x80, 0},
@@ -31,15 +31,15 @@ public final class MessageMutator {
 
     /** Returns one of the messages with one or more mutations. */
     public Body next() {
-        byte[] bytes = message();
-        int times = 1 + (random.nextInt(3) == 0 ? random.nextInt(6) : 0);
-        for (int i = 0; i < times; i++) {
+        byte[] bytes = randomMessageBytes();
+        int mutationCount = 1 + (random.nextInt(3) == 0 ? random.nextInt(6) : 0);
+        for (int i = 0; i < mutationCount; i++) {
             bytes = mutate(bytes);
         }
         return Body.of(bytes.length <= Body.LONGEST ? bytes : Arrays.copyOf(bytes, Body.LONGEST));
     }
 
-    private byte[] message() {
+    private byte[] randomMessageBytes() {
         return messages.get(random.nextInt(messages.size())).bytes();
     }
 
@@ -50,7 +50,7 @@ public final class MessageMutator {
             case 0 -> random(random.nextInt(64));
             case 1 -> concat(Arrays.copyOf(bytes, Math.min(9, bytes.length)), random(random.nextInt(64)), new byte[0]);
             case 2 -> Arrays.copyOf(bytes, position);
-            case 3 -> concat(Arrays.copyOf(bytes, position), NUMBERS[random.nextInt(NUMBERS.length)], tail(bytes, end));
+            case 3 -> concat(Arrays.copyOf(bytes, position), EDGE_CASE_BYTES[random.nextInt(EDGE_CASE_BYTES.length)], tail(bytes, end));
             case 4 -> concat(Arrays.copyOf(bytes, position), tail(bytes, end), new byte[0]);
             case 5 -> concat(Arrays.copyOf(bytes, end), tail(bytes, position), new byte[0]);
             case 6 -> spliceWithOther(bytes, position);
@@ -60,7 +60,7 @@ public final class MessageMutator {
 
     /** Replaces the end of the bytes with the end of another message. */
     private byte[] spliceWithOther(byte[] bytes, int position) {
-        byte[] other = message();
+        byte[] other = randomMessageBytes();
         return concat(Arrays.copyOf(bytes, position), tail(other, Math.min(position, other.length)), new byte[0]);
     }
 

@@ -21,69 +21,69 @@ class KnownHoldsTests {
 
     private static final Resource A = Resource.named("a");
     private static final Resource B = Resource.named("b");
-    private static final Wait LOCAL_WAIT = waitOf("here", 0, B);
-    private static final Wait REMOTE_WAIT = waitOf("there", 1, A);
+    private static final Wait LOCAL_WAIT = createWait("here", 0, B);
+    private static final Wait REMOTE_WAIT = createWait("there", 1, A);
 
-    private final KnownHolds known = new KnownHolds();
+    private final KnownHolds knownHolds = new KnownHolds();
 
     @Test
-    void responsesInOneRoundDoNotConfirmEachOther() {
-        roundWith(REMOTE_WAIT);
-        assertThat(known.deadlocks()).isEmpty();
+    void singleRoundDoesNotConfirmDeadlock() {
+        runRound(REMOTE_WAIT);
+        assertThat(knownHolds.findDeadlocks()).isEmpty();
 
-        roundWith(REMOTE_WAIT);
-        assertThat(known.deadlocks()).extracting(Deadlock::victim).containsExactly(LOCAL_WAIT);
+        runRound(REMOTE_WAIT);
+        assertThat(knownHolds.findDeadlocks()).extracting(Deadlock::victim).containsExactly(LOCAL_WAIT);
     }
 
     @Test
-    void lateDuplicateResponseConfirmsNothing() {
-        roundWith(REMOTE_WAIT);
-        known.beginRound(List.of(LOCAL_WAIT));
+    void lateDuplicateResponseDoesNotConfirmDeadlock() {
+        runRound(REMOTE_WAIT);
+        knownHolds.beginRound(List.of(LOCAL_WAIT));
 
         respond(2, A, LOCAL_WAIT);
         respond(1, B, REMOTE_WAIT);
 
-        assertThat(known.deadlocks()).isEmpty();
+        assertThat(knownHolds.findDeadlocks()).isEmpty();
     }
 
     @Test
-    void newWaitOfSameThreadConfirmsNothing() {
-        roundWith(REMOTE_WAIT);
-        roundWith(waitOf("there", 2, A));
+    void newWaitOfSameThreadDoesNotConfirmDeadlock() {
+        runRound(REMOTE_WAIT);
+        runRound(createWait("there", 2, A));
 
-        assertThat(known.deadlocks()).isEmpty();
+        assertThat(knownHolds.findDeadlocks()).isEmpty();
     }
 
     @Test
     void holdThatIsNoLongerReportedIsForgotten() {
-        roundWith(REMOTE_WAIT);
-        assertThat(known.beginRound(List.of(LOCAL_WAIT))).containsExactly(B, A);
+        runRound(REMOTE_WAIT);
+        assertThat(knownHolds.beginRound(List.of(LOCAL_WAIT))).containsExactly(B, A);
 
-        IntStream.range(2, KnownHolds.RETAINED_ROUNDS).forEach(round -> known.beginRound(List.of(LOCAL_WAIT)));
+        IntStream.range(2, KnownHolds.RETAINED_ROUNDS).forEach(round -> knownHolds.beginRound(List.of(LOCAL_WAIT)));
 
-        assertThat(known.beginRound(List.of(LOCAL_WAIT))).containsExactly(B);
+        assertThat(knownHolds.beginRound(List.of(LOCAL_WAIT))).containsExactly(B);
     }
 
     @Test
     void roundQueriesBoundedNumberOfResources() {
         List<Wait> waits = IntStream.range(0, 10_000)
-                .mapToObj(i -> waitOf("here", i, Resource.of("r", "" + i)))
+                .mapToObj(i -> createWait("here", i, Resource.of("r", "" + i)))
                 .toList();
 
-        assertThat(known.beginRound(waits)).hasSize(KnownHolds.MAXIMUM_RESOURCES);
+        assertThat(knownHolds.beginRound(waits)).hasSize(KnownHolds.MAXIMUM_RESOURCES);
     }
 
-    private void roundWith(Wait holderOfB) {
-        known.beginRound(List.of(LOCAL_WAIT));
-        respond(known.round(), B, holderOfB);
-        respond(known.round(), A, LOCAL_WAIT);
+    private void runRound(Wait holderOfB) {
+        knownHolds.beginRound(List.of(LOCAL_WAIT));
+        respond(knownHolds.round(), B, holderOfB);
+        respond(knownHolds.round(), A, LOCAL_WAIT);
     }
 
     private void respond(long round, Resource resource, Wait holder) {
-        known.onResponse(round, Map.of(resource, List.of(new Hold(resource, holder))));
+        knownHolds.onResponse(round, Map.of(resource, List.of(new Hold(resource, holder))));
     }
 
-    private static Wait waitOf(String node, long number, Resource wanted) {
+    private static Wait createWait(String node, long number, Resource wanted) {
         return new Wait(new Holder(new ProcessId(node, 1), "main"), number, number, List.of(wanted));
     }
 }

@@ -61,20 +61,20 @@ class ReleasedDiscoveryFormatTests {
 
     private final List<String> sent = new ArrayList<>();
     private final List<Frame> received = new ArrayList<>();
-    private final FakeMailbox store = new FakeMailbox();
-    private final SingleAddressTransport direct = new SingleAddressTransport();
+    private final FakeMailbox mailbox = new FakeMailbox();
+    private final SingleAddressTransport directTransport = new SingleAddressTransport();
 
     @Test
     void bothInstancesDeriveTheSameSecret() throws Exception {
-        Contacts contacts = new Contacts(new ProcessKey(), LOCAL_ADDRESS, direct, LinkSecurity.DEFAULT);
+        Contacts contacts = new Contacts(new ProcessKey(), LOCAL_ADDRESS, directTransport, LinkSecurity.DEFAULT);
         ProcessId other = new ProcessId("box-b", 1);
         String ownKey = contacts.ownDetails.split(" ")[1];
-        KeyFactory keys = KeyFactory.getInstance("X25519");
+        KeyFactory keyFactory = KeyFactory.getInstance("X25519");
         KeyAgreement remoteAgreement = KeyAgreement.getInstance("X25519");
-        remoteAgreement.init(keys.generatePrivate(
+        remoteAgreement.init(keyFactory.generatePrivate(
                 new XECPrivateKeySpec(NamedParameterSpec.X25519, HexFormat.of().parseHex(PRIVATE_KEY))));
         remoteAgreement.doPhase(
-                keys.generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(ownKey))), true);
+                keyFactory.generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(ownKey))), true);
         Secret secret = Secret.of(Base64.getEncoder().encodeToString(remoteAgreement.generateSecret()));
 
         List<Contact> found = contacts.resolve(
@@ -99,13 +99,13 @@ class ReleasedDiscoveryFormatTests {
         RecordingListener pipeListener = new RecordingListener();
         try (SystemScheduler scheduler = new SystemScheduler(time);
                 StoreTransport transport =
-                        new StoreTransport(direct, store, (reason, remote) -> {}, time, scheduler, Runnable::run)) {
+                        new StoreTransport(directTransport, mailbox, (reason, remote) -> {}, time, scheduler, Runnable::run)) {
             transport.listen(RecordingListener::new);
             transport.dial(URI.create("store:" + REMOTE_ADDRESS), pipeListener);
 
             pipeListener.pipe.write(FRAMES, () -> {});
-            store.receiver.accept(REMOTE_ADDRESS + " " + pipe + " 0 more " + FRAME_BYTES.substring(0, 8));
-            store.receiver.accept(REMOTE_ADDRESS + " " + pipe + " 1 last " + FRAME_BYTES.substring(8));
+            mailbox.receiver.accept(REMOTE_ADDRESS + " " + pipe + " 0 more " + FRAME_BYTES.substring(0, 8));
+            mailbox.receiver.accept(REMOTE_ADDRESS + " " + pipe + " 1 last " + FRAME_BYTES.substring(8));
             pipeListener.pipe.close();
         }
 

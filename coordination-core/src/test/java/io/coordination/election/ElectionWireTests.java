@@ -6,8 +6,8 @@ import io.coordination.ProcessId;
 import io.coordination.causal.VectorClock;
 import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
-import io.coordination.channel.WireFuzz;
-import io.coordination.channel.WireLines;
+import io.coordination.channel.WireFuzzer;
+import io.coordination.channel.WireSampleFiles;
 import io.coordination.election.ElectionMessage.Call;
 import io.coordination.election.ElectionMessage.CallResponse;
 import io.coordination.election.ElectionMessage.Decided;
@@ -28,23 +28,23 @@ import org.junit.jupiter.api.Test;
  */
 class ElectionWireTests {
 
-    private static final long MILLIS = 1_783_000_000_000L;
-    private static final ProcessId BOX_A = new ProcessId("box-a", MILLIS);
-    private static final ProcessId BOX_B = new ProcessId("Kasse Süd", MILLIS + 100_000);
-    private static final long TERM = (MILLIS * 1_000) << 10;
+    private static final long BASE_TIME_MILLIS = 1_783_000_000_000L;
+    private static final ProcessId BOX_A = new ProcessId("box-a", BASE_TIME_MILLIS);
+    private static final ProcessId BOX_B = new ProcessId("Kasse Süd", BASE_TIME_MILLIS + 100_000);
+    private static final long TERM = (BASE_TIME_MILLIS * 1_000) << 10;
 
-    private static final Map<String, Body> VERSION_1 = WireLines.of(ElectionWireTests.class, "wire-version-1.txt");
+    private static final Map<String, Body> VERSION_1 = WireSampleFiles.of(ElectionWireTests.class, "wire-version-1.txt");
 
     private static SortedMap<String, Envelope> samples() {
         SortedMap<String, ElectionMessage> messages = new TreeMap<>(Map.of(
                 "call", new Call(TERM),
-                "answer", new CallResponse(TERM, 7, VectorClock.of(Map.of("box-a/1", 300L, "box-b/2", 1L)), MILLIS, 40),
-                "answer, does not want to lead", new CallResponse(TERM, null, VectorClock.empty(), MILLIS, -1),
+                "answer", new CallResponse(TERM, 7, VectorClock.of(Map.of("box-a/1", 300L, "box-b/2", 1L)), BASE_TIME_MILLIS, 40),
+                "answer, does not want to lead", new CallResponse(TERM, null, VectorClock.empty(), BASE_TIME_MILLIS, -1),
                 "decided",
                         new Decided(
                                 TERM,
                                 List.of(
-                                        new Candidate(BOX_B, 7, 301, Instant.ofEpochMilli(MILLIS), 40),
+                                        new Candidate(BOX_B, 7, 301, Instant.ofEpochMilli(BASE_TIME_MILLIS), 40),
                                         new Candidate(BOX_A, -1_000, 0, Instant.EPOCH, -1)),
                                 TERM),
                 "declined", new Declined(TERM),
@@ -61,12 +61,12 @@ class ElectionWireTests {
     void messagesAreWrittenAsVersion1() {
         Map<String, Body> written = new TreeMap<>();
         samples().forEach((name, envelope) -> written.put(name, ElectionWire.write(envelope)));
-        WireLines.assertWrittenAsReleased(written, VERSION_1);
+        WireSampleFiles.assertWrittenAsReleased(written, VERSION_1);
     }
 
     @Test
     void destinationMatchesVersion1() {
-        assertThat(GroupMember.ELECTION.name()).isEqualTo("election");
+        assertThat(GroupMember.ELECTION_DESTINATION.name()).isEqualTo("election");
     }
 
     @Test
@@ -80,14 +80,14 @@ class ElectionWireTests {
 
     @Test
     void mutatedMessagesAreReadOrRejected() {
-        new WireFuzz(body -> ElectionWire.write(ElectionWire.read(BOX_A, body)))
+        new WireFuzzer(body -> ElectionWire.write(ElectionWire.read(BOX_A, body)))
                 .fuzzWithMutations(
                         samples().values().stream().map(ElectionWire::write).toList());
     }
 
     @Test
     void hostileInputsAreRejectedCheaply() {
-        new WireFuzz(body -> ElectionWire.write(ElectionWire.read(BOX_A, body)))
-                .assertHostileInputsRejected(WireLines.of(ElectionWireTests.class, "wire-nasty.txt"));
+        new WireFuzzer(body -> ElectionWire.write(ElectionWire.read(BOX_A, body)))
+                .assertHostileInputsRejected(WireSampleFiles.of(ElectionWireTests.class, "wire-nasty.txt"));
     }
 }

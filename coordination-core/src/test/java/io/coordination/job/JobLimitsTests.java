@@ -21,7 +21,7 @@ class JobLimitsTests {
     }
 
     @Test
-    void eachSettingKeepsTheOthers() {
+    void changingOneSettingPreservesTheOthers() {
         assertThat(DEFAULTS.withRetriesAfterCrash(100).withCatchUp(1_000).withWaitsForLock(true))
                 .isEqualTo(new JobSettings(Duration.ofSeconds(30), 100, 1_000, true, false));
         assertThat(DEFAULTS.withFiresWithoutStore(true).withCatchUp(2).withRetriesAfterCrash(1))

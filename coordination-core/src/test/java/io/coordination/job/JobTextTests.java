@@ -20,12 +20,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JobTextTests {
 
-    private static final String STATE = """
+    private static final String STORED_STATE = """
             job 1000 2000 3 true 4000 5000
             cursor c1f 6000
             running 7000 CATCH_UP 2 node-a 8000 600000 owner 9 c1f
             """;
-    private static final String RUN = "FAILED 7000 MANUAL 1 node-a 8000 250 java.io.IOException\n";
+    private static final String STORED_RUN = "FAILED 7000 MANUAL 1 node-a 8000 250 java.io.IOException\n";
 
     private final Random random = new Random(1);
 
@@ -33,19 +33,19 @@ class JobTextTests {
     void stateRoundTripsThroughText() {
         for (int i = 0; i < 500; i++) {
             JobState state = state();
-            assertThat(read(JobText.format(state))).isEqualTo(state);
+            assertThat(read(JobFormat.format(state))).isEqualTo(state);
         }
     }
 
     @Test
-    void storedTextsKeepTheirMeaning() {
+    void storedFormatIsStillParsedCorrectly() {
         JobTick tick = new JobTick(at(7000), Cause.CATCH_UP, 2);
         Claim running = new Claim("owner", 9, "c1f", tick, "node-a", at(8000), Duration.ofMinutes(10));
 
-        assertThat(read(STATE))
+        assertThat(read(STORED_STATE))
                 .isEqualTo(new JobState(
                         Map.of("c1f", at(6000)), at(1000), running, null, at(2000), 3, true, at(4000), at(5000)));
-        assertThat(JobText.history(RUN))
+        assertThat(JobFormat.parseHistory(STORED_RUN))
                 .containsExactly(new JobRun(
                         new JobTick(at(7000), Cause.MANUAL, 1),
                         "node-a",
@@ -56,15 +56,15 @@ class JobTextTests {
     }
 
     @Test
-    void linesAndWordsFromLaterReleasesAreIgnored() {
-        assertThat(read("paused true\n" + STATE.replace("\n", " more\n"))).isEqualTo(read(STATE));
-        assertThat(JobText.history(RUN.replace("FAILED", "POSTPONED") + RUN.replace("\n", " more\n")))
-                .isEqualTo(JobText.history(RUN));
+    void unknownLinesAndFieldsAreIgnored() {
+        assertThat(read("paused true\n" + STORED_STATE.replace("\n", " more\n"))).isEqualTo(read(STORED_STATE));
+        assertThat(JobFormat.parseHistory(STORED_RUN.replace("FAILED", "POSTPONED") + STORED_RUN.replace("\n", " more\n")))
+                .isEqualTo(JobFormat.parseHistory(STORED_RUN));
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "\n", "job", "cursor c1f 6000\n", "job x 0 0 false 0 0\n", STATE + "crashed 1 SOON 1\n"})
+            strings = {"", "\n", "job", "cursor c1f 6000\n", "job x 0 0 false 0 0\n", STORED_STATE + "crashed 1 SOON 1\n"})
     void corruptStateIsTreatedAsEmpty(String text) {
         assertThat(read(text)).isEqualTo(JobState.EMPTY);
     }
@@ -73,11 +73,11 @@ class JobTextTests {
     void readerNeverThrowsOnCorruptText() {
         List<String> corruptions = List.of("", " ", "\n", "-", "x", "\0", "ü", "9999999999999", "99999999999999999999");
         for (int i = 0; i < 100; i++) {
-            StringBuilder text = new StringBuilder(STATE + RUN);
+            StringBuilder text = new StringBuilder(STORED_STATE + STORED_RUN);
             int at = random.nextInt(text.length());
             text.replace(at, at + random.nextInt(8), corruptions.get(i % corruptions.size()));
 
-            assertThatCode(() -> List.of(read(text.toString()), JobText.history(text.toString())))
+            assertThatCode(() -> List.of(read(text.toString()), JobFormat.parseHistory(text.toString())))
                     .as("%s", text)
                     .doesNotThrowAnyException();
         }
@@ -87,7 +87,7 @@ class JobTextTests {
     void historyKeepsTheFirstTwentyRuns() {
         List<JobRun> runs = Stream.generate(this::run).limit(25).toList();
 
-        assertThat(JobText.history(text(runs))).isEqualTo(runs.subList(0, 20));
+        assertThat(JobFormat.parseHistory(text(runs))).isEqualTo(runs.subList(0, 20));
     }
 
     @Test
@@ -99,7 +99,7 @@ class JobTextTests {
             String truncated = text.substring(0, length);
             int lines = (int)
                     truncated.chars().filter(character -> character == '\n').count();
-            assertThat(JobText.history(truncated)).isEqualTo(runs.subList(0, lines));
+            assertThat(JobFormat.parseHistory(truncated)).isEqualTo(runs.subList(0, lines));
         }
     }
 
@@ -110,66 +110,66 @@ class JobTextTests {
 
         for (Outcome outcome : Outcome.values()) {
             JobRun run = new JobRun(tick, "n".repeat(999), farFuture, Duration.ofDays(3_650), outcome, "E".repeat(999));
-            assertThat(JobText.format(run).repeat(20)).hasSizeLessThanOrEqualTo(JobStore.HISTORY_LENGTH);
+            assertThat(JobFormat.format(run).repeat(20)).hasSizeLessThanOrEqualTo(JobStore.HISTORY_LENGTH);
         }
     }
 
     @Test
-    void nameIsReducedToOneAsciiWordKeepingItsEnd() {
+    void namesAreSanitizedAndTruncatedAtTheStart() {
         JobRun run = new JobRun(tick(), "n".repeat(99) + "a b\nü-7", at(0), Duration.ZERO, Outcome.FAILED, "Größe");
 
-        assertThat(JobText.history(JobText.format(run))).singleElement().satisfies(read -> {
+        assertThat(JobFormat.parseHistory(JobFormat.format(run))).singleElement().satisfies(read -> {
             assertThat(read.instance()).endsWith("na?b??-7");
             assertThat(read.failure()).isEqualTo("Gr??e");
         });
     }
 
     private static JobState read(String text) {
-        return JobText.state("invoices", new Row(1, text));
+        return JobFormat.state("invoices", new Row(1, text));
     }
 
     private static String text(List<JobRun> runs) {
-        return runs.stream().map(JobText::format).collect(Collectors.joining());
+        return runs.stream().map(JobFormat::format).collect(Collectors.joining());
     }
 
     private JobState state() {
         Map<String, Instant> cursors = new HashMap<>();
-        random.ints(random.nextInt(4)).forEach(id -> cursors.put("c" + Integer.toHexString(id) + "+", time()));
+        random.ints(random.nextInt(4)).forEach(id -> cursors.put("c" + Integer.toHexString(id) + "+", randomTime()));
         return new JobState(
                 cursors,
-                time(),
-                random.nextBoolean() ? claim() : null,
-                random.nextBoolean() ? claim() : null,
-                time(),
+                randomTime(),
+                random.nextBoolean() ? randomClaim() : null,
+                random.nextBoolean() ? randomClaim() : null,
+                randomTime(),
                 random.nextInt(1_000),
                 random.nextBoolean(),
-                time(),
-                time());
+                randomTime(),
+                randomTime());
     }
 
-    private Claim claim() {
+    private Claim randomClaim() {
         String schedule = random.nextBoolean() ? Claim.NO_SCHEDULE : "r1f";
-        return new Claim("o" + random.nextLong(), random.nextLong(), schedule, tick(), "node-a", time(), duration());
+        return new Claim("o" + random.nextLong(), random.nextLong(), schedule, tick(), "node-a", randomTime(), randomDuration());
     }
 
     private JobRun run() {
-        Outcome outcome = oneOf(Outcome.values());
-        return new JobRun(tick(), "node-b", time(), duration(), outcome, random.nextBoolean() ? "a.B$C" : null);
+        Outcome outcome = randomElement(Outcome.values());
+        return new JobRun(tick(), "node-b", randomTime(), randomDuration(), outcome, random.nextBoolean() ? "a.B$C" : null);
     }
 
-    private <T> T oneOf(T[] values) {
+    private <T> T randomElement(T[] values) {
         return values[random.nextInt(values.length)];
     }
 
     private JobTick tick() {
-        return new JobTick(time(), oneOf(Cause.values()), random.nextInt(1, 102));
+        return new JobTick(randomTime(), randomElement(Cause.values()), random.nextInt(1, 102));
     }
 
-    private Duration duration() {
+    private Duration randomDuration() {
         return Duration.ofMillis(random.nextLong(10_000_000_000L));
     }
 
-    private Instant time() {
+    private Instant randomTime() {
         return at(random.nextLong(4_000_000_000_000L));
     }
 

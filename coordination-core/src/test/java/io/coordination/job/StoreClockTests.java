@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StoreClockTests {
 
-    private static final long MILLISECOND = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     /** The store's time when the monotonic clock was zero. */
     private static final Instant ORIGIN = Instant.parse("2026-01-01T00:00:00Z");
@@ -21,39 +21,39 @@ class StoreClockTests {
 
     @Test
     void followsWallClockUntilStoreResponds() {
-        StoreClock started = new StoreClock(new Moment(7 * MILLISECOND, 5_000_900));
+        StoreClock freshClock = new StoreClock(new Moment(7 * NANOS_PER_MILLI, 5_000_900));
 
-        assertThat(started.at(9 * MILLISECOND)).isEqualTo(new Now(9 * MILLISECOND, Instant.ofEpochMilli(5_002)));
+        assertThat(freshClock.at(9 * NANOS_PER_MILLI)).isEqualTo(new ClockReading(9 * NANOS_PER_MILLI, Instant.ofEpochMilli(5_002)));
     }
 
     @ParameterizedTest
     @ValueSource(longs = {-600_000, -1, 1, 600_000})
     void firstResponseReplacesWallClock(long difference) {
-        respond(100, 105 + difference, 110);
+        simulateResponse(100, 105 + difference, 110);
 
         assertThat(millisAt(200)).isEqualTo(195 + difference);
     }
 
     @Test
     void slowResponseDoesNotDelayTheClock() {
-        respond(100, 101, 102);
-        respond(200, 201, 5_000);
+        simulateResponse(100, 101, 102);
+        simulateResponse(200, 201, 5_000);
 
         assertThat(millisAt(6_000)).isEqualTo(5_999);
     }
 
     @Test
     void slowResponseDoesNotDelayClockThatDriftedAhead() {
-        respond(100, 101, 102);
-        respond(300_000, 299_990, 305_000);
+        simulateResponse(100, 101, 102);
+        simulateResponse(300_000, 299_990, 305_000);
 
         assertThat(millisAt(306_000)).isBetween(305_900L, 305_990L);
     }
 
     @Test
     void fastResponseImprovesTheEstimate() {
-        respond(100, 101, 5_000);
-        respond(6_000, 6_001, 6_002);
+        simulateResponse(100, 101, 5_000);
+        simulateResponse(6_000, 6_001, 6_002);
 
         assertThat(millisAt(7_000)).isEqualTo(6_999);
     }
@@ -61,23 +61,23 @@ class StoreClockTests {
     @ParameterizedTest
     @ValueSource(longs = {-3_600_000, 3_600_000})
     void followsJumpOfStoreClock(long step) {
-        respond(100, 101, 102);
-        respond(200, 201 + step, 202);
+        simulateResponse(100, 101, 102);
+        simulateResponse(200, 201 + step, 202);
 
         assertThat(millisAt(300)).isBetween(299 + step, 301 + step);
     }
 
     @Test
-    void isNeverAheadAndNeverGoesBackWithoutDrift() {
+    void estimateIsMonotonicAndNeverAheadWithoutDrift() {
         Random random = new Random(1);
         long now = 0;
         long lag = Long.MAX_VALUE;
         for (int i = 0; i < 1_000; i++) {
-            long sent = now + random.nextInt(10_000);
-            long read = sent + random.nextInt(2_000);
-            now = read + random.nextInt(2_000);
-            respond(sent, read, now);
-            lag = Math.min(lag, now - read);
+            long sentAt = now + random.nextInt(10_000);
+            long readAt = sentAt + random.nextInt(2_000);
+            now = readAt + random.nextInt(2_000);
+            simulateResponse(sentAt, readAt, now);
+            lag = Math.min(lag, now - readAt);
 
             assertThat(millisAt(now)).isEqualTo(now - lag);
         }
@@ -85,17 +85,17 @@ class StoreClockTests {
 
     @Test
     void shiftPersistsAcrossResponses() {
-        clock.shiftBy(Duration.ofDays(1));
-        respond(100, 100, 100);
+        clock.setShift(Duration.ofDays(1));
+        simulateResponse(100, 100, 100);
 
         assertThat(millisAt(100)).isEqualTo(86_400_100);
     }
 
-    private void respond(long sentAt, long storeTime, long receivedAt) {
-        clock.update(ORIGIN.plusMillis(storeTime), sentAt * MILLISECOND, receivedAt * MILLISECOND);
+    private void simulateResponse(long sentAt, long storeTime, long receivedAt) {
+        clock.update(ORIGIN.plusMillis(storeTime), sentAt * NANOS_PER_MILLI, receivedAt * NANOS_PER_MILLI);
     }
 
     private long millisAt(long millis) {
-        return Duration.between(ORIGIN, clock.at(millis * MILLISECOND).time()).toMillis();
+        return Duration.between(ORIGIN, clock.at(millis * NANOS_PER_MILLI).time()).toMillis();
     }
 }

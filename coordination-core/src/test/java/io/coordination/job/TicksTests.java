@@ -20,7 +20,7 @@ class TicksTests {
 
     @Test
     void periodsBeginWithTheFirstTick() {
-        Ticks ticks = Ticks.every(Duration.ofMillis(700), START);
+        TickSequence ticks = TickSequence.every(Duration.ofMillis(700), START);
 
         assertThat(ticks.first()).isEqualTo(START);
         assertThat(ticks.firstAfter(Instant.EPOCH)).isEqualTo(START);
@@ -38,8 +38,8 @@ class TicksTests {
                             START, tick -> !tick.isAfter(until), tick -> tick.plusMillis(period))
                     .toList();
 
-            assertThat(Ticks.every(Duration.ofMillis(period), START).latest(count, until))
-                    .isEqualTo(last(count, allTicks));
+            assertThat(TickSequence.every(Duration.ofMillis(period), START).latest(count, until))
+                    .isEqualTo(lastElements(count, allTicks));
         }
     }
 
@@ -47,23 +47,23 @@ class TicksTests {
     void latestCronTimesMatchExhaustiveSearch() {
         for (int i = 0; i < 500; i++) {
             NavigableSet<Instant> times =
-                    new TreeSet<>(Stream.generate(this::unevenTime).limit(30).toList());
-            Instant after = unevenTime();
-            Instant until = unevenTime();
+                    new TreeSet<>(Stream.generate(this::randomSkewedTime).limit(30).toList());
+            Instant after = randomSkewedTime();
+            Instant until = randomSkewedTime();
             int count = random.nextInt(1, 20);
             List<Instant> allTicks = times.stream()
                     .filter(time -> time.isAfter(after) && !time.isAfter(until))
                     .toList();
 
-            assertThat(Ticks.of(new Schedule.Cron("listed", times::higher), after)
+            assertThat(TickSequence.of(new Schedule.Cron("listed", times::higher), after)
                             .latest(count, until))
-                    .isEqualTo(last(count, allTicks));
+                    .isEqualTo(lastElements(count, allTicks));
         }
     }
 
     @Test
     void scheduleWithoutFurtherTimesHasNoTicks() {
-        Ticks ticks = Ticks.of(new Schedule.Cron("never", time -> null), START);
+        TickSequence ticks = TickSequence.of(new Schedule.Cron("never", time -> null), START);
 
         assertThat(ticks.first()).isEqualTo(Instant.MAX);
         assertThat(ticks.latest(3, at(5_000))).isEmpty();
@@ -78,16 +78,16 @@ class TicksTests {
         });
         Instant until = START.plus(Duration.ofDays(365));
 
-        assertThat(Ticks.of(eachSecond, START).latest(2, until)).containsExactly(until.minusSeconds(1), until);
+        assertThat(TickSequence.of(eachSecond, START).latest(2, until)).containsExactly(until.minusSeconds(1), until);
         assertThat(searches).hasValueLessThan(30);
     }
 
     /** Returns a random time that is biased toward small values, so that times often coincide. */
-    private Instant unevenTime() {
+    private Instant randomSkewedTime() {
         return at(random.nextLong(1L << random.nextInt(1, 36)));
     }
 
-    private static List<Instant> last(int count, List<Instant> allTicks) {
+    private static List<Instant> lastElements(int count, List<Instant> allTicks) {
         return allTicks.subList(Math.max(0, allTicks.size() - count), allTicks.size());
     }
 

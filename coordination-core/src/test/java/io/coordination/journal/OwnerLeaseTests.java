@@ -16,12 +16,12 @@ class OwnerLeaseTests {
     }
 
     private void renewEachSecond(int from, int to) {
-        IntStream.rangeClosed(from, to).forEach(second -> lease.renewed(at(second), at(second)));
+        IntStream.rangeClosed(from, to).forEach(second -> lease.onRenewed(at(second), at(second)));
     }
 
     @Test
-    void leaseCountsFromRequestAndExpiresEarly() {
-        lease.renewed(at(0), at(4));
+    void leaseStartsAtRequestAndExpiresEarly() {
+        lease.onRenewed(at(0), at(4));
         assertThat(lease.isHeld(at(8))).isTrue();
         assertThat(lease.isHeld(at(9))).isFalse();
     }
@@ -29,18 +29,18 @@ class OwnerLeaseTests {
     @Test
     void renewalAfterExpiryDoesNotHideTheGap() {
         renewEachSecond(0, 1);
-        long mark = lease.period();
-        lease.renewed(at(2), at(11));
+        long initialPeriod = lease.generation();
+        lease.onRenewed(at(2), at(11));
         renewEachSecond(12, 13);
-        assertThat(lease.isHeldSince(mark, at(13))).isFalse();
-        assertThat(lease.isHeldSince(lease.period(), at(13))).isTrue();
+        assertThat(lease.isHeldSince(initialPeriod, at(13))).isFalse();
+        assertThat(lease.isHeldSince(lease.generation(), at(13))).isTrue();
     }
 
     @Test
-    void othersAreSuspectedOnlyHalfALeaseAfterOutage() {
+    void otherOwnersAreNotSuspectedRightAfterOutage() {
         renewEachSecond(0, 5);
         assertThat(lease.maySuspectOthers(at(5))).isTrue();
-        lease.failed();
+        lease.onRenewalFailed();
         renewEachSecond(6, 10);
         assertThat(lease.maySuspectOthers(at(10))).isFalse();
         assertThat(lease.maySuspectOthers(at(11))).isTrue();

@@ -24,7 +24,7 @@ class DeadlockSearchTests {
         addWait("lock", "permit0", "permit1");
         addWait("permit0", "lock");
 
-        assertThat(search()).isEmpty();
+        assertThat(findDeadlocks()).isEmpty();
     }
 
     @Test
@@ -33,7 +33,7 @@ class DeadlockSearchTests {
         addWait("permit0", "lock");
         addWait("permit1", "lock");
 
-        assertThat(search()).singleElement().satisfies(deadlock -> {
+        assertThat(findDeadlocks()).singleElement().satisfies(deadlock -> {
             assertThat(deadlock.victim()).isEqualTo(first);
             assertThat(deadlock.holds()).hasSize(3);
             assertThat(deadlock.toString()).contains("waits for one of 2 permits");
@@ -47,7 +47,7 @@ class DeadlockSearchTests {
         Wait victim = addWait("permit1", "other");
         addWait("other", "permit1");
 
-        assertThat(search()).extracting(Deadlock::victim).containsExactly(victim);
+        assertThat(findDeadlocks()).extracting(Deadlock::victim).containsExactly(victim);
     }
 
     @Test
@@ -56,7 +56,7 @@ class DeadlockSearchTests {
         Wait victim = addWait("shared", "lock");
         addWait("lock", "shared");
 
-        assertThat(search()).extracting(Deadlock::victim).containsExactly(victim);
+        assertThat(findDeadlocks()).extracting(Deadlock::victim).containsExactly(victim);
     }
 
     @Test
@@ -67,7 +67,7 @@ class DeadlockSearchTests {
         addWait("b", "a");
         addWait("d", "c");
 
-        assertThat(search()).extracting(Deadlock::victim).containsExactlyInAnyOrder(first, second);
+        assertThat(findDeadlocks()).extracting(Deadlock::victim).containsExactlyInAnyOrder(first, second);
     }
 
     @Test
@@ -76,7 +76,7 @@ class DeadlockSearchTests {
             addWait("r" + i, "r" + (i + 1) % 10_000);
         }
 
-        assertThat(search()).singleElement().asString().endsWith("; and 9990 more");
+        assertThat(findDeadlocks()).singleElement().asString().endsWith("; and 9990 more");
     }
 
     /**
@@ -95,7 +95,7 @@ class DeadlockSearchTests {
         return wait;
     }
 
-    private List<Deadlock> search() {
-        return DeadlockSearch.from(waits, resource -> holds.getOrDefault(resource, List.of()));
+    private List<Deadlock> findDeadlocks() {
+        return DeadlockSearch.findDeadlocks(waits, resource -> holds.getOrDefault(resource, List.of()));
     }
 }

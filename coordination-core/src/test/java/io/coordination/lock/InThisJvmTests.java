@@ -105,17 +105,17 @@ class InThisJvmTests {
     void threadsAreMutuallyExclusiveWithIncreasingTokens() throws Exception {
         int threads = 8;
         int rounds = 500;
-        AtomicInteger inside = new AtomicInteger();
+        AtomicInteger activeHolders = new AtomicInteger();
         AtomicInteger overlaps = new AtomicInteger();
         List<FencingToken> tokens = Collections.synchronizedList(new ArrayList<>());
         List<CompletableFuture<Void>> futures = new ArrayList<>();
         for (int t = 0; t < threads; t++) {
-            futures.add(onThread(() -> {
+            futures.add(runOnNewThread(() -> {
                 for (int i = 0; i < rounds; i++) {
                     locks.run(SEAT, lease -> {
-                        overlaps.addAndGet(inside.getAndIncrement());
+                        overlaps.addAndGet(activeHolders.getAndIncrement());
                         tokens.add(lease.token());
-                        inside.decrementAndGet();
+                        activeHolders.decrementAndGet();
                     });
                 }
             }));
@@ -193,18 +193,18 @@ class InThisJvmTests {
     @Test
     void optionsCanBeSetByName() throws Exception {
         LockOptions shortOptions = LockOptions.defaults().withMaximumHold(Duration.ofMillis(50));
-        try (DistributedLockManager named = new LockManagerBuilder()
+        try (DistributedLockManager configuredManager = new LockManagerBuilder()
                 .namedOptions(java.util.Map.of("seat", shortOptions))
                 .build()) {
-            assertThat(named.optionsFor(Resource.named("other"))).isEqualTo(LockOptions.defaults());
-            awaitLoss(named.acquire(SEAT));
+            assertThat(configuredManager.optionsFor(Resource.named("other"))).isEqualTo(LockOptions.defaults());
+            awaitLoss(configuredManager.acquire(SEAT));
         }
     }
 
     @Test
     void leaseCanBeReleasedByAnotherThread() throws Exception {
         Lease lease = locks.acquire(SEAT);
-        onThread(lease::close).get();
+        runOnNewThread(lease::close).get();
         assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isPresent();
     }
 
@@ -212,7 +212,7 @@ class InThisJvmTests {
     void frameMustBeClosedOnItsOwnThread() throws Exception {
         try (Lease lease = locks.acquire(SEAT)) {
             LeaseFrame frame = lease.enter();
-            assertThatThrownBy(() -> onThread(frame::close).get()).hasCauseInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> runOnNewThread(frame::close).get()).hasCauseInstanceOf(IllegalStateException.class);
             frame.close();
         }
     }
@@ -241,7 +241,7 @@ class InThisJvmTests {
             }
         });
         waiter.start();
-        awaitWaiting(1);
+        awaitWaiters(1);
         waiter.interrupt();
 
         assertThat(outcome.get()).isInstanceOf(InterruptedException.class);
@@ -383,19 +383,19 @@ class InThisJvmTests {
 
     @Test
     void managerRefusesBeyondItsLimits() throws Exception {
-        try (DistributedLockManager small =
+        try (DistributedLockManager limitedManager =
                 new LockManagerBuilder().maximumWaiting(1).maximumResources(2).build()) {
-            Lease held = small.acquire(Resource.named("one"));
-            CompletableFuture<Lease> waiting = small.acquireAsync(Resource.named("one"), LockOptions.defaults());
-            assertThatThrownBy(() -> small.acquire(Resource.named("one")))
+            Lease held = limitedManager.acquire(Resource.named("one"));
+            CompletableFuture<Lease> waiting = limitedManager.acquireAsync(Resource.named("one"), LockOptions.defaults());
+            assertThatThrownBy(() -> limitedManager.acquire(Resource.named("one")))
                     .isInstanceOfSatisfying(
                             LockNotAcquiredException.class,
                             full -> assertThat(full.reason()).isEqualTo(LockNotAcquiredException.Reason.FULL));
             held.close();
             waiting.get().close();
-            small.acquire(Resource.named("one"));
-            small.acquire(Resource.named("two"));
-            assertThatThrownBy(() -> small.acquire(Resource.named("three")))
+            limitedManager.acquire(Resource.named("one"));
+            limitedManager.acquire(Resource.named("two"));
+            assertThatThrownBy(() -> limitedManager.acquire(Resource.named("three")))
                     .hasMessageContaining("has reached its limit of waiters or resources");
         }
     }
@@ -439,7 +439,7 @@ class InThisJvmTests {
     /** Uses virtual threads if the JDK supports them. */
     @Test
     void thousandThreadsAreMutuallyExclusive() throws Exception {
-        AtomicInteger inside = new AtomicInteger();
+        AtomicInteger activeHolders = new AtomicInteger();
         AtomicInteger overlaps = new AtomicInteger();
         List<CompletableFuture<Void>> futures = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
@@ -447,8 +447,8 @@ class InThisJvmTests {
             startVirtualThreadIfAvailable(() -> {
                 try {
                     locks.run(SEAT, lease -> {
-                        overlaps.addAndGet(inside.getAndIncrement());
-                        inside.decrementAndGet();
+                        overlaps.addAndGet(activeHolders.getAndIncrement());
+                        activeHolders.decrementAndGet();
                     });
                     done.complete(null);
                 } catch (InterruptedException | RuntimeException failed) {
@@ -515,7 +515,7 @@ class InThisJvmTests {
         }
     }
 
-    private void awaitWaiting(int count) {
+    private void awaitWaiters(int count) {
         while (locks.locks().stream().mapToInt(LockStatus::waiting).sum() < count) {
             Thread.onSpinWait();
         }
@@ -531,7 +531,7 @@ class InThisJvmTests {
         }
     }
 
-    private static CompletableFuture<Void> onThread(Work work) {
+    private static CompletableFuture<Void> runOnNewThread(ThrowingRunnable work) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         new Thread(() -> {
                     try {
@@ -545,7 +545,7 @@ class InThisJvmTests {
         return done;
     }
 
-    private interface Work {
+    private interface ThrowingRunnable {
         void run() throws Exception;
     }
 }

@@ -14,45 +14,45 @@ class LockCountersTests {
         assertThat(counters.admit()).isNull();
         assertThat(counters.admit()).isSameAs(Refusal.FULL);
         assertThat(counters.admit()).as("a refusal does not use a slot").isSameAs(Refusal.FULL);
-        counters.waiterSettled();
+        counters.onWaitEnded();
         assertThat(counters.admit()).isNull();
     }
 
     @Test
     void refusesAtTheResourceLimit() {
-        counters.entryAdded();
+        counters.onResourceAdded();
         assertThat(counters.admit()).isNull();
-        counters.entryAdded();
+        counters.onResourceAdded();
         assertThat(counters.admit()).isSameAs(Refusal.FULL);
-        counters.entryRemoved();
+        counters.onResourceRemoved();
         assertThat(counters.admit()).isNull();
     }
 
     @Test
     void shutdownCompletesWithTheLastResource() {
-        counters.entryAdded();
-        counters.entryAdded();
+        counters.onResourceAdded();
+        counters.onResourceAdded();
         assertThat(counters.isShuttingDown()).isFalse();
         counters.shutDown();
         var idle = counters.whenIdle();
         assertThat(counters.isShuttingDown()).isTrue();
         assertThat(counters.admit()).isSameAs(Refusal.SHUT_DOWN);
-        counters.entryRemoved();
+        counters.onResourceRemoved();
         assertThat(idle).isNotDone();
-        counters.entryRemoved();
+        counters.onResourceRemoved();
         assertThat(idle).isCompleted();
     }
 
     @Test
-    void whenIdleCompletesOnNextIdleState() {
+    void whenIdleCompletesTheNextTimeManagerIsIdle() {
         assertThat(counters.whenIdle()).isCompleted();
-        counters.entryAdded();
+        counters.onResourceAdded();
         var first = counters.whenIdle();
         first.complete(null);
         var second = counters.whenIdle();
         assertThat(second).as("the future of another caller").isNotDone();
-        counters.entryRemoved();
-        counters.entryAdded();
+        counters.onResourceRemoved();
+        counters.onResourceAdded();
         assertThat(second).isCompleted();
         assertThat(counters.whenIdle()).isNotDone();
     }

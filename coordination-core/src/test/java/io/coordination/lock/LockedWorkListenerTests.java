@@ -17,7 +17,7 @@ class LockedWorkListenerTests {
     private static final LockOptions OPTIONS = LockOptions.defaults();
 
     /** The number of locks held at each call of the listener. */
-    private final List<Integer> calls = new ArrayList<>();
+    private final List<Integer> heldLocksPerCall = new ArrayList<>();
 
     private RuntimeException failure;
 
@@ -25,7 +25,7 @@ class LockedWorkListenerTests {
             new LockManagerBuilder().workListener(this::beforeWork).build();
 
     private void beforeWork(Lease lease) {
-        calls.add(locks.locks().size());
+        heldLocksPerCall.add(locks.locks().size());
         if (failure != null) {
             throw failure;
         }
@@ -41,19 +41,19 @@ class LockedWorkListenerTests {
         locks.run(FIRST, outer -> locks.run(FIRST, inner -> {}));
         locks.run(FIRST, OPTIONS.withPermits(3), lease -> {});
 
-        assertThat(calls).containsExactly(1, 1);
+        assertThat(heldLocksPerCall).containsExactly(1, 1);
     }
 
     @Test
     void listenerRunsOnceAfterLastOfSeveralLocks() throws InterruptedException {
         locks.runAll(List.of(FIRST, SECOND), lease -> {});
 
-        assertThat(calls).containsExactly(2);
+        assertThat(heldLocksPerCall).containsExactly(2);
     }
 
     @Test
     void listenerRunsBeforeAsyncBody() {
-        Function<Lease, CompletableFuture<Integer>> body = lease -> CompletableFuture.completedFuture(calls.size());
+        Function<Lease, CompletableFuture<Integer>> body = lease -> CompletableFuture.completedFuture(heldLocksPerCall.size());
 
         assertThat(locks.callAsync(FIRST, OPTIONS, body)).isCompletedWithValue(1);
         assertThat(locks.callAllAsync(LockSet.of(List.of(FIRST, SECOND), OPTIONS), body))

@@ -17,31 +17,31 @@ class LossListenersTests {
             LeaseLoss.Reason.EXPIRED);
 
     private final LossListeners listeners = new LossListeners();
-    private final List<LeaseLoss> notified = new ArrayList<>();
+    private final List<LeaseLoss> reportedLosses = new ArrayList<>();
 
     @Test
     void eachListenerIsNotifiedOnce() {
-        listeners.add(notified::add);
+        listeners.add(reportedLosses::add);
         listeners.fire(LOSS);
         listeners.fire(LOSS);
-        assertThat(notified).containsExactly(LOSS);
+        assertThat(reportedLosses).containsExactly(LOSS);
     }
 
     @Test
     void listenerAddedAfterLossIsNotifiedImmediately() {
         listeners.fire(LOSS);
-        listeners.add(notified::add);
-        assertThat(notified).containsExactly(LOSS);
+        listeners.add(reportedLosses::add);
+        assertThat(reportedLosses).containsExactly(LOSS);
     }
 
     @Test
     void removedListenerIsNotNotified() {
-        Consumer<LeaseLoss> listener = notified::add;
+        Consumer<LeaseLoss> listener = reportedLosses::add;
         listeners.remove(listener);
         listeners.add(listener);
         listeners.remove(listener);
         listeners.fire(LOSS);
-        assertThat(notified).isEmpty();
+        assertThat(reportedLosses).isEmpty();
     }
 
     @Test
@@ -49,8 +49,8 @@ class LossListenersTests {
         listeners.add(loss -> {
             throw new IllegalStateException("broken listener");
         });
-        listeners.add(notified::add);
+        listeners.add(reportedLosses::add);
         listeners.fire(LOSS);
-        assertThat(notified).containsExactly(LOSS);
+        assertThat(reportedLosses).containsExactly(LOSS);
     }
 }

@@ -16,7 +16,7 @@ class WarningLimitTests {
         WarningLimit limit = new WarningLimit(() -> new Moment(nanos.get(), 0));
 
         for (int period = 0; period < 2; period++) {
-            assertThat(IntStream.range(0, 1_000).filter(lease -> limit.isAllowed()))
+            assertThat(IntStream.range(0, 1_000).filter(lease -> limit.tryAcquire()))
                     .hasSize(10);
             nanos.addAndGet(TimeUnit.SECONDS.toNanos(10));
         }

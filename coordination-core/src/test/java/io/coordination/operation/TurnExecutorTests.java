@@ -85,25 +85,25 @@ class TurnExecutorTests {
     }
 
     @Test
-    void deeplyNestedOperationsShareOneTurn() throws Exception {
-        assertThat(executor.execute(nested(10))).isEqualTo(10);
+    void nestedOperationsShareOneExecutionSlot() throws Exception {
+        assertThat(executor.execute(nestedOperation(10))).isEqualTo(10);
     }
 
-    private Operation<Integer> nested(int levels) {
-        return Operation.of("level", context -> levels == 0 ? 0 : executor.execute(nested(levels - 1)) + 1);
+    private Operation<Integer> nestedOperation(int levels) {
+        return Operation.of("level", context -> levels == 0 ? 0 : executor.execute(nestedOperation(levels - 1)) + 1);
     }
 
     @Test
     void timeoutIsReportedBeforeBodyEndsAndRollbackAfter() throws Exception {
         // The clock does not advance until the body has started
         AtomicLong micros = new AtomicLong();
-        try (AtomicOperationExecutor timed = new OperationExecutorBuilder()
+        try (AtomicOperationExecutor timedExecutor = new OperationExecutorBuilder()
                 .timeSource(() -> new Moment(1_000 * micros.get(), micros.get()))
                 .build()) {
             CountDownLatch started = new CountDownLatch(1);
             CountDownLatch release = new CountDownLatch(1);
             AtomicBoolean inside = new AtomicBoolean();
-            OperationHandle<Void> handle = timed.submit(Operation.<Void>of("slow", context -> {
+            OperationHandle<Void> handle = timedExecutor.submit(Operation.<Void>of("slow", context -> {
                         inside.set(true);
                         started.countDown();
                         awaitUninterruptibly(release);
@@ -119,7 +119,7 @@ class TurnExecutorTests {
                     .hasMessageContaining("slow");
             assertThat(inside).isTrue();
             assertThat(handle.settled()).isNotDone();
-            OperationHandle<String> next = timed.submit(Operation.of("next", context -> "next"));
+            OperationHandle<String> next = timedExecutor.submit(Operation.of("next", context -> "next"));
             assertThat(next.state()).isEqualTo(OperationState.QUEUED);
             release.countDown();
             OperationReport report = handle.settled().get(10, TimeUnit.SECONDS);
@@ -141,7 +141,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void waitingOperationLendsItsTurn() throws Exception {
+    void waitingOperationLendsItsExecutionSlot() throws Exception {
         String result = executor.execute(Operation.of("outer", context -> {
             OperationHandle<String> inner =
                     executor.submit(Operation.of("inner", inside -> "inner").withId("a"));
@@ -170,9 +170,9 @@ class TurnExecutorTests {
                         Operation.of("a", context -> 1).withId("a").dependsOn("b"),
                         Operation.of("b", context -> 1).withId("b").dependsOn("c"),
                         Operation.of("c", context -> 1).withId("c").dependsOn("a"))))
-                .isInstanceOfSatisfying(OperationRejectedException.class, refused -> {
-                    assertThat(refused.reason()).isEqualTo(Reason.CYCLE);
-                    assertThat(refused.path()).containsExactly("a", "b", "c", "a");
+                .isInstanceOfSatisfying(OperationRejectedException.class, rejection -> {
+                    assertThat(rejection.reason()).isEqualTo(Reason.CYCLE);
+                    assertThat(rejection.path()).containsExactly("a", "b", "c", "a");
                 });
     }
 
@@ -192,7 +192,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void asyncOperationHoldsTurnUntilStageCompletes() throws Exception {
+    void asyncOperationHoldsSlotUntilStageCompletes() throws Exception {
         CompletableFuture<String> stage = new CompletableFuture<>();
         OperationHandle<String> async = executor.submit(Operation.ofAsync("async", context -> stage));
         OperationHandle<String> next = executor.submit(Operation.of("next", context -> "next"));
@@ -258,7 +258,7 @@ class TurnExecutorTests {
         assertThatThrownBy(() -> executor.submit(Operation.of("late", context -> 1)))
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(Reason.SHUT_DOWN));
+                        rejection -> assertThat(rejection.reason()).isEqualTo(Reason.SHUT_DOWN));
         assertThatThrownBy(queued::await).isInstanceOf(OperationCancelledException.class);
         proceed.countDown();
         termination.get(10, TimeUnit.SECONDS);

@@ -1,8 +1,8 @@
 package io.coordination.peer;
 
 import io.coordination.channel.Body;
-import io.coordination.channel.WireFuzz;
-import io.coordination.channel.WireLines;
+import io.coordination.channel.WireFuzzer;
+import io.coordination.channel.WireSampleFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -10,17 +10,17 @@ import org.junit.jupiter.api.Test;
 
 class PeerWireFuzzTests {
 
-    private static final int MESSAGES = 512;
+    private static final int MESSAGE_COUNT = 512;
 
-    private final WireFuzz fuzz =
-            new WireFuzz(body -> PeerWire.encode(PeerWire.decode(WireSamples.BOX_A, "box-b", body)));
+    private final WireFuzzer fuzz =
+            new WireFuzzer(body -> PeerWire.encode(PeerWire.decode(WireSamples.BOX_A, "box-b", body)));
 
     @Test
     void corruptedMessagesAreDecodedOrRejected() {
-        SplittableRandom random = new SplittableRandom(WireFuzz.seed());
+        SplittableRandom random = new SplittableRandom(WireFuzzer.seed());
         List<Body> messages = new ArrayList<>();
         WireSamples.all().values().forEach(sample -> messages.add(PeerWire.encode(sample)));
-        while (messages.size() < MESSAGES) {
+        while (messages.size() < MESSAGE_COUNT) {
             messages.add(PeerWire.encode(new RandomMessages(random.nextLong()).next()));
         }
         fuzz.fuzzWithMutations(messages);
@@ -28,6 +28,6 @@ class PeerWireFuzzTests {
 
     @Test
     void maliciousInputsAreRejectedCheaply() {
-        fuzz.assertHostileInputsRejected(WireLines.of(PeerWireFuzzTests.class, "wire-nasty.txt"));
+        fuzz.assertHostileInputsRejected(WireSampleFiles.of(PeerWireFuzzTests.class, "wire-nasty.txt"));
     }
 }

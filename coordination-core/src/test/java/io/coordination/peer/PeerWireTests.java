@@ -51,7 +51,7 @@ class PeerWireTests {
     @Test
     void everyMessageKindHasALayoutAndUniqueNumber() {
         Set<Class<?>> kinds = new HashSet<>();
-        addKinds(PeerMessage.class, kinds);
+        collectMessageTypes(PeerMessage.class, kinds);
         assertThat(PeerWire.KINDS).doesNotHaveDuplicates();
         assertThat(new HashSet<Class<?>>(PeerWire.KINDS)).isEqualTo(kinds);
         assertThat(new RandomMessages(0).kinds()).isEqualTo(kinds.size());
@@ -68,11 +68,11 @@ class PeerWireTests {
     /** Verifies the sizes documented in {@code docs/wire.md}. */
     @Test
     void typicalMessagesAreSmall() {
-        assertThat(size("ask, first")).as("Ask").isEqualTo(43);
-        assertThat(size("ask, held")).as("renewal").isEqualTo(46);
-        assertThat(size("free")).as("Free").isEqualTo(36);
-        assertThat(size("grant")).as("Grant").isEqualTo(80);
-        assertThat(size("queued, behind another")).as("Queued").isEqualTo(97);
+        assertThat(encodedSize("ask, first")).as("Ask").isEqualTo(43);
+        assertThat(encodedSize("ask, held")).as("renewal").isEqualTo(46);
+        assertThat(encodedSize("free")).as("Free").isEqualTo(36);
+        assertThat(encodedSize("grant")).as("Grant").isEqualTo(80);
+        assertThat(encodedSize("queued, behind another")).as("Queued").isEqualTo(97);
     }
 
     @Test
@@ -101,13 +101,13 @@ class PeerWireTests {
     @Test
     void valuesThatReadersWouldRejectAreNotWritten() {
         Ticket ownTicket = new Ticket(4, BOX_A);
-        assertNotEncodable(ask(STAMP, new Ticket(4, new ProcessId("box-c", 1)), 6, LEASE), "ticket of box-c/1");
-        assertNotEncodable(ask(new Moment(-1, 0), ownTicket, 6, LEASE), "but is -1");
-        assertNotEncodable(ask(STAMP, ownTicket, -1, LEASE), "The base -1");
-        assertNotEncodable(ask(STAMP, ownTicket, MessageWriter.MAX_BASE + 1, LEASE), "is out of range for a token");
-        assertNotEncodable(ask(STAMP, ownTicket, 6, Duration.ofNanos(-1)), "PT-0.000000001S");
-        assertNotEncodable(ask(STAMP, ownTicket, 6, MessageWriter.MAX_DURATION.plusNanos(1)), "A duration to be sent");
-        assertNotEncodable(ask(STAMP, ownTicket, 6, Duration.ofSeconds(Long.MAX_VALUE)), "A duration to be sent");
+        assertNotEncodable(createAsk(STAMP, new Ticket(4, new ProcessId("box-c", 1)), 6, LEASE), "ticket of box-c/1");
+        assertNotEncodable(createAsk(new Moment(-1, 0), ownTicket, 6, LEASE), "but is -1");
+        assertNotEncodable(createAsk(STAMP, ownTicket, -1, LEASE), "The base -1");
+        assertNotEncodable(createAsk(STAMP, ownTicket, MessageWriter.MAX_BASE + 1, LEASE), "is out of range for a token");
+        assertNotEncodable(createAsk(STAMP, ownTicket, 6, Duration.ofNanos(-1)), "PT-0.000000001S");
+        assertNotEncodable(createAsk(STAMP, ownTicket, 6, MessageWriter.MAX_DURATION.plusNanos(1)), "A duration to be sent");
+        assertNotEncodable(createAsk(STAMP, ownTicket, 6, Duration.ofSeconds(Long.MAX_VALUE)), "A duration to be sent");
         assertNotEncodable(new Free(SEAT, STAMP, "half \uD83D"), "unpaired surrogate");
         assertNotEncodable(new Free(SEAT, STAMP, "x".repeat(129)), "but has 129");
         Map<String, Long> tooManyVoters = new TreeMap<>();
@@ -150,21 +150,21 @@ class PeerWireTests {
         assertThat(new MalformedMessageException("x").getStackTrace()).isEmpty();
     }
 
-    private static void addKinds(Class<?> type, Set<Class<?>> kinds) {
+    private static void collectMessageTypes(Class<?> type, Set<Class<?>> kinds) {
         if (type.isSealed()) {
             for (Class<?> permitted : type.getPermittedSubclasses()) {
-                addKinds(permitted, kinds);
+                collectMessageTypes(permitted, kinds);
             }
         } else {
             kinds.add(type);
         }
     }
 
-    private static Ask ask(Moment stamp, Ticket ticket, long base, Duration lease) {
-        return new Ask(SEAT, stamp, ticket, base, lease, false, false);
+    private static Ask createAsk(Moment stamp, Ticket ticket, long tokenBase, Duration lease) {
+        return new Ask(SEAT, stamp, ticket, tokenBase, lease, false, false);
     }
 
-    private static int size(String sample) {
+    private static int encodedSize(String sample) {
         return PeerWire.encode(WireSamples.named(sample)).length();
     }
 

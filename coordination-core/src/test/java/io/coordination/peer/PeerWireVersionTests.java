@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
-import io.coordination.channel.WireLines;
+import io.coordination.channel.WireSampleFiles;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -15,18 +15,18 @@ import org.junit.jupiter.api.Test;
  */
 class PeerWireVersionTests {
 
-    private static final Map<String, Body> VERSION_1 = WireLines.of(PeerWireVersionTests.class, "wire-version-1.txt");
+    private static final Map<String, Body> VERSION_1 = WireSampleFiles.of(PeerWireVersionTests.class, "wire-version-1.txt");
 
     @Test
     void messagesAreWrittenAsVersion1() {
         Map<String, Body> written = new TreeMap<>();
         WireSamples.all().forEach((name, envelope) -> written.put(name, PeerWire.encode(envelope)));
-        WireLines.assertWrittenAsReleased(written, VERSION_1);
+        WireSampleFiles.assertWrittenAsReleased(written, VERSION_1);
     }
 
     @Test
     void destinationMatchesVersion1() {
-        assertThat(PeerLeaseStoreBuilder.LEASES.name()).isEqualTo("leases");
+        assertThat(PeerLeaseStoreBuilder.LEASES_DESTINATION.name()).isEqualTo("leases");
     }
 
     @Test

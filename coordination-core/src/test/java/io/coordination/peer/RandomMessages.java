@@ -33,19 +33,19 @@ final class RandomMessages {
     private final SplittableRandom random;
     private final ProcessId from;
     private final List<Supplier<PeerMessage>> kinds = List.of(
-            this::ask,
-            this::free,
-            this::grant,
-            this::queued,
-            this::stale,
-            this::wanted,
-            this::read,
-            this::state,
-            this::refused);
+            this::randomAsk,
+            this::randomFree,
+            this::randomGrant,
+            this::randomQueued,
+            this::randomStale,
+            this::randomWanted,
+            this::randomRead,
+            this::randomState,
+            this::randomRefused);
 
     RandomMessages(long seed) {
         this.random = new SplittableRandom(seed);
-        this.from = process();
+        this.from = randomProcess();
     }
 
     int kinds() {
@@ -57,111 +57,111 @@ final class RandomMessages {
     }
 
     Envelope next(int kind) {
-        long incarnation = random.nextInt(3) == 0 ? Envelope.ANY : natural(Long.MAX_VALUE);
+        long incarnation = random.nextInt(3) == 0 ? Envelope.ANY : randomNonNegative(Long.MAX_VALUE);
         return new Envelope(
                 from, "here", incarnation, random.nextLong(), kinds.get(kind).get());
     }
 
-    private Ask ask() {
-        Ticket ticket = new Ticket(anyLong(), from);
-        return new Ask(resource(), moment(), ticket, base(), duration(), randomBoolean(), randomBoolean());
+    private Ask randomAsk() {
+        Ticket ticket = new Ticket(randomLong(), from);
+        return new Ask(randomResource(), randomMoment(), ticket, randomTokenBase(), randomDuration(), randomBoolean(), randomBoolean());
     }
 
-    private Free free() {
-        return new Free(resource(), moment(), randomBoolean() ? process().nodeId() : null);
+    private Free randomFree() {
+        return new Free(randomResource(), randomMoment(), randomBoolean() ? randomProcess().nodeId() : null);
     }
 
-    private Grant grant() {
-        return new Grant(resource(), moment(), standing(), base(), randomBoolean());
+    private Grant randomGrant() {
+        return new Grant(randomResource(), randomMoment(), randomStanding(), randomTokenBase(), randomBoolean());
     }
 
-    private Queued queued() {
-        return new Queued(resource(), moment(), standing(), duration(), processOrNull(), randomBoolean());
+    private Queued randomQueued() {
+        return new Queued(randomResource(), randomMoment(), randomStanding(), randomDuration(), randomProcessOrNull(), randomBoolean());
     }
 
-    private Stale stale() {
-        return new Stale(resource(), moment(), standing());
+    private Stale randomStale() {
+        return new Stale(randomResource(), randomMoment(), randomStanding());
     }
 
-    private Wanted wanted() {
-        return new Wanted(resource(), moment(), standing(), ticket());
+    private Wanted randomWanted() {
+        return new Wanted(randomResource(), randomMoment(), randomStanding(), ticket());
     }
 
-    private Read read() {
-        return new Read(natural(Long.MAX_VALUE));
+    private Read randomRead() {
+        return new Read(randomNonNegative(Long.MAX_VALUE));
     }
 
-    private State state() {
-        int parts = 1 + (int) natural(State.MAX_PARTS - 1);
+    private State randomState() {
+        int parts = 1 + (int) randomNonNegative(State.MAX_PARTS - 1);
         List<KnownLease> leases = new ArrayList<>();
         for (int remaining = random.nextInt(12); remaining > 0; remaining--) {
-            leases.add(lease());
+            leases.add(randomLease());
         }
         return new State(
-                natural(Long.MAX_VALUE),
-                standing(),
+                randomNonNegative(Long.MAX_VALUE),
+                randomStanding(),
                 randomBoolean(),
                 randomBoolean() ? incarnations() : null,
-                (int) natural(parts - 1),
+                (int) randomNonNegative(parts - 1),
                 parts,
                 leases);
     }
 
-    private Refused refused() {
+    private Refused randomRefused() {
         return new Refused(text(0, randomBoolean() ? 80 : MessageWriter.MAX_REASON_LENGTH));
     }
 
-    private KnownLease lease() {
-        ProcessId owner = processOrNull();
-        Ticket ticket = owner != null && randomBoolean() ? new Ticket(anyLong(), owner) : ticket();
-        return new KnownLease(resource(), owner, moment(), ticket, duration());
+    private KnownLease randomLease() {
+        ProcessId owner = randomProcessOrNull();
+        Ticket ticket = owner != null && randomBoolean() ? new Ticket(randomLong(), owner) : ticket();
+        return new KnownLease(randomResource(), owner, randomMoment(), ticket, randomDuration());
     }
 
-    private Resource resource() {
-        int name = 1 + (int) natural(Resource.LONGEST - 1);
-        return Resource.of(text(1, name), text(0, Resource.LONGEST - name));
+    private Resource randomResource() {
+        int nameLength = 1 + (int) randomNonNegative(Resource.LONGEST - 1);
+        return Resource.of(text(1, nameLength), text(0, Resource.LONGEST - nameLength));
     }
 
-    private @Nullable ProcessId processOrNull() {
-        return randomBoolean() ? process() : null;
+    private @Nullable ProcessId randomProcessOrNull() {
+        return randomBoolean() ? randomProcess() : null;
     }
 
-    private ProcessId process() {
+    private ProcessId randomProcess() {
         return from != null && random.nextInt(4) == 0
                 ? from
-                : new ProcessId(text(1, ProcessId.LONGEST_NODE_ID), natural(Long.MAX_VALUE));
+                : new ProcessId(text(1, ProcessId.LONGEST_NODE_ID), randomNonNegative(Long.MAX_VALUE));
     }
 
     private Ticket ticket() {
-        return new Ticket(anyLong(), process());
+        return new Ticket(randomLong(), randomProcess());
     }
 
-    private Moment moment() {
-        return new Moment(natural(Long.MAX_VALUE), anyLong());
+    private Moment randomMoment() {
+        return new Moment(randomNonNegative(Long.MAX_VALUE), randomLong());
     }
 
-    private Standing standing() {
-        return new Standing(incarnations(), base());
+    private Standing randomStanding() {
+        return new Standing(incarnations(), randomTokenBase());
     }
 
     private Map<String, Long> incarnations() {
         Map<String, Long> incarnations = new HashMap<>();
-        for (int remaining = (int) natural(PeerGroup.MAX_VOTERS); remaining > 0; remaining--) {
-            incarnations.put(process().nodeId(), natural(Long.MAX_VALUE));
+        for (int remaining = (int) randomNonNegative(PeerGroup.MAX_VOTERS); remaining > 0; remaining--) {
+            incarnations.put(randomProcess().nodeId(), randomNonNegative(Long.MAX_VALUE));
         }
         return incarnations;
     }
 
-    private long base() {
-        return natural(MessageWriter.MAX_BASE);
+    private long randomTokenBase() {
+        return randomNonNegative(MessageWriter.MAX_BASE);
     }
 
-    private Duration duration() {
-        return Duration.ofNanos(natural(MessageWriter.MAX_DURATION.toNanos()));
+    private Duration randomDuration() {
+        return Duration.ofNanos(randomNonNegative(MessageWriter.MAX_DURATION.toNanos()));
     }
 
     /** Returns a non-negative number of any bit length, biased toward zero and the maximum. */
-    private long natural(long max) {
+    private long randomNonNegative(long max) {
         int kind = random.nextInt(8);
         if (kind == 0) {
             return 0;
@@ -169,8 +169,8 @@ final class RandomMessages {
         return kind == 1 ? max : Math.min(max, random.nextLong() >>> 1 + random.nextInt(63));
     }
 
-    private long anyLong() {
-        return randomBoolean() ? natural(Long.MAX_VALUE) : -1 - natural(Long.MAX_VALUE);
+    private long randomLong() {
+        return randomBoolean() ? randomNonNegative(Long.MAX_VALUE) : -1 - randomNonNegative(Long.MAX_VALUE);
     }
 
     private boolean randomBoolean() {
@@ -179,7 +179,7 @@ final class RandomMessages {
 
     /** Returns a random string, which starts with a visible character unless it may be empty. */
     private String text(int min, int max) {
-        int length = min + (int) natural(max - min);
+        int length = min + (int) randomNonNegative(max - min);
         StringBuilder text = new StringBuilder(min == 0 ? "" : "x");
         while (text.length() < length) {
             int character = CHARACTERS[random.nextInt(CHARACTERS.length)];

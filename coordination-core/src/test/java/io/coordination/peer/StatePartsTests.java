@@ -22,26 +22,26 @@ import org.junit.jupiter.api.Test;
 
 class StatePartsTests {
 
-    private static final ProcessId FROM = new ProcessId("box-b", Long.MAX_VALUE);
+    private static final ProcessId SENDER = new ProcessId("box-b", Long.MAX_VALUE);
 
     /** Takes three bytes in UTF-8, the maximum for a single Java {@code char}. */
-    private static final String WIDE = "界";
+    private static final String THREE_BYTE_CHAR = "界";
 
     @Test
     void partsWithLongestNamesFitIntoMessages() throws MalformedMessageException {
         List<KnownLease> leases = leases(1_000, StatePartsTests::largestLease);
-        List<List<KnownLease>> parts = StateParts.of(leases, FROM);
+        List<List<KnownLease>> parts = StateParts.split(leases, SENDER);
         assertThat(parts.stream().flatMap(List::stream)).isEqualTo(leases);
         for (List<KnownLease> part : parts) {
             State state = stateWithLargestHeader(part);
-            Body body = PeerWire.encode(new Envelope(FROM, "a", Long.MAX_VALUE, -1, state));
+            Body body = PeerWire.encode(new Envelope(SENDER, "a", Long.MAX_VALUE, -1, state));
             assertThat(body.length()).isLessThanOrEqualTo(Body.LONGEST);
-            assertThat(PeerWire.decode(FROM, "a", body).message()).isEqualTo(state);
+            assertThat(PeerWire.decode(SENDER, "a", body).message()).isEqualTo(state);
         }
         for (int i = 0; i + 1 < parts.size(); i++) {
-            int bytes = bytes(parts.get(i));
-            assertThat(bytes).isLessThanOrEqualTo(StateParts.MAX_BYTES);
-            assertThat(bytes + bytes(parts.get(i + 1).subList(0, 1)))
+            int encodedSize = encodedSize(parts.get(i));
+            assertThat(encodedSize).isLessThanOrEqualTo(StateParts.MAX_BYTES);
+            assertThat(encodedSize + encodedSize(parts.get(i + 1).subList(0, 1)))
                     .as("size with one more lease")
                     .isGreaterThan(StateParts.MAX_BYTES);
         }
@@ -52,18 +52,18 @@ class StatePartsTests {
 
     @Test
     void partsWithTypicalNamesAreFull() {
-        List<List<KnownLease>> parts = StateParts.of(leases(1_001, StatePartsTests::typicalLease), FROM);
+        List<List<KnownLease>> parts = StateParts.split(leases(1_001, StatePartsTests::typicalLease), SENDER);
         assertThat(parts).extracting(List::size).containsExactly(500, 500, 1);
         assertThat(parts.get(1).get(0)).isEqualTo(typicalLease(500));
     }
 
     @Test
     void noLeasesProduceOneEmptyPart() {
-        assertThat(StateParts.of(List.of(), FROM)).containsExactly(List.of());
+        assertThat(StateParts.split(List.of(), SENDER)).containsExactly(List.of());
     }
 
-    private static int bytes(List<KnownLease> leases) {
-        return leases.stream().mapToInt(lease -> PeerWire.size(lease, FROM)).sum();
+    private static int encodedSize(List<KnownLease> leases) {
+        return leases.stream().mapToInt(lease -> PeerWire.encodedSize(lease, SENDER)).sum();
     }
 
     private static List<KnownLease> leases(int count, IntFunction<KnownLease> lease) {
@@ -83,17 +83,17 @@ class StatePartsTests {
 
     private static KnownLease largestLease(int i) {
         return new KnownLease(
-                Resource.of(WIDE, WIDE.repeat(510) + (char) (WIDE.charAt(0) + i)),
-                new ProcessId(WIDE.repeat(128), Long.MAX_VALUE),
+                Resource.of(THREE_BYTE_CHAR, THREE_BYTE_CHAR.repeat(510) + (char) (THREE_BYTE_CHAR.charAt(0) + i)),
+                new ProcessId(THREE_BYTE_CHAR.repeat(128), Long.MAX_VALUE),
                 new Moment(Long.MAX_VALUE, Long.MIN_VALUE),
-                new Ticket(0, new ProcessId(WIDE.repeat(128), Long.MAX_VALUE - 1)),
+                new Ticket(0, new ProcessId(THREE_BYTE_CHAR.repeat(128), Long.MAX_VALUE - 1)),
                 MessageWriter.MAX_DURATION);
     }
 
     private static State stateWithLargestHeader(List<KnownLease> leases) {
         Map<String, Long> incarnations = new TreeMap<>();
         for (int i = 0; i < PeerGroup.MAX_VOTERS; i++) {
-            incarnations.put(WIDE.repeat(127) + (char) (WIDE.charAt(0) + i), Long.MAX_VALUE);
+            incarnations.put(THREE_BYTE_CHAR.repeat(127) + (char) (THREE_BYTE_CHAR.charAt(0) + i), Long.MAX_VALUE);
         }
         return new State(
                 Long.MAX_VALUE,

@@ -25,55 +25,55 @@ import java.util.TreeMap;
 final class WireSamples {
 
     /** A time in the summer of 2026. */
-    private static final long MICROS = 1_783_000_000_000_000L;
+    private static final long BASE_TIME_MICROS = 1_783_000_000_000_000L;
 
-    private static final long MILLIS = MICROS / 1_000;
+    private static final long BASE_TIME_MILLIS = BASE_TIME_MICROS / 1_000;
     private static final long FINGERPRINT = 0x0123_4567_89AB_CDEFL;
 
-    static final ProcessId BOX_A = new ProcessId("box-a", MILLIS - 7_300_000);
-    private static final ProcessId BOX_B = new ProcessId("box-b", MILLIS - 7_200_000);
-    private static final ProcessId BOX_C = new ProcessId("box-c", MILLIS - 7_100_000);
+    static final ProcessId BOX_A = new ProcessId("box-a", BASE_TIME_MILLIS - 7_300_000);
+    private static final ProcessId BOX_B = new ProcessId("box-b", BASE_TIME_MILLIS - 7_200_000);
+    private static final ProcessId BOX_C = new ProcessId("box-c", BASE_TIME_MILLIS - 7_100_000);
     private static final Resource SEAT = Resource.of("seat", "A-12");
 
     /** Two hours after the process started. */
-    private static final Moment STAMP = new Moment(7_300_000_123_456L, MICROS);
+    private static final Moment STAMP = new Moment(7_300_000_123_456L, BASE_TIME_MICROS);
 
     private static final Duration LEASE = Duration.ofSeconds(10);
-    private static final Ticket TICKET = new Ticket(MICROS - 40, BOX_A);
-    private static final long BASE = MICROS - 25;
+    private static final Ticket TICKET = new Ticket(BASE_TIME_MICROS - 40, BOX_A);
+    private static final long TOKEN_BASE = BASE_TIME_MICROS - 25;
     private static final Map<String, Long> VOTERS =
             Map.of("box-a", BOX_A.incarnation(), "box-b", BOX_B.incarnation(), "box-c", BOX_C.incarnation());
 
     private static final SortedMap<String, Envelope> ALL = new TreeMap<>();
 
     static {
-        fromA("ask, first", Envelope.ANY, new Ask(SEAT, STAMP, TICKET, BASE, LEASE, false, false));
-        fromA("ask, held", Envelope.ANY, new Ask(SEAT, later(3_333), TICKET, BASE, LEASE, true, false));
-        fromA("ask, yields", Envelope.ANY, new Ask(SEAT, later(2), TICKET, BASE, LEASE, false, true));
-        fromA("free", Envelope.ANY, new Free(SEAT, later(800), null));
-        fromA("free, for another", Envelope.ANY, new Free(SEAT, later(800), "box-c"));
-        fromB("grant", new Grant(SEAT, STAMP, new Standing(VOTERS, BASE), BASE, false));
-        fromB("grant, others wait", new Grant(SEAT, STAMP, new Standing(VOTERS, BASE), BASE, true));
-        fromB(
+        addFromA("ask, first", Envelope.ANY, new Ask(SEAT, STAMP, TICKET, TOKEN_BASE, LEASE, false, false));
+        addFromA("ask, held", Envelope.ANY, new Ask(SEAT, stampPlusMillis(3_333), TICKET, TOKEN_BASE, LEASE, true, false));
+        addFromA("ask, yields", Envelope.ANY, new Ask(SEAT, stampPlusMillis(2), TICKET, TOKEN_BASE, LEASE, false, true));
+        addFromA("free", Envelope.ANY, new Free(SEAT, stampPlusMillis(800), null));
+        addFromA("free, for another", Envelope.ANY, new Free(SEAT, stampPlusMillis(800), "box-c"));
+        addFromB("grant", new Grant(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE), TOKEN_BASE, false));
+        addFromB("grant, others wait", new Grant(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE), TOKEN_BASE, true));
+        addFromB(
                 "queued, behind the voter itself",
-                new Queued(SEAT, STAMP, new Standing(VOTERS, BASE - 9), Duration.ofMillis(9_876), BOX_B, true));
-        fromB(
+                new Queued(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE - 9), Duration.ofMillis(9_876), BOX_B, true));
+        addFromB(
                 "queued, behind another",
-                new Queued(SEAT, STAMP, new Standing(VOTERS, BASE - 9), Duration.ofMillis(9_876), BOX_C, false));
-        fromB("queued, behind nobody", new Queued(SEAT, STAMP, new Standing(VOTERS, 0), Duration.ZERO, null, false));
-        fromB("stale", new Stale(SEAT, STAMP, new Standing(VOTERS, BASE + 70)));
-        fromB("wanted", new Wanted(SEAT, STAMP, new Standing(VOTERS, BASE), new Ticket(MICROS - 60, BOX_C)));
-        fromB("wanted by the voter", new Wanted(SEAT, STAMP, new Standing(VOTERS, BASE), new Ticket(MICROS, BOX_B)));
-        fromA("read", Envelope.ANY, new Read(3));
-        fromB("state, empty", new State(3, new Standing(VOTERS, 0), false, null, 0, 1, List.of()));
-        fromB(
+                new Queued(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE - 9), Duration.ofMillis(9_876), BOX_C, false));
+        addFromB("queued, behind nobody", new Queued(SEAT, STAMP, new Standing(VOTERS, 0), Duration.ZERO, null, false));
+        addFromB("stale", new Stale(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE + 70)));
+        addFromB("wanted", new Wanted(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE), new Ticket(BASE_TIME_MICROS - 60, BOX_C)));
+        addFromB("wanted by the voter", new Wanted(SEAT, STAMP, new Standing(VOTERS, TOKEN_BASE), new Ticket(BASE_TIME_MICROS, BOX_B)));
+        addFromA("read", Envelope.ANY, new Read(3));
+        addFromB("state, empty", new State(3, new Standing(VOTERS, 0), false, null, 0, 1, List.of()));
+        addFromB(
                 "state, recovering after a cold start",
-                new State(4, new Standing(Map.of(), BASE), true, VOTERS, 0, 1, List.of()));
-        fromB(
+                new State(4, new Standing(Map.of(), TOKEN_BASE), true, VOTERS, 0, 1, List.of()));
+        addFromB(
                 "state, second of three parts",
                 new State(
                         3,
-                        new Standing(VOTERS, BASE),
+                        new Standing(VOTERS, TOKEN_BASE),
                         false,
                         null,
                         1,
@@ -83,18 +83,18 @@ final class WireSamples {
                                 new KnownLease(
                                         Resource.named("report"),
                                         BOX_B,
-                                        later(-100),
-                                        new Ticket(MICROS - 200_000, BOX_B),
+                                        stampPlusMillis(-100),
+                                        new Ticket(BASE_TIME_MICROS - 200_000, BOX_B),
                                         Duration.ofNanos(1)),
                                 new KnownLease(
                                         Resource.of("Sitz", "Empore, 3. Reihe, Stuhl für 界"),
                                         null,
-                                        later(-9_000),
-                                        new Ticket(MICROS - 9_100_000, BOX_C),
+                                        stampPlusMillis(-9_000),
+                                        new Ticket(BASE_TIME_MICROS - 9_100_000, BOX_C),
                                         Duration.ofMillis(900)))));
-        fromB("refused", new Refused("box-b refuses: the queue for \"seat\" [A-12] is full"));
-        fromB("refused, without words", new Refused(""));
-        edge(
+        addFromB("refused", new Refused("box-b refuses: the queue for \"seat\" [A-12] is full"));
+        addFromB("refused, without words", new Refused(""));
+        addEdgeCase(
                 "edge, highest numbers",
                 Long.MAX_VALUE,
                 new Ask(
@@ -105,7 +105,7 @@ final class WireSamples {
                         MessageWriter.MAX_DURATION,
                         true,
                         true));
-        edge(
+        addEdgeCase(
                 "edge, lowest numbers",
                 0,
                 new Ask(
@@ -132,19 +132,19 @@ final class WireSamples {
         return envelope;
     }
 
-    private static void fromA(String name, long incarnation, PeerMessage message) {
+    private static void addFromA(String name, long incarnation, PeerMessage message) {
         ALL.put(name, new Envelope(BOX_A, "box-b", incarnation, FINGERPRINT, message));
     }
 
-    private static void fromB(String name, PeerMessage message) {
+    private static void addFromB(String name, PeerMessage message) {
         ALL.put(name, new Envelope(BOX_B, "box-a", BOX_A.incarnation(), FINGERPRINT, message));
     }
 
-    private static void edge(String name, long incarnation, PeerMessage message) {
+    private static void addEdgeCase(String name, long incarnation, PeerMessage message) {
         ALL.put(name, new Envelope(BOX_A, "box-b", incarnation, -1, message));
     }
 
-    private static Moment later(long millis) {
+    private static Moment stampPlusMillis(long millis) {
         return new Moment(STAMP.nanos() + millis * 1_000_000, STAMP.micros() + millis * 1_000);
     }
 }

@@ -14,21 +14,21 @@ class CallbackExecutorTests {
     /** Workers that were requested but have not started yet. */
     private final Queue<Runnable> pendingWorkers = new ArrayDeque<>();
 
-    private final List<Integer> done = new ArrayList<>();
+    private final List<Integer> completedTasks = new ArrayList<>();
 
     @Test
     void onlyOneWorkerIsRequestedAtATime() {
         CallbackExecutor executor = new CallbackExecutor(pendingWorkers::add);
         for (int i = 0; i < 2_000; i++) {
             int task = i;
-            executor.execute(() -> done.add(task));
+            executor.execute(() -> completedTasks.add(task));
         }
         for (int i = 0; i < 2_000; i++) {
             assertThat(pendingWorkers).hasSize(1);
             pendingWorkers.remove().run();
         }
         assertThat(pendingWorkers).isEmpty();
-        assertThat(done).hasSize(2_000).isSorted();
+        assertThat(completedTasks).hasSize(2_000).isSorted();
     }
 
     @Test
@@ -38,12 +38,12 @@ class CallbackExecutorTests {
             // Simulate the next worker running while this task blocks
             assertThat(pendingWorkers).hasSize(1);
             pendingWorkers.remove().run();
-            done.add(1);
+            completedTasks.add(1);
         });
-        executor.execute(() -> done.add(2));
+        executor.execute(() -> completedTasks.add(2));
         pendingWorkers.remove().run();
 
-        assertThat(done).containsExactly(2, 1);
+        assertThat(completedTasks).containsExactly(2, 1);
     }
 
     @Test
@@ -51,9 +51,9 @@ class CallbackExecutorTests {
         CallbackExecutor executor = new CallbackExecutor(task -> {
             throw new RejectedExecutionException("closed");
         });
-        executor.execute(() -> done.add(1));
-        executor.execute(() -> done.add(2));
+        executor.execute(() -> completedTasks.add(1));
+        executor.execute(() -> completedTasks.add(2));
 
-        assertThat(done).containsExactly(1, 2);
+        assertThat(completedTasks).containsExactly(1, 2);
     }
 }

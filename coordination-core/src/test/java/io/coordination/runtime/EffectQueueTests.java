@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class EffectQueueTests {
 
     private static final int THREADS = 4;
-    private static final int EFFECTS = 20_000;
+    private static final int EFFECTS_PER_THREAD = 20_000;
 
     private final EffectQueue queue = new EffectQueue();
 
@@ -28,7 +28,7 @@ class EffectQueueTests {
             int thread = t;
             threads.add(new Thread(() -> {
                 awaitUninterruptibly(start);
-                for (int i = 1; i <= EFFECTS; i++) {
+                for (int i = 1; i <= EFFECTS_PER_THREAD; i++) {
                     int number = i;
                     queue.add(() -> {
                         overlapped.compareAndSet(false, !busy.compareAndSet(false, true));
@@ -48,7 +48,7 @@ class EffectQueueTests {
 
         assertThat(overlapped).isFalse();
         assertThat(outOfOrder[0]).isFalse();
-        assertThat(lastNumberByThread).containsOnly(EFFECTS);
+        assertThat(lastNumberByThread).containsOnly(EFFECTS_PER_THREAD);
     }
 
     @Test

@@ -17,28 +17,28 @@ import org.slf4j.LoggerFactory;
 class SanitizingLoggerTests {
 
     private final Logger log = SanitizingLogger.named("sanitized");
-    private final ch.qos.logback.classic.Logger target =
+    private final ch.qos.logback.classic.Logger logbackLogger =
             (ch.qos.logback.classic.Logger) LoggerFactory.getLogger("sanitized");
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>() {
+    private final ListAppender<ILoggingEvent> appender = new ListAppender<>() {
         @Override
-        protected void append(ILoggingEvent line) {
+        protected void append(ILoggingEvent event) {
             // Logback can determine the caller only while it is still on the stack
-            line.getCallerData();
-            super.append(line);
+            event.getCallerData();
+            super.append(event);
         }
     };
 
     @BeforeEach
-    void capture() {
-        lines.start();
-        target.addAppender(lines);
-        target.setAdditive(false);
-        target.setLevel(Level.INFO);
+    void startCapturing() {
+        appender.start();
+        logbackLogger.addAppender(appender);
+        logbackLogger.setAdditive(false);
+        logbackLogger.setLevel(Level.INFO);
     }
 
     @AfterEach
     void stopCapturing() {
-        target.detachAppender(lines);
+        logbackLogger.detachAppender(appender);
     }
 
     @Test
@@ -47,7 +47,7 @@ class SanitizingLoggerTests {
         log.atInfo().log("{}", "e\nf");
         log.debug("{}", "not logged");
 
-        assertThat(lines.list).map(ILoggingEvent::getFormattedMessage).containsExactly("a??b and [c?d?]", "e?f");
+        assertThat(appender.list).map(ILoggingEvent::getFormattedMessage).containsExactly("a??b and [c?d?]", "e?f");
     }
 
     @Test
@@ -60,9 +60,9 @@ class SanitizingLoggerTests {
         log.error("{} has failed", "The operation", failure);
         log.atWarn().setCause(failure).log("The operation has failed");
 
-        assertThat(lines.list)
+        assertThat(appender.list)
                 .hasSize(2)
-                .allSatisfy(line -> assertThat(ThrowableProxyUtil.asString(line.getThrowableProxy()))
+                .allSatisfy(event -> assertThat(ThrowableProxyUtil.asString(event.getThrowableProxy()))
                         .contains(
                                 "IllegalStateException: safe",
                                 "IllegalArgumentException: a?forged",
@@ -80,7 +80,7 @@ class SanitizingLoggerTests {
 
         log.error("The operation has failed", failure);
 
-        assertThat(ThrowableProxyUtil.asString(lines.list.get(0).getThrowableProxy()))
+        assertThat(ThrowableProxyUtil.asString(appender.list.get(0).getThrowableProxy()))
                 .doesNotContain("forged");
     }
 
@@ -90,10 +90,10 @@ class SanitizingLoggerTests {
 
         log.warn("{} of {}", 1, null, failure);
 
-        ILoggingEvent line = lines.list.get(0);
-        assertThat(line.getMessage()).isEqualTo("{} of {}");
-        assertThat(line.getArgumentArray()).containsExactly(1, null);
-        assertThat(((ThrowableProxy) line.getThrowableProxy()).getThrowable()).isSameAs(failure);
-        assertThat(line.getCallerData()[0].getClassName()).isEqualTo(getClass().getName());
+        ILoggingEvent event = appender.list.get(0);
+        assertThat(event.getMessage()).isEqualTo("{} of {}");
+        assertThat(event.getArgumentArray()).containsExactly(1, null);
+        assertThat(((ThrowableProxy) event.getThrowableProxy()).getThrowable()).isSameAs(failure);
+        assertThat(event.getCallerData()[0].getClassName()).isEqualTo(getClass().getName());
     }
 }

@@ -39,9 +39,9 @@ class HistoryTests {
         CompletableFuture<Void> writer = CompletableFuture.runAsync(
                 () -> LongStream.range(2, 5_000_000).forEach(number -> history.add(entry(number))));
         do {
-            List<TransitionRecord<String>> read = history.read();
-            long first = read.get(0).number();
-            assertThat(read).isEqualTo(entries(first, first + read.size() - 1));
+            List<TransitionRecord<String>> snapshot = history.read();
+            long first = snapshot.get(0).number();
+            assertThat(snapshot).isEqualTo(entries(first, first + snapshot.size() - 1));
         } while (!writer.isDone());
         writer.join();
     }

@@ -27,8 +27,8 @@ class TlsSessionTests {
     private final ProcessKey serverKey = new ProcessKey();
     private final ByteArrayOutputStream receivedByClient = new ByteArrayOutputStream();
     private final ByteArrayOutputStream receivedByServer = new ByteArrayOutputStream();
-    private TlsSession client = clientKey.towards(serverKey.fingerprint(), null).open(Side.CLIENT);
-    private TlsSession server = serverKey.towards(clientKey.fingerprint(), null).open(Side.SERVER);
+    private TlsSession client = clientKey.forPeer(serverKey.fingerprint(), null).open(Side.CLIENT);
+    private TlsSession server = serverKey.forPeer(clientKey.fingerprint(), null).open(Side.SERVER);
     private int chunkSize = Integer.MAX_VALUE;
 
     TlsSessionTests() throws GeneralSecurityException, SSLException {}
@@ -37,14 +37,14 @@ class TlsSessionTests {
     @ValueSource(ints = {1, 7, 5_000, Integer.MAX_VALUE})
     void bytesArriveRegardlessOfRecordFragmentation(int piece) throws SSLException {
         chunkSize = piece;
-        byte[] large = new byte[piece == 1 ? 2_000 : 70_000];
-        new SplittableRandom(piece).nextBytes(large);
+        byte[] payload = new byte[piece == 1 ? 2_000 : 70_000];
+        new SplittableRandom(piece).nextBytes(payload);
 
-        client.write(ByteBuffer.wrap(large));
+        client.write(ByteBuffer.wrap(payload));
         server.write(text("before the handshake"));
         exchange();
 
-        assertThat(receivedByServer.toByteArray()).isEqualTo(large);
+        assertThat(receivedByServer.toByteArray()).isEqualTo(payload);
         assertThat(receivedByClient).hasToString("before the handshake");
     }
 
@@ -52,9 +52,9 @@ class TlsSessionTests {
     @EnumSource
     void unpinnedKeyCannotSendOrReceive(Side impostor) throws Exception {
         if (impostor == Side.CLIENT) {
-            client = new ProcessKey().towards(serverKey.fingerprint(), null).open(impostor);
+            client = new ProcessKey().forPeer(serverKey.fingerprint(), null).open(impostor);
         } else {
-            server = new ProcessKey().towards(clientKey.fingerprint(), null).open(impostor);
+            server = new ProcessKey().forPeer(clientKey.fingerprint(), null).open(impostor);
         }
         client.write(text("from the client"));
         server.write(text("from the server"));
@@ -65,13 +65,13 @@ class TlsSessionTests {
 
     @Test
     void clientWithoutCertificateOrTls13IsRejected() throws Exception {
-        SSLContext anonymous = SSLContext.getInstance("TLS");
-        anonymous.init(new KeyManager[0], new TrustManager[] {new PinnedKey(serverKey.fingerprint())}, null);
+        SSLContext contextWithoutCertificate = SSLContext.getInstance("TLS");
+        contextWithoutCertificate.init(new KeyManager[0], new TrustManager[] {new PinnedKeyTrustManager(serverKey.fingerprint())}, null);
         for (String protocol : new String[] {"TLSv1.3", "TLSv1.2"}) {
-            SSLEngine engine = anonymous.createSSLEngine();
+            SSLEngine engine = contextWithoutCertificate.createSSLEngine();
             engine.setEnabledProtocols(new String[] {protocol});
             client = new TlsSession(engine, Side.CLIENT, null, null);
-            server = serverKey.towards(clientKey.fingerprint(), null).open(Side.SERVER);
+            server = serverKey.forPeer(clientKey.fingerprint(), null).open(Side.SERVER);
 
             assertThatExceptionOfType(SSLException.class)
                     .isThrownBy(this::exchange)
@@ -110,13 +110,13 @@ class TlsSessionTests {
 
     @Test
     void certificateIsValidAndSelfSigned() throws GeneralSecurityException {
-        KeyPair pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
+        KeyPair keyPair = KeyPairGenerator.getInstance("EC").generateKeyPair();
 
-        X509Certificate certificate = SelfSignedCertificate.of(pair);
+        X509Certificate certificate = SelfSignedCertificate.of(keyPair);
 
         certificate.checkValidity();
-        certificate.verify(pair.getPublic());
-        assertThat(certificate.getPublicKey()).isEqualTo(pair.getPublic());
+        certificate.verify(keyPair.getPublic());
+        assertThat(certificate.getPublicKey()).isEqualTo(keyPair.getPublic());
     }
 
     private void exchange() throws SSLException {

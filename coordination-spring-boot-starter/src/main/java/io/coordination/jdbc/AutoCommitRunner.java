@@ -37,7 +37,7 @@ final class AutoCommitRunner {
     private static final long SLOW_WAIT_THRESHOLD = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Null if all connections come from {@link #dataSource}. */
-    private final @Nullable DedicatedConnections dedicated;
+    private final @Nullable DedicatedConnections dedicatedConnections;
 
     /**
      * A private wrapper. Spring looks up a thread's connection by data source, and the caller's transaction is never
@@ -59,9 +59,9 @@ final class AutoCommitRunner {
 
     AutoCommitRunner(DataSource dataSource, Duration timeout, @Nullable FeatureTables tables) {
         this.tables = tables;
-        this.dedicated = dataSource instanceof DedicatedConnections connections ? connections : null;
+        this.dedicatedConnections = dataSource instanceof DedicatedConnections connections ? connections : null;
         this.dataSource = new DelegatingDataSource(
-                dedicated == null ? KnownDataSources.unwrapTransactionAwareProxy(dataSource) : dedicated.application());
+                dedicatedConnections == null ? KnownDataSources.unwrapTransactionAwareProxy(dataSource) : dedicatedConnections.applicationDataSource());
         this.timeout = timeout;
     }
 
@@ -91,27 +91,27 @@ final class AutoCommitRunner {
 
     /** See {@link io.coordination.lock.LeaseStore#bottleneck}. */
     @Nullable
-    String bottleneck() {
+    String describeBottleneck() {
         long now = System.nanoTime();
-        long waited = waitingSince.values().stream()
+        long longestWait = waitingSince.values().stream()
                 .mapToLong(since -> now - since)
                 .max()
                 .orElse(0);
-        if (waited < SLOW_WAIT_THRESHOLD) {
+        if (longestWait < SLOW_WAIT_THRESHOLD) {
             return null;
         }
-        String pool = KnownDataSources.nameIfExhausted(Objects.requireNonNull(dataSource.getTargetDataSource()));
+        String pool = KnownDataSources.getPoolNameIfExhausted(Objects.requireNonNull(dataSource.getTargetDataSource()));
         return pool == null
                 ? null
-                : "The connection pool " + pool + " has not provided a connection for locks for " + TimeUnit.NANOSECONDS.toMillis(waited) + " ms: it is exhausted or cannot connect. Configure a separate DataSource for the" + " locks, and set coordination.jdbc.data-source to its name.";
+                : "The connection pool " + pool + " has not provided a connection for locks for " + TimeUnit.NANOSECONDS.toMillis(longestWait) + " ms: it is exhausted or cannot connect. Configure a separate DataSource for the" + " locks, and set coordination.jdbc.data-source to its name.";
     }
 
     private <T> T runOnce(Purpose purpose, Function<JdbcTemplate, T> statements) {
         try {
-            Optional<T> result = dedicated == null || !trackPoolWait(dedicated::isUsable)
+            Optional<T> result = dedicatedConnections == null || !trackPoolWait(dedicatedConnections::isUsable)
                     ? Optional.empty()
-                    : dedicated.use(purpose, timeout, connection -> {
-                        NetworkTimeout.set(connection, Math.toIntExact(timeout.toMillis()));
+                    : dedicatedConnections.execute(purpose, timeout, connection -> {
+                        NetworkTimeout.setTimeout(connection, Math.toIntExact(timeout.toMillis()));
                         return runOn(connection, statements);
                     });
             return result.isPresent() ? result.get() : runInPool(statements);
@@ -124,7 +124,7 @@ final class AutoCommitRunner {
     private <T> T runInPool(Function<JdbcTemplate, T> statements) throws SQLException {
         try (Connection connection = trackPoolWait(dataSource::getConnection)) {
             boolean wasAutoCommit = connection.getAutoCommit();
-            int originalTimeout = NetworkTimeout.set(connection, Math.toIntExact(timeout.toMillis()));
+            int originalTimeout = NetworkTimeout.setTimeout(connection, Math.toIntExact(timeout.toMillis()));
             try {
                 if (!wasAutoCommit) {
                     connection.setAutoCommit(true);

@@ -23,14 +23,14 @@ final class CallersTransaction {
 
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
-    private final AutoCommitRunner ownConnections;
+    private final AutoCommitRunner autoCommitRunner;
     private final FeatureTables tables;
 
     CallersTransaction(DataSource dataSource, FeatureTables tables) {
         this.tables = tables;
         this.dataSource = KnownDataSources.unwrapTransactionAwareProxy(dataSource);
         this.jdbc = new JdbcTemplate(this.dataSource, true);
-        this.ownConnections = new AutoCommitRunner(this.dataSource, NetworkTimeout.DEFAULT_TIMEOUT, tables);
+        this.autoCommitRunner = new AutoCommitRunner(this.dataSource, NetworkTimeout.DEFAULT_TIMEOUT, tables);
     }
 
     DataSource dataSource() {
@@ -39,7 +39,7 @@ final class CallersTransaction {
 
     /** Runs statements in this transaction, with a temporary network timeout on its connection. */
     <T> T runInside(Function<JdbcTemplate, T> statements) {
-        return Objects.requireNonNull(jdbc.execute((Connection connection) -> NetworkTimeout.during(
+        return Objects.requireNonNull(jdbc.execute((Connection connection) -> NetworkTimeout.runWithTimeout(
                 connection, () -> tables.withErrorExplanation(connection, () -> statements.apply(jdbc)))));
     }
 
@@ -50,7 +50,7 @@ final class CallersTransaction {
 
     /** Runs statements in auto-commit mode. They are retried after transient failures such as deadlocks. */
     <T> T runOutside(Function<JdbcTemplate, T> statements) {
-        return ownConnections.run(autoCommitJdbc -> {
+        return autoCommitRunner.run(autoCommitJdbc -> {
             Dialect.of(autoCommitJdbc).limitLockWait(autoCommitJdbc);
             return statements.apply(autoCommitJdbc);
         });
@@ -117,7 +117,7 @@ final class CallersTransaction {
      * synchronization.
      */
     private static boolean isSingleResourceTransaction() {
-        int bound = 0;
+        int synchronizedResources = 0;
         for (var resource : TransactionSynchronizationManager.getResourceMap().entrySet()) {
             if (resource.getKey() instanceof DataSource other && hasBegun(other)) {
                 return true;
@@ -125,10 +125,10 @@ final class CallersTransaction {
             if (resource.getValue() instanceof ResourceHolderSupport holder
                     && !(holder instanceof ConnectionHolder)
                     && holder.isSynchronizedWithTransaction()) {
-                bound++;
+                synchronizedResources++;
             }
         }
-        return bound
+        return synchronizedResources
                 > TransactionSynchronizationManager.getSynchronizations().stream()
                         .filter(ResourceHolderSynchronization.class::isInstance)
                         .count();

@@ -30,14 +30,14 @@ final class CommitPipeline implements TransactionExecutionListener {
         final TransactionExecution transaction;
 
         /** Null for a savepoint. */
-        final @Nullable Object connection;
+        final @Nullable Object connectionHolder;
 
         @Nullable
-        Runnable commit;
+        Runnable pipelinedCommit;
 
-        OpenTransaction(TransactionExecution transaction, @Nullable Object connection) {
+        OpenTransaction(TransactionExecution transaction, @Nullable Object connectionHolder) {
             this.transaction = transaction;
-            this.connection = connection;
+            this.connectionHolder = connectionHolder;
         }
     }
 
@@ -68,15 +68,15 @@ final class CommitPipeline implements TransactionExecutionListener {
     boolean sendWithCommit(CallersTransaction transaction, Sql statement, Consumer<Runnable> wrapper) {
         OpenTransaction current = openTransactions.get().peek();
         if (current == null
-                || current.commit != null
-                || current.connection != connection()
+                || current.pipelinedCommit != null
+                || current.connectionHolder != connectionHolder()
                 || !isLastListener()
                 || !transaction.runInside(jdbc -> Dialect.of(jdbc).canPipeline(jdbc))) {
             return false;
         }
         // If the statement fails, the server skips the commit. Otherwise, the manager's subsequent commit sends
         // nothing.
-        current.commit = () -> wrapper.accept(() -> transaction.runInside(jdbc ->
+        current.pipelinedCommit = () -> wrapper.accept(() -> transaction.runInside(jdbc ->
                 jdbc.execute(statement.text() + "; commit", (PreparedStatement pipelined) -> {
                     new ArgumentPreparedStatementSetter(statement.values()).setValues(pipelined);
                     return pipelined.execute();
@@ -89,22 +89,22 @@ final class CommitPipeline implements TransactionExecutionListener {
                 && equals(listeners.get(listeners.size() - 1));
     }
 
-    private @Nullable Object connection() {
+    private @Nullable Object connectionHolder() {
         return TransactionSynchronizationManager.getResource(Objects.requireNonNull(manager.getDataSource()));
     }
 
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
         if (failure == null) {
-            openTransactions.get().push(new OpenTransaction(transaction, transaction.isNested() ? null : connection()));
+            openTransactions.get().push(new OpenTransaction(transaction, transaction.isNested() ? null : connectionHolder()));
         }
     }
 
     @Override
     public void beforeCommit(TransactionExecution transaction) {
         OpenTransaction current = openTransactions.get().peek();
-        if (current != null && current.transaction.equals(transaction) && current.commit != null) {
-            current.commit.run();
+        if (current != null && current.transaction.equals(transaction) && current.pipelinedCommit != null) {
+            current.pipelinedCommit.run();
         }
     }
 

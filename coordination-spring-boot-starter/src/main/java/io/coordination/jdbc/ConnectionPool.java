@@ -54,7 +54,7 @@ final class ConnectionPool implements AutoCloseable {
     private final Semaphore nonRenewalPermits = new Semaphore(SIZE - 1, true);
 
     /** Ordered with the most recently used connection first, so that surplus connections reach the idle timeout. */
-    private final Deque<Entry> idle = new ConcurrentLinkedDeque<>();
+    private final Deque<Entry> idleConnections = new ConcurrentLinkedDeque<>();
 
     private final AtomicBoolean isCleanupScheduled = new AtomicBoolean();
     private volatile boolean isClosed;
@@ -68,19 +68,19 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     /** @param timeout how long to wait for a free connection */
-    <T> T use(Purpose purpose, Duration timeout, Work<T> work) throws SQLException {
+    <T> T execute(Purpose purpose, Duration timeout, Work<T> work) throws SQLException {
         if (purpose == Purpose.RENEWAL) {
-            return useAny(timeout, work);
+            return executeOnAnyConnection(timeout, work);
         }
         acquire(nonRenewalPermits, timeout);
         try {
-            return useAny(timeout, work);
+            return executeOnAnyConnection(timeout, work);
         } finally {
             nonRenewalPermits.release();
         }
     }
 
-    private <T> T useAny(Duration timeout, Work<T> work) throws SQLException {
+    private <T> T executeOnAnyConnection(Duration timeout, Work<T> work) throws SQLException {
         acquire(allPermits, timeout);
         try {
             Entry entry = borrow();
@@ -117,7 +117,7 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     private Entry borrow() throws SQLException {
-        Entry entry = idle.pollFirst();
+        Entry entry = idleConnections.pollFirst();
         if (entry != null) {
             long now = System.nanoTime();
             if (now - entry.openedAt() > MAXIMUM_AGE) {
@@ -135,7 +135,7 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     private void returnToPool(Entry entry) {
-        idle.addFirst(new Entry(entry.connection(), entry.openedAt(), System.nanoTime()));
+        idleConnections.addFirst(new Entry(entry.connection(), entry.openedAt(), System.nanoTime()));
         if (isClosed) {
             close();
         } else {
@@ -144,7 +144,7 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     private void scheduleCleanup() {
-        if (!isCleanupScheduled.get() && !idle.isEmpty() && isCleanupScheduled.compareAndSet(false, true)) {
+        if (!isCleanupScheduled.get() && !idleConnections.isEmpty() && isCleanupScheduled.compareAndSet(false, true)) {
             cleanupExecutor.execute(() -> {
                 isCleanupScheduled.set(false);
                 closeIdle(entry -> System.nanoTime() - entry.usedAt() >= idleTimeout);
@@ -161,8 +161,8 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     private void closeIdle(Predicate<Entry> filter) {
-        for (Entry entry : List.copyOf(idle)) {
-            if (filter.test(entry) && idle.remove(entry)) {
+        for (Entry entry : List.copyOf(idleConnections)) {
+            if (filter.test(entry) && idleConnections.remove(entry)) {
                 close(entry);
             }
         }
@@ -171,8 +171,8 @@ final class ConnectionPool implements AutoCloseable {
     private static void close(Entry entry) {
         try {
             entry.connection().close();
-        } catch (SQLException broken) {
-            log.debug("Failed to close a dedicated connection", broken);
+        } catch (SQLException ex) {
+            log.debug("Failed to close a dedicated connection", ex);
         }
     }
 }

@@ -31,18 +31,18 @@ record ConnectionSettings(
 
     private static final int SETUP_TIMEOUT_MILLIS = 10_000;
 
-    static SqlCall<Connection> opener(DataSource unpooled, @Nullable String user, @Nullable String password) {
+    static SqlCall<Connection> createOpener(DataSource unpooled, @Nullable String user, @Nullable String password) {
         return () -> user == null ? unpooled.getConnection() : unpooled.getConnection(user, password);
     }
 
-    static SqlCall<Connection> opener(
+    static SqlCall<Connection> createOpener(
             String url,
             @Nullable String driverClass,
             Map<?, ?> driverProperties,
             @Nullable String user,
             @Nullable String password) {
         Properties properties = new Properties();
-        properties.putAll(NetworkTimeout.ofLogin(url));
+        properties.putAll(NetworkTimeout.loginTimeoutProperties(url));
         driverProperties.forEach((name, value) -> properties.setProperty(name.toString(), value.toString()));
         return () -> {
             Driver driver = driverClass == null
@@ -59,10 +59,10 @@ record ConnectionSettings(
      * Opens a connection in auto-commit mode, regardless of the pool's setting. Also runs the statement returned by
      * {@code setupSqlProvider}, unless it is null.
      */
-    Connection open(Function<Dialect, @Nullable String> setUp) throws SQLException {
+    Connection open(Function<Dialect, @Nullable String> setupSqlProvider) throws SQLException {
         Connection connection = driver.run();
         try {
-            NetworkTimeout.set(connection, SETUP_TIMEOUT_MILLIS);
+            NetworkTimeout.setTimeout(connection, SETUP_TIMEOUT_MILLIS);
             connection.setAutoCommit(true);
             if (catalog != null) {
                 connection.setCatalog(catalog);
@@ -75,7 +75,7 @@ record ConnectionSettings(
                             initSql.stream(),
                             Stream.concat(
                                     Stream.ofNullable(dialect.shortLockTimeout()),
-                                    Stream.ofNullable(setUp.apply(dialect))))
+                                    Stream.ofNullable(setupSqlProvider.apply(dialect))))
                     .toList()) {
                 try (Statement statement = connection.createStatement()) {
                     statement.execute(sql);

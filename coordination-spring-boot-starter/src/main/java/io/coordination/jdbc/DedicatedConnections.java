@@ -35,16 +35,16 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
-    private static final long RETRY_AFTER = TimeUnit.MINUTES.toNanos(1);
+    private static final long CHECK_INTERVAL = TimeUnit.MINUTES.toNanos(1);
     private static final int CHECK_TIMEOUT_MILLIS = 10_000;
 
     /** The database and schema that a connection points to. */
     private record Destination(
             String url, @Nullable String catalog, @Nullable String schema, boolean hasTable) {}
 
-    private final DataSource application;
+    private final DataSource applicationDataSource;
     private final String table;
-    private final Function<Dialect, @Nullable String> setUp;
+    private final Function<Dialect, @Nullable String> setupSqlProvider;
     private final Consumer<String> onFallback;
     private final ConnectionPool pool = new ConnectionPool(this::open, IDLE_TIMEOUT);
     private final ReentrantLock checkLock = new ReentrantLock();
@@ -53,9 +53,9 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     private volatile long nextCheckAt = System.nanoTime();
 
     /** Creates an instance without opening any connections. */
-    public DedicatedConnections(DataSource application, LockTable table) {
+    public DedicatedConnections(DataSource applicationDataSource, LockTable table) {
         this(
-                application,
+                applicationDataSource,
                 table.name(),
                 dialect -> null,
                 reason -> log.warn(
@@ -67,13 +67,13 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     }
 
     private DedicatedConnections(
-            DataSource application,
+            DataSource applicationDataSource,
             String table,
-            Function<Dialect, @Nullable String> setUp,
+            Function<Dialect, @Nullable String> setupSqlProvider,
             Consumer<String> onFallback) {
-        this.application = KnownDataSources.unwrapTransactionAwareProxy(application);
+        this.applicationDataSource = KnownDataSources.unwrapTransactionAwareProxy(applicationDataSource);
         this.table = table;
-        this.setUp = setUp;
+        this.setupSqlProvider = setupSqlProvider;
         this.onFallback = onFallback;
     }
 
@@ -81,9 +81,9 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
      * Creates dedicated connections for durable topics. A fallback is logged only at info level, because an exhausted
      * pool merely delays messages.
      */
-    static DedicatedConnections forMessages(DataSource application, OutboxTable table) {
+    static DedicatedConnections forMessages(DataSource applicationDataSource, OutboxTable table) {
         return new DedicatedConnections(
-                application,
+                applicationDataSource,
                 table.name(),
                 Dialect::idleTransactionTimeout,
                 reason -> log.info(
@@ -93,9 +93,9 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     }
 
     /** Creates connections for the journal of durable operations. */
-    static DedicatedConnections forOperations(DataSource application, JournalTable table) {
+    static DedicatedConnections forOperations(DataSource applicationDataSource, JournalTable table) {
         return new DedicatedConnections(
-                application,
+                applicationDataSource,
                 table.name(),
                 Dialect::idleTransactionTimeout,
                 reason -> log.warn(
@@ -112,12 +112,12 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
      */
     @Override
     public Connection getConnection() throws SQLException {
-        return isUsable() ? open() : application.getConnection();
+        return isUsable() ? open() : applicationDataSource.getConnection();
     }
 
     @Override
     public Connection getConnection(String username, String password) throws SQLException {
-        return application.getConnection(username, password);
+        return applicationDataSource.getConnection(username, password);
     }
 
     /** Closes the shared connections. */
@@ -126,17 +126,17 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         pool.close();
     }
 
-    DataSource application() {
-        return application;
+    DataSource applicationDataSource() {
+        return applicationDataSource;
     }
 
     /**
      * Runs work on one of the shared connections. Returns empty if the database refuses the connection, in which case
      * the application's pool must be used.
      */
-    <T> Optional<T> use(Purpose purpose, Duration timeout, Work<T> work) throws SQLException {
+    <T> Optional<T> execute(Purpose purpose, Duration timeout, Work<T> work) throws SQLException {
         try {
-            return Optional.of(pool.use(purpose, timeout, work));
+            return Optional.of(pool.execute(purpose, timeout, work));
         } catch (SQLException failure) {
             if (!SqlErrors.isLoginRefused(failure)) {
                 throw failure;
@@ -148,12 +148,12 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
 
     private Connection open() throws SQLException {
         try {
-            ConnectionSettings settings = KnownDataSources.recipe(application);
+            ConnectionSettings settings = KnownDataSources.readSettings(applicationDataSource);
             if (settings == null) {
                 throw new SQLException(
-                        "the settings of a " + application.getClass().getName() + " are unknown");
+                        "the settings of a " + applicationDataSource.getClass().getName() + " are unknown");
             }
-            return settings.open(setUp);
+            return settings.open(setupSqlProvider);
         } catch (SQLException failure) {
             throw failure;
         } catch (Exception | LinkageError failure) {
@@ -161,13 +161,13 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         }
     }
 
-    /** Whether {@link #use} may be called. Blocks on the application's pool when a check is due. */
+    /** Whether {@link #execute} may be called. Blocks on the application's pool when a check is due. */
     boolean isUsable() throws SQLException {
         if (!isUsable && System.nanoTime() - nextCheckAt >= 0) {
             checkLock.lock();
             try {
                 if (!isUsable && System.nanoTime() - nextCheckAt >= 0) {
-                    check();
+                    verifyDestination();
                 }
             } finally {
                 checkLock.unlock();
@@ -180,13 +180,13 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
      * Verifies that a dedicated connection reaches the same table as a pooled one. Throws if the application's pool
      * cannot provide a connection. In that case the database is down, and the next call checks again.
      */
-    private void check() throws SQLException {
+    private void verifyDestination() throws SQLException {
         Destination expected;
-        try (Connection pooled = application.getConnection()) {
-            expected = destination(pooled);
+        try (Connection pooled = applicationDataSource.getConnection()) {
+            expected = readDestination(pooled);
         }
         try (Connection dedicated = open()) {
-            isUsable = destination(dedicated).equals(expected);
+            isUsable = readDestination(dedicated).equals(expected);
         } catch (SQLException failure) {
             fallBack(String.valueOf(failure.getMessage()));
             return;
@@ -198,15 +198,15 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     }
 
     private void fallBack(String reason) {
-        nextCheckAt = System.nanoTime() + RETRY_AFTER;
+        nextCheckAt = System.nanoTime() + CHECK_INTERVAL;
         isUsable = false;
         if (hasWarned.compareAndSet(false, true)) {
             onFallback.accept(reason);
         }
     }
 
-    private Destination destination(Connection connection) throws SQLException {
-        int previousTimeout = NetworkTimeout.set(connection, CHECK_TIMEOUT_MILLIS);
+    private Destination readDestination(Connection connection) throws SQLException {
+        int previousTimeout = NetworkTimeout.setTimeout(connection, CHECK_TIMEOUT_MILLIS);
         try {
             // Strip the URL parameters, which may include our timeouts
             String url = String.valueOf(connection.getMetaData().getURL()).replaceFirst("\\?.*", "");

@@ -94,7 +94,7 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
     // ---- locks
 
     /** Throws {@link IllegalStateException} if this database or its settings do not support locks. */
-    default void requireLocks(JdbcOperations jdbc) {}
+    default void requireLockSupport(JdbcOperations jdbc) {}
 
     /**
      * Describes the setting that lets a database crash lose grants, and the remedy. Returns null if there is no such
@@ -130,12 +130,12 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
     }
 
     /** Returns the table reference for a statement that selects rows by id. */
-    default String byId(String table) {
+    default String tableReferenceById(String table) {
         return table;
     }
 
     /** Returns the start of a statement that deletes rows by id. */
-    default String deleteById(String table) {
+    default String deleteByIdPrefix(String table) {
         return "delete from " + table;
     }
 
@@ -162,23 +162,23 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
     }
 
     /** Returns the statements that precede the library's short statements and apply settings until the commit. */
-    default List<String> settings(Commit commit) {
+    default List<String> settingStatements(Commit commit) {
         return List.of();
     }
 
     /** Returns the statements that begin a short transaction on a connection in auto-commit mode. */
-    default List<String> begin(Commit commit) {
+    default List<String> beginStatements(Commit commit) {
         return List.of("begin");
     }
 
     /** Returns the statements that begin a transaction that may read many rows without locking them. */
-    default List<String> beginBulk() {
+    default List<String> beginBulkStatements() {
         return List.of("begin");
     }
 
     /**
      * Returns a statement that makes the server end idle transactions on a dedicated connection, or null if
-     * {@link #begin} handles this or the database does not support it.
+     * {@link #beginStatements} handles this or the database does not support it.
      */
     default @Nullable String idleTransactionTimeout() {
         return null;
@@ -189,7 +189,7 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
      * head. The statement returns the number of messages, or no row if there are none. Returns null if this database
      * needs several statements.
      */
-    default @Nullable Sql sequence(String log, String cursors, String headId, Sql firstIds) {
+    default @Nullable Sql assignPositionsSql(String log, String cursors, String headId, Sql firstIds) {
         return null;
     }
 
@@ -204,13 +204,13 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
     }
 
     /** Returns SQL for the rows of an insert. The values must be of type {@link String} or {@link Long}. */
-    default Sql rows(List<List<Object>> rows) {
+    default Sql insertRows(List<List<Object>> rows) {
         return new Sql("values ")
                 .addEach(rows, ", ", row -> new Sql("(?" + ", ?".repeat(row.size() - 1) + ")", row.toArray()));
     }
 
     /** Returns SQL that runs a query for each of the given strings and combines the results. */
-    default Sql forEach(List<String> strings, UnaryOperator<Sql> query) {
+    default Sql unionForEach(List<String> strings, UnaryOperator<Sql> query) {
         return new Sql("")
                 .addEach(
                         strings,
@@ -221,7 +221,7 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
     }
 
     /** Returns SQL that joins each row selected so far with one row of a large table, using an index. */
-    default Sql lookUp(String table, String alias, Sql condition) {
+    default Sql indexedJoin(String table, String alias, Sql condition) {
         return new Sql("left join " + table + " " + alias + " on ")
                 .add(condition)
                 .add(" where " + alias + ".id is not null");
@@ -250,18 +250,18 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Gener
     /**
      * Raises a high-water mark, unless the stored value forbids the update. Returns whether the new value was stored.
      */
-    default boolean raiseMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
+    default boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
         if (mark.update(jdbc)) {
             return true;
         }
         try {
-            return jdbc.update(mark.insert("", "?"), mark.values().toArray()) == 1;
+            return jdbc.update(mark.insertSql("", "?"), mark.values().toArray()) == 1;
         } catch (DuplicateKeyException duplicate) {
             // The row has a larger number, or another transaction has just inserted it
             if (mark.update(jdbc)) {
                 return true;
             }
-            if (mark.stored(jdbc, "").isEmpty()) {
+            if (mark.readStoredNumber(jdbc, "").isEmpty()) {
                 // The row was committed after this transaction's snapshot, so its number cannot be compared
                 throw duplicate;
             }

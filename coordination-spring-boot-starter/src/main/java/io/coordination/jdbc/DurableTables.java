@@ -28,7 +28,7 @@ import org.springframework.dao.DataAccessException;
 final class DurableTables {
 
     /** The prefix of a redelivery's id in the log. It is followed by the id of the dead letter. */
-    static final String REDELIVERY = "again:";
+    static final String REDELIVERY_PREFIX = "again:";
 
     static final String ENTRY_COLUMNS =
             "l.log_position, l.sender, l.message_number, l.payload, l.id, l.listener, l.node";
@@ -46,11 +46,11 @@ final class DurableTables {
     final String scope;
 
     private final FeatureTables featureTables;
-    private final AutoCommitRunner shortConnections;
-    private final AutoCommitRunner bulkConnections;
+    private final AutoCommitRunner shortRunner;
+    private final AutoCommitRunner bulkRunner;
 
     /** @param connections the data source for short statements */
-    DurableTables(OutboxTable outbox, String cluster, DataSource application, DataSource connections) {
+    DurableTables(OutboxTable outbox, String cluster, DataSource applicationDataSource, DataSource connections) {
         log = outbox.name() + "_log";
         cursor = outbox.name() + "_cursor";
         delivery = outbox.name() + "_delivery";
@@ -58,8 +58,8 @@ final class DurableTables {
         deadLetter = outbox.name() + "_dead_letter";
         scope = TableFormat.digest(List.of(outbox.application(), cluster)).substring(0, 32);
         featureTables = FeatureTables.of(outbox);
-        shortConnections = new AutoCommitRunner(connections, TIMEOUT, featureTables);
-        bulkConnections = new AutoCommitRunner(application, BULK_TIMEOUT, featureTables);
+        shortRunner = new AutoCommitRunner(connections, TIMEOUT, featureTables);
+        bulkRunner = new AutoCommitRunner(applicationDataSource, BULK_TIMEOUT, featureTables);
     }
 
     String id(String... parts) {
@@ -100,8 +100,8 @@ final class DurableTables {
      */
     Optional<String> findProblem() {
         try {
-            return shortConnections.run(jdbc -> {
-                Dialect.of(jdbc).requireLocks(jdbc);
+            return shortRunner.run(jdbc -> {
+                Dialect.of(jdbc).requireLockSupport(jdbc);
                 Stream.of(log, cursor, delivery, key, deadLetter)
                         .forEach(table -> jdbc.execute("select 1 from " + table + " where 1 = 0 limit 1"));
                 return Optional.empty();
@@ -118,61 +118,61 @@ final class DurableTables {
     }
 
     /** Runs statements in a transaction, which may be retried after a deadlock. */
-    <T> T transaction(Commit commit, Function<Statements, T> body) {
-        return transaction(Purpose.OTHER, commit, body);
+    <T> T inTransaction(Commit commit, Function<Statements, T> body) {
+        return inTransaction(Purpose.OTHER, commit, body);
     }
 
-    <T> T transaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
-        return shortConnections.run(
-                purpose, jdbc -> Statements.inTransaction(jdbc, dialect -> dialect.begin(commit), body));
+    <T> T inTransaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
+        return shortRunner.run(
+                purpose, jdbc -> Statements.runInTransaction(jdbc, dialect -> dialect.beginStatements(commit), body));
     }
 
     /** Runs a transaction that may change millions of rows. */
-    <T> T bulkTransaction(Function<Statements, T> body) {
-        return bulkConnections.run(jdbc -> Statements.inTransaction(jdbc, Dialect::beginBulk, body));
+    <T> T runInBulkTransaction(Function<Statements, T> body) {
+        return bulkRunner.run(jdbc -> Statements.runInTransaction(jdbc, Dialect::beginBulkStatements, body));
     }
 
     /** Runs statements that do not need a shared transaction. */
-    <T> T withoutTransaction(Function<Statements, T> body) {
-        return shortConnections.run(jdbc -> Statements.separately(jdbc, Commit.MAY_BE_LOST, body));
+    <T> T runWithoutTransaction(Function<Statements, T> body) {
+        return shortRunner.run(jdbc -> Statements.runWithoutTransaction(jdbc, Commit.MAY_BE_LOST, body));
     }
 
     /** Reads the position of a cursor, and locks its row. */
-    List<Long> lock(Statements statements, String id) {
+    List<Long> lockCursor(Statements statements, String id) {
         return statements.query(
-                new Sql("select log_position from " + cursor + " where id = ? for update", id), DurableTables::number);
+                new Sql("select log_position from " + cursor + " where id = ? for update", id), DurableTables::mapLong);
     }
 
     /**
      * Runs statements while holding the lock on the head or start row of a topic. Creates both rows if they are
      * missing.
      */
-    <T> T underLock(
+    <T> T runWithTopicLock(
             String topic,
             String id,
-            Function<Function<Statements, Optional<T>>, Optional<T>> transaction,
+            Function<Function<Statements, Optional<T>>, Optional<T>> inTransaction,
             Function<Statements, T> body) {
         // Lock first: on MariaDB and MySQL, an earlier read would hide the writes of the previous lock holder
-        Function<Statements, Optional<T>> locked = statements -> {
-            List<Long> row = lock(statements, id);
+        Function<Statements, Optional<T>> lockAndRun = statements -> {
+            List<Long> row = lockCursor(statements, id);
             statements.send();
             return row.isEmpty() ? Optional.empty() : Optional.of(body.apply(statements));
         };
-        return transaction
-                .apply(locked)
+        return inTransaction
+                .apply(lockAndRun)
                 .or(() -> {
-                    create(topic);
-                    return transaction.apply(locked);
+                    createTopic(topic);
+                    return inTransaction.apply(lockAndRun);
                 })
                 .orElseThrow();
     }
 
     /** If two instances create a topic concurrently, one fails and finds the topic on its next attempt. */
-    private void create(String topic) {
-        boolean unused = transaction(Commit.DURABLE, statements -> {
+    private void createTopic(String topic) {
+        boolean unused = inTransaction(Commit.DURABLE, statements -> {
             if (statements
                     .queryNow(
-                            new Sql("select 1 from " + cursor + " where id = ?", topicId(topic)), DurableTables::number)
+                            new Sql("select 1 from " + cursor + " where id = ?", topicId(topic)), DurableTables::mapLong)
                     .isEmpty()) {
                 for (Kind kind : List.of(Kind.HEAD, Kind.START)) {
                     statements.execute(new Sql(
@@ -189,7 +189,7 @@ final class DurableTables {
     }
 
     /** Returns a statement that adds a message to the log, without assigning it a position. */
-    Sql append(
+    Sql appendSql(
             Dialect dialect,
             String id,
             String topic,
@@ -207,20 +207,20 @@ final class DurableTables {
     }
 
     /** Returns a statement that deletes rows by id. */
-    static Sql delete(Dialect dialect, String table, List<String> ids) {
-        return new Sql(dialect.deleteById(table) + " where ").add(dialect.in("id", ids));
+    static Sql deleteSql(Dialect dialect, String table, List<String> ids) {
+        return new Sql(dialect.deleteByIdPrefix(table) + " where ").add(dialect.in("id", ids));
     }
 
-    static long number(ResultSet row, int index) throws SQLException {
+    static long mapLong(ResultSet row, int index) throws SQLException {
         return row.getLong(1);
     }
 
-    static String text(ResultSet row, int index) throws SQLException {
+    static String mapString(ResultSet row, int index) throws SQLException {
         return row.getString(1);
     }
 
     /** Reads {@link #ENTRY_COLUMNS}. */
-    static LogEntry entry(ResultSet row, int index) throws SQLException {
+    static LogEntry mapLogEntry(ResultSet row, int index) throws SQLException {
         String listener = row.getString(6);
         return new LogEntry(
                 row.getLong(1),
@@ -228,6 +228,6 @@ final class DurableTables {
                 JdbcOutbox.decode(row.getString(4)),
                 listener == null
                         ? null
-                        : new Redelivery(row.getString(5).substring(REDELIVERY.length()), listener, row.getString(7)));
+                        : new Redelivery(row.getString(5).substring(REDELIVERY_PREFIX.length()), listener, row.getString(7)));
     }
 }

@@ -23,18 +23,18 @@ final class FailureIsolation {
 
     private static final int MAX_BLOCKED_RESOURCES = 10_000;
 
-    private final Function<List<Resource>, Set<Resource>> findBlocked;
+    private final Function<List<Resource>, Set<Resource>> blockedResourceFinder;
     private final Duration timeout;
-    private final Set<Resource> blocked = ConcurrentHashMap.newKeySet();
+    private final Set<Resource> blockedResources = ConcurrentHashMap.newKeySet();
 
     private record Request<R, A>(R request, Resource resource, CompletableFuture<A> result) {}
 
     /**
-     * @param findBlocked returns the resources whose rows are locked, without waiting
+     * @param blockedResourceFinder returns the resources whose rows are locked, without waiting
      * @param timeout the maximum time to spend isolating the cause of a failure
      */
-    FailureIsolation(Function<List<Resource>, Set<Resource>> findBlocked, Duration timeout) {
-        this.findBlocked = findBlocked;
+    FailureIsolation(Function<List<Resource>, Set<Resource>> blockedResourceFinder, Duration timeout) {
+        this.blockedResourceFinder = blockedResourceFinder;
         this.timeout = timeout;
     }
 
@@ -45,13 +45,13 @@ final class FailureIsolation {
                 .map(request -> new Request<>(request, resource.apply(request), new CompletableFuture<A>()))
                 .toList();
         try {
-            List<Request<R, A>> remaining = withoutBlocked(
+            List<Request<R, A>> remaining = rejectBlocked(
                     allRequests,
                     allRequests.stream()
                             .map(Request::resource)
-                            .filter(blocked::contains)
+                            .filter(blockedResources::contains)
                             .toList());
-            DataAccessException failure = attempt(remaining, statements);
+            DataAccessException failure = tryExecute(remaining, statements);
             if (failure != null) {
                 isolate(remaining, statements, failure, System.nanoTime() + timeout.toNanos());
             }
@@ -70,32 +70,32 @@ final class FailureIsolation {
             throw failure;
         }
         if (failed.size() == 1) {
-            remember(Set.of(failed.get(0).resource()));
+            markBlocked(Set.of(failed.get(0).resource()));
             fail(failed, failure);
             return;
         }
         List<Request<R, A>> remaining =
-                withoutBlocked(failed, failed.stream().map(Request::resource).toList());
+                rejectBlocked(failed, failed.stream().map(Request::resource).toList());
         int half = remaining.size() / 2;
-        for (List<Request<R, A>> part : remaining.size() < failed.size()
+        for (List<Request<R, A>> batch : remaining.size() < failed.size()
                 ? List.of(remaining)
                 : List.of(remaining.subList(0, half), remaining.subList(half, remaining.size()))) {
-            DataAccessException partFailure = attempt(part, statements);
-            if (partFailure != null) {
-                isolate(part, statements, partFailure, deadline);
+            DataAccessException batchFailure = tryExecute(batch, statements);
+            if (batchFailure != null) {
+                isolate(batch, statements, batchFailure, deadline);
             }
         }
     }
 
     /** Returns the failure, or null if all requests were completed. */
-    private static <R, A> @Nullable DataAccessException attempt(
-            List<Request<R, A>> part, Function<List<R>, List<A>> statements) {
+    private static <R, A> @Nullable DataAccessException tryExecute(
+            List<Request<R, A>> batch, Function<List<R>, List<A>> statements) {
         try {
-            List<A> results = part.isEmpty()
+            List<A> results = batch.isEmpty()
                     ? List.of()
-                    : statements.apply(part.stream().map(Request::request).toList());
-            for (int i = 0; i < part.size(); i++) {
-                part.get(i).result().complete(results.get(i));
+                    : statements.apply(batch.stream().map(Request::request).toList());
+            for (int i = 0; i < batch.size(); i++) {
+                batch.get(i).result().complete(results.get(i));
             }
             return null;
         } catch (DataAccessException failure) {
@@ -107,16 +107,16 @@ final class FailureIsolation {
      * Checks which of the suspected resources are currently blocked, fails the requests for those resources, and
      * returns the remaining requests.
      */
-    private <R, A> List<Request<R, A>> withoutBlocked(List<Request<R, A>> requests, List<Resource> suspects) {
+    private <R, A> List<Request<R, A>> rejectBlocked(List<Request<R, A>> requests, List<Resource> suspects) {
         if (suspects.isEmpty()) {
             return requests;
         }
-        Set<Resource> found = findBlocked.apply(suspects);
-        suspects.stream().filter(resource -> !found.contains(resource)).forEach(blocked::remove);
-        remember(found);
+        Set<Resource> currentlyBlocked = blockedResourceFinder.apply(suspects);
+        suspects.stream().filter(resource -> !currentlyBlocked.contains(resource)).forEach(blockedResources::remove);
+        markBlocked(currentlyBlocked);
         List<Request<R, A>> remaining = new ArrayList<>();
         for (Request<R, A> request : requests) {
-            if (found.contains(request.resource())) {
+            if (currentlyBlocked.contains(request.resource())) {
                 request.result()
                         .completeExceptionally(
                                 new SQLTransientException("Another transaction has locked the row of the lock "
@@ -128,11 +128,11 @@ final class FailureIsolation {
         return remaining;
     }
 
-    private void remember(Set<Resource> found) {
-        if (blocked.size() >= MAX_BLOCKED_RESOURCES) {
-            blocked.clear();
+    private void markBlocked(Set<Resource> currentlyBlocked) {
+        if (blockedResources.size() >= MAX_BLOCKED_RESOURCES) {
+            blockedResources.clear();
         }
-        blocked.addAll(found);
+        blockedResources.addAll(currentlyBlocked);
     }
 
     private static <R, A> void fail(List<Request<R, A>> requests, DataAccessException failure) {

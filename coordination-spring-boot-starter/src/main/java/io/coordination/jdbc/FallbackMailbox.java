@@ -31,9 +31,9 @@ public final class FallbackMailbox implements Mailbox {
      * The prefix of an announcement, followed by the sender's address. An announcement is not a valid packet, so
      * release 0.2 drops it.
      */
-    private static final String READS_TABLE = "reads-table ";
+    private static final String ANNOUNCEMENT_PREFIX = "reads-table ";
 
-    private static final Pattern ANNOUNCEMENT = Pattern.compile(READS_TABLE + "[0-9a-f]{32}");
+    private static final Pattern ANNOUNCEMENT = Pattern.compile(ANNOUNCEMENT_PREFIX + "[0-9a-f]{32}");
 
     /** How long an announcement remains valid. Matches the timeout of an unresponsive link. */
     private static final long ANNOUNCEMENT_LIFETIME = TimeUnit.SECONDS.toNanos(10);
@@ -45,7 +45,7 @@ public final class FallbackMailbox implements Mailbox {
     private final TableMailbox table;
 
     /** The time at which each instance last announced that it reads the table. */
-    private final Map<String, Long> readers = new ConcurrentHashMap<>();
+    private final Map<String, Long> tableReaders = new ConcurrentHashMap<>();
 
     private final ReentrantLock createLock = new ReentrantLock();
 
@@ -91,23 +91,23 @@ public final class FallbackMailbox implements Mailbox {
 
     @Override
     public void open(Consumer<String> receiver) {
-        notifications.open(text -> {
-            if (ANNOUNCEMENT.matcher(text).matches()) {
-                addReader(text.substring(READS_TABLE.length()));
+        notifications.open(payload -> {
+            if (ANNOUNCEMENT.matcher(payload).matches()) {
+                addReader(payload.substring(ANNOUNCEMENT_PREFIX.length()));
             } else if (status.isDelivering()) {
-                receiver.accept(text);
+                receiver.accept(payload);
             }
         });
-        table.open(text -> {
+        table.open(payload -> {
             if (!status.isDelivering()) {
-                receiver.accept(text);
+                receiver.accept(payload);
             }
         });
     }
 
     private void addReader(String address) {
-        if (readers.size() < MAXIMUM_READERS || readers.containsKey(address)) {
-            readers.put(address, System.nanoTime());
+        if (tableReaders.size() < MAXIMUM_READERS || tableReaders.containsKey(address)) {
+            tableReaders.put(address, System.nanoTime());
         }
     }
 
@@ -116,11 +116,11 @@ public final class FallbackMailbox implements Mailbox {
         // A reply that arrives before this instance is listening would be lost
         status.awaitFirstTest();
         long now = System.nanoTime();
-        readers.values().removeIf(announced -> now - announced > ANNOUNCEMENT_LIFETIME);
+        tableReaders.values().removeIf(announcedAt -> now - announcedAt > ANNOUNCEMENT_LIFETIME);
         if (status.isDelivering()) {
             notifications.send(packets);
             storeForReaders(packets.stream()
-                    .filter(packet -> readers.containsKey(packet.to()))
+                    .filter(packet -> tableReaders.containsKey(packet.to()))
                     .toList());
         } else {
             createTableOnce();
@@ -151,7 +151,7 @@ public final class FallbackMailbox implements Mailbox {
             return;
         }
         Stream<Packet> announcements =
-                packets.stream().map(Packet::to).distinct().map(to -> new Packet(to, READS_TABLE + address()));
+                packets.stream().map(Packet::to).distinct().map(to -> new Packet(to, ANNOUNCEMENT_PREFIX + address()));
         try {
             notifications.send(Stream.concat(announcements, packets.stream()).toList());
         } catch (DataAccessException failure) {

@@ -25,15 +25,15 @@ record FallbackWakeUps(Channel links, NotificationStatus status) {
         });
     }
 
-    void send(List<String> texts) {
+    void send(List<String> messages) {
         if (status.isDelivering()) {
             return;
         }
         for (Member member : links.members()) {
             // On PostgreSQL, an instance of release 0.2 has no receiver for this destination and would log a warning
             if (links.hasReceiver(member.node(), SharedWakeUps.DESTINATION)) {
-                for (String text : texts) {
-                    Body body = Body.of(text.getBytes(StandardCharsets.UTF_8));
+                for (String message : messages) {
+                    Body body = Body.of(message.getBytes(StandardCharsets.UTF_8));
                     links.send(member.node(), Lane.CONTROL, SharedWakeUps.DESTINATION, body);
                 }
             }

@@ -30,7 +30,7 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
         final String reason;
 
         BadTableException(String reason, String sql, SQLException cause) {
-            super("", sql, explained(reason, cause));
+            super("", sql, explainedException(reason, cause));
             this.reason = reason;
         }
 
@@ -38,11 +38,11 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
          * Adds the original as a suppressed exception rather than as the cause, because many logs show only the
          * innermost message.
          */
-        private static SQLException explained(String reason, SQLException original) {
-            SQLException explained = new SQLSyntaxErrorException(
+        private static SQLException explainedException(String reason, SQLException original) {
+            SQLException explainedException = new SQLSyntaxErrorException(
                     StringUtils.capitalize(reason), original.getSQLState(), original.getErrorCode());
-            explained.addSuppressed(original);
-            return explained;
+            explainedException.addSuppressed(original);
+            return explainedException;
         }
 
         @Override
@@ -78,11 +78,11 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
         try {
             return statements.get();
         } catch (DataAccessException failure) {
-            SQLException cause = SqlErrors.cause(failure);
+            SQLException cause = SqlErrors.sqlCause(failure);
             if (cause == null || failure instanceof BadTableException || !SqlErrors.isTableUnusable(failure)) {
                 throw failure;
             }
-            String sql = failure instanceof BadSqlGrammarException bad ? String.valueOf(bad.getSql()) : "";
+            String sql = failure instanceof BadSqlGrammarException grammarException ? String.valueOf(grammarException.getSql()) : "";
             throw new BadTableException(reason(cause, new TableScript(connection, name, nameInScript)), sql, cause);
         }
     }
@@ -98,8 +98,8 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
         }
         // If there is no explanation, the server refused the connection, for example because the database does not
         // exist
-        String reason = failure instanceof BadTableException explained
-                ? explained.reason
+        String reason = failure instanceof BadTableException explainedException
+                ? explainedException.reason
                 : "the table " + name + " cannot be reached (" + firstLine(failure.getMostSpecificCause())
                         + "). Check the database and the user of the DataSource.";
         return new IllegalStateException(StringUtils.capitalize(prefix + reason), failure);
@@ -107,34 +107,34 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
 
     private String reason(SQLException failure, TableScript script) {
         String errorMessage = firstLine(failure);
-        String table = "the table " + tablesIn(errorMessage);
+        String table = "the table " + findTablesIn(errorMessage);
         if (SqlErrors.isAccessDenied(failure)) {
             return "the user of the DataSource is not permitted to use " + table
                     + ". Grant it select, insert, update and delete.";
         }
         if (SqlErrors.isMissingColumn(failure)) {
-            return table + " lacks a column (" + errorMessage + "). " + script.howToRepair();
+            return table + " lacks a column (" + errorMessage + "). " + script.repairInstructions();
         }
         String problem = SqlErrors.isMissingTable(failure)
                 ? " is missing. "
                 : " is missing or is not as expected (" + errorMessage + "). ";
         return table
                 + problem
-                + script.howToCreate()
+                + script.creationInstructions()
                 + (script.isDatabaseSupported()
                         ? " Or set coordination.jdbc.initialize-schema=always, with a user that may create tables."
                         : "");
     }
 
     /** Returns the tables named in a database error message, or all tables if it names none. */
-    private String tablesIn(String errorMessage) {
+    private String findTablesIn(String errorMessage) {
         List<String> allTables = suffixes.stream().map(suffix -> name + suffix).toList();
-        List<String> named = allTables.stream()
+        List<String> mentionedTables = allTables.stream()
                 .filter(table -> Pattern.compile("(?i)\\b" + StringUtils.unqualify(table) + "\\b(?!\\.)")
                         .matcher(errorMessage)
                         .find())
                 .toList();
-        return String.join(" or ", named.isEmpty() ? allTables : named);
+        return String.join(" or ", mentionedTables.isEmpty() ? allTables : mentionedTables);
     }
 
     /** Returns the first line of the error message. The remaining lines contain the statement or a position in it. */

@@ -15,7 +15,7 @@ public record FenceTable(String name, String application) {
     public static final String SCRIPT = "io/coordination/jdbc/schema.sql";
 
     public FenceTable {
-        TableFormat.requireName(name, "a fence");
+        TableFormat.requireValidName(name, "a fence");
     }
 
     /** Creates a table definition whose tokens are shared by all applications. */

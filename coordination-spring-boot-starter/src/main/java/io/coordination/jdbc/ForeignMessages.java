@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForeignMessages {
 
-    private static final long RETENTION = Sql.micros(Duration.ofDays(1));
+    private static final long RETENTION = Sql.toMicros(Duration.ofDays(1));
 
     private final DurableTables tables;
     private final JdbcOutbox outbox;
@@ -35,17 +35,17 @@ final class ForeignMessages {
         this.scope = tables.id();
     }
 
-    void announce(ProcessId writer) {
-        boolean unused = tables.transaction(Commit.DURABLE, statements -> {
-            put(statements, "WRITER", "", writer.toString(), 0);
-            Sql old = new Sql(
+    void registerWriter(ProcessId writer) {
+        boolean unused = tables.inTransaction(Commit.DURABLE, statements -> {
+            storeMark(statements, "WRITER", "", writer.toString(), 0);
+            Sql expiredRowsQuery = new Sql(
                     "select id from " + tables.cursor + " where scope_id = ? and seen_at < " + statements.dialect.now()
                             + " - ? limit 1000",
                     scope,
                     RETENTION);
-            List<String> ids = statements.queryNow(old, DurableTables::text);
+            List<String> ids = statements.queryNow(expiredRowsQuery, DurableTables::mapString);
             if (!ids.isEmpty()) {
-                statements.execute(DurableTables.delete(statements.dialect, tables.cursor, ids));
+                statements.execute(DurableTables.deleteSql(statements.dialect, tables.cursor, ids));
             }
             return true;
         });
@@ -53,11 +53,11 @@ final class ForeignMessages {
 
     boolean accept(String topic, ProcessId sender, MessageId id, Body payload) {
         boolean isDurable = Envelope.isDurable(id);
-        if (isDurable && tables.withoutTransaction(statements -> find(statements, "", sender.toString())) >= 0) {
+        if (isDurable && tables.runWithoutTransaction(statements -> find(statements, "", sender.toString())) >= 0) {
             return false;
         }
-        return tables.underLock(
-                topic, tables.topicId(topic), body -> tables.transaction(Commit.DURABLE, body), statements -> {
+        return tables.runWithTopicLock(
+                topic, tables.topicId(topic), body -> tables.inTransaction(Commit.DURABLE, body), statements -> {
                     // An instance of release 0.2 may have taken over a message that is already in the log
                     List<String> keys = statements.query(
                             new Sql(
@@ -65,12 +65,12 @@ final class ForeignMessages {
                                             + " where sender = ? and message_number = ?",
                                     id.sender().toString(),
                                     id.number()),
-                            DurableTables::text);
+                            DurableTables::mapString);
                     if (find(statements, topic, id.sender().toString()) < id.number()
                             && keys.stream().noneMatch(outbox.keys::isLogged)) {
-                        statements.execute(tables.append(
+                        statements.execute(tables.appendSql(
                                 statements.dialect, tables.id(topic, id.toString()), topic, id, payload, null));
-                        put(statements, "SENDER", topic, id.sender().toString(), id.number());
+                        storeMark(statements, "SENDER", topic, id.sender().toString(), id.number());
                     }
                     return true;
                 });
@@ -84,9 +84,9 @@ final class ForeignMessages {
 
     void adopt(ProcessId owner, Set<String> logOnlyTopics) {
         Sql find = new Sql("select topic, sender, max(message_number) from " + outbox.table.name() + " where ")
-                .add(unlogged(owner))
+                .add(unloggedCondition(owner))
                 .add(" group by topic, sender order by topic, case when sender is null then 1 else 0 end, sender");
-        List<OutboxBacklog> backlogs = tables.bulkTransaction(statements -> statements.query(
+        List<OutboxBacklog> backlogs = tables.runInBulkTransaction(statements -> statements.query(
                 find, (row, index) -> new OutboxBacklog(row.getString(1), row.getString(2), row.getLong(3))));
         for (OutboxBacklog backlog : backlogs) {
             Function<Statements, Boolean> adoption = statements -> {
@@ -96,9 +96,9 @@ final class ForeignMessages {
             // Unnumbered messages have no high-water mark and there may be millions, so the topic is not locked while
             // they are copied
             boolean unused = backlog.sender() == null
-                    ? tables.bulkTransaction(adoption)
-                    : tables.underLock(
-                            backlog.topic(), tables.topicId(backlog.topic()), tables::bulkTransaction, adoption);
+                    ? tables.runInBulkTransaction(adoption)
+                    : tables.runWithTopicLock(
+                            backlog.topic(), tables.topicId(backlog.topic()), tables::runInBulkTransaction, adoption);
         }
     }
 
@@ -106,7 +106,7 @@ final class ForeignMessages {
         String table = outbox.table.name();
         String sender = backlog.sender();
         long mark = sender == null ? -1 : find(statements, backlog.topic(), sender);
-        Sql rows = unlogged(owner)
+        Sql rows = unloggedCondition(owner)
                 .add(" and topic = ? and ", backlog.topic())
                 .add(
                         sender == null
@@ -131,11 +131,11 @@ final class ForeignMessages {
                                 + " l where l.id = " + table + ".id))",
                         mark));
         if (sender != null && backlog.highest() > mark) {
-            put(statements, "SENDER", backlog.topic(), sender, backlog.highest());
+            storeMark(statements, "SENDER", backlog.topic(), sender, backlog.highest());
         }
     }
 
-    private Sql unlogged(ProcessId owner) {
+    private Sql unloggedCondition(ProcessId owner) {
         return new Sql("owner = ? and application = ? and ", owner.toString(), outbox.table.application())
                 .add(outbox.keys.unloggedCondition());
     }
@@ -143,12 +143,12 @@ final class ForeignMessages {
     /** Returns the number stored for the topic and process, or -1 if there is no row. */
     private long find(Statements statements, String topic, String process) {
         Sql sql = new Sql("select log_position from " + tables.cursor + " where id = ?", tables.id(topic, process));
-        return statements.queryNow(sql, DurableTables::number).stream()
+        return statements.queryNow(sql, DurableTables::mapLong).stream()
                 .findFirst()
                 .orElse(-1L);
     }
 
-    private void put(Statements statements, String kind, String topic, String process, long number) {
+    private void storeMark(Statements statements, String kind, String topic, String process, long number) {
         String id = tables.id(topic, process);
         String now = statements.dialect.now();
         statements.execute(

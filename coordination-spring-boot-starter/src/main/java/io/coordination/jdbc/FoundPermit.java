@@ -5,7 +5,7 @@ package io.coordination.jdbc;
  *
  * @param search the index of the search
  * @param tokenBase the fencing token base of the grant, or 0 if the permit was not acquired
- * @param needsTakeRules whether the permit still has to be acquired; if false and the permit was not acquired, another
+ * @param needsAcquisition whether the permit still has to be acquired; if false and the permit was not acquired, another
  *     ticket acquired it first
  */
-record FoundPermit(int search, int number, long tokenBase, boolean needsTakeRules) {}
+record FoundPermit(int search, int number, long tokenBase, boolean needsAcquisition) {}

@@ -20,7 +20,7 @@ record GenericDialect(String product) implements Dialect {
     }
 
     @Override
-    public void requireLocks(JdbcOperations jdbc) {
+    public void requireLockSupport(JdbcOperations jdbc) {
         throw unsupportedDatabase();
     }
 

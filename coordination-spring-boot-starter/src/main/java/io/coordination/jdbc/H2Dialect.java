@@ -8,7 +8,7 @@ import org.springframework.jdbc.core.JdbcOperations;
 /** The dialect for H2, in any compatibility mode except Oracle. */
 record H2Dialect() implements Dialect {
 
-    private static final String CHANGES = TakeRules.changes("held.", "asked.$1");
+    private static final String CHANGES = TakeRules.assignments("held.", "asked.$1");
 
     private static final String CLAIM =
             "cast(? as varchar), cast(? as varchar), cast(? as varchar), cast(? as varchar), cast(? as bigint), cast(? as varchar)";
@@ -34,7 +34,7 @@ record H2Dialect() implements Dialect {
     }
 
     @Override
-    public void requireLocks(JdbcOperations jdbc) {
+    public void requireLockSupport(JdbcOperations jdbc) {
         if (!jdbc.queryForList("select 1 where '' is null").isEmpty()) {
             throw new IllegalStateException(
                     "Locks do not work on H2 with MODE=Oracle, which treats an empty string as null."
@@ -51,6 +51,6 @@ record H2Dialect() implements Dialect {
                 .add(") as asked " + rules.columns() + " on held.id = asked.id when matched then update set " + CHANGES
                         + " when not matched then insert " + rules.columns() + " values "
                         + rules.columns().replaceAll("\\w+", "asked.$0") + ")");
-        return query(jdbc, merge, LeaseRow::read);
+        return query(jdbc, merge, LeaseRow::mapRow);
     }
 }

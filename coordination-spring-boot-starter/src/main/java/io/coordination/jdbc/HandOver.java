@@ -28,9 +28,9 @@ record HandOver(
         boolean releasedByHolder = row.owner().equals(released);
         String next = row.next().equals(released) ? "" : row.next();
         if (!releasedByHolder && row.isHeld()) {
-            return new HandOver(row, false, false, next, row.othersWait(), null);
+            return new HandOver(row, false, false, next, row.waiterState(), null);
         }
-        if (row.othersWait() == 0) {
+        if (row.waiterState() == 0) {
             // At most one instance is waiting, so a broadcast does not wake any instance unnecessarily
             return new HandOver(row, releasedByHolder, true, next, 0, next.isEmpty() ? null : SharedWakeUps.EVERYBODY);
         }
@@ -38,7 +38,7 @@ record HandOver(
                 queue.stream().filter(ticket -> !ticket.equals(released)).toList();
         String first = Stream.concat(Stream.of(next), others.stream())
                 .filter(ticket -> !ticket.isEmpty())
-                .min(Comparator.comparingLong(LeaseRow::micros))
+                .min(Comparator.comparingLong(LeaseRow::timeMicros))
                 .orElse("");
         if (others.isEmpty() || row.mustWakeAll()) {
             // A waiter whose request was rejected may not have joined the queue yet
@@ -50,16 +50,16 @@ record HandOver(
                 releasedByHolder,
                 true,
                 first,
-                row.othersWait(),
-                losesQueuePosition ? SharedWakeUps.EVERYBODY : LeaseRow.process(first));
+                row.waiterState(),
+                losesQueuePosition ? SharedWakeUps.EVERYBODY : LeaseRow.parseProcess(first));
     }
 
     /**
      * Whether a waiter may be unable to decrypt the wake-up. Instances of releases 0.1 and 0.2 wait either as the next
      * ticket or without being listed in the queue.
      */
-    boolean wakesEarlierRelease() {
-        return previousRow.othersWait() == LeaseRow.UNLISTED
-                || (!previousRow.next().isEmpty() && !LeaseRow.decrypts(previousRow.next()));
+    boolean mayWakeOlderVersion() {
+        return previousRow.waiterState() == LeaseRow.UNQUEUED_WAITER
+                || (!previousRow.next().isEmpty() && !LeaseRow.canDecrypt(previousRow.next()));
     }
 }

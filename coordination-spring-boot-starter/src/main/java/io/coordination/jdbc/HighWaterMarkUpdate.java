@@ -25,7 +25,7 @@ record HighWaterMarkUpdate(String table, List<String> columns, List<Object> valu
      *
      * @param number the SQL expression for the last parameter
      */
-    String insert(String alias, String number) {
+    String insertSql(String alias, String number) {
         return "insert into " + table + alias + " (" + String.join(", ", columns) + ") values ("
                 + "?, ".repeat(values.size() - 1) + number + ")";
     }
@@ -37,7 +37,7 @@ record HighWaterMarkUpdate(String table, List<String> columns, List<Object> valu
     }
 
     /** Returns the stored number, or an empty list if the row does not exist. */
-    List<Long> stored(JdbcOperations jdbc, String lockClause) {
+    List<Long> readStoredNumber(JdbcOperations jdbc, String lockClause) {
         return jdbc.query(
                 "select " + column() + " from " + table + " where id = ?" + lockClause,
                 (row, index) -> row.getLong(1),

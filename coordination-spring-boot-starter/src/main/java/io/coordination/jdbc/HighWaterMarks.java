@@ -97,13 +97,13 @@ final class HighWaterMarks {
             throw new IllegalStateException(errorPrefix + ": " + reason + ". " + layout.advice());
         }
         try {
-            return run(jdbc -> format(jdbc).dialect().raiseMark(jdbc, mark(jdbc, key, number)));
+            return run(jdbc -> format(jdbc).dialect().raiseHighWaterMark(jdbc, createUpdate(jdbc, key, number)));
         } catch (DataAccessException e) {
             throw layout.table().translateFailure(e, errorPrefix + ": ");
         }
     }
 
-    private HighWaterMarkUpdate mark(JdbcTemplate jdbc, List<String> key, long number) {
+    private HighWaterMarkUpdate createUpdate(JdbcTemplate jdbc, List<String> key, long number) {
         TableFormat tableFormat = format(jdbc);
         List<String> columns = new ArrayList<>(List.of("id"));
         columns.addAll(tableFormat.withApplicationPrefix("application", layout.keys()));
@@ -132,7 +132,7 @@ final class HighWaterMarks {
      * that the caller caught.
      */
     boolean isStillStored(List<String> key, long number) {
-        return run(jdbc -> mark(jdbc, key, number).stored(jdbc, "").contains(number));
+        return run(jdbc -> createUpdate(jdbc, key, number).readStoredNumber(jdbc, "").contains(number));
     }
 
     TableFormat format(JdbcTemplate jdbc) {

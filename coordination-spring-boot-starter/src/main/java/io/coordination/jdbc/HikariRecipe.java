@@ -25,48 +25,48 @@ final class HikariRecipe {
 
     /** Returns null for a pool that gets its connections through JNDI. */
     static @Nullable ConnectionSettings of(DataSource dataSource) {
-        HikariConfig pool = (HikariConfig) dataSource;
-        SqlCall<Connection> driver = driver(pool, credentials(pool));
-        return driver == null
+        HikariConfig config = (HikariConfig) dataSource;
+        SqlCall<Connection> connectionOpener = connectionOpener(config, credentials(config));
+        return connectionOpener == null
                 ? null
                 : new ConnectionSettings(
-                        driver,
-                        pool.getCatalog(),
-                        pool.getSchema(),
-                        Stream.ofNullable(pool.getConnectionInitSql()).toList());
+                        connectionOpener,
+                        config.getCatalog(),
+                        config.getSchema(),
+                        Stream.ofNullable(config.getConnectionInitSql()).toList());
     }
 
-    private static @Nullable SqlCall<Connection> driver(HikariConfig pool, Credentials login) {
-        DataSource unpooled = pool.getDataSource();
-        if (unpooled == null && pool.getDataSourceClassName() != null) {
+    private static @Nullable SqlCall<Connection> connectionOpener(HikariConfig config, Credentials credentials) {
+        DataSource unpooled = config.getDataSource();
+        if (unpooled == null && config.getDataSourceClassName() != null) {
             unpooled = BeanUtils.instantiateClass(
-                    ClassUtils.resolveClassName(pool.getDataSourceClassName(), null), DataSource.class);
-            PropertyElf.setTargetFromProperties(unpooled, pool.getDataSourceProperties());
+                    ClassUtils.resolveClassName(config.getDataSourceClassName(), null), DataSource.class);
+            PropertyElf.setTargetFromProperties(unpooled, config.getDataSourceProperties());
         }
         if (unpooled != null) {
-            return ConnectionSettings.opener(unpooled, login.getUsername(), login.getPassword());
+            return ConnectionSettings.createOpener(unpooled, credentials.getUsername(), credentials.getPassword());
         }
-        return pool.getJdbcUrl() == null
+        return config.getJdbcUrl() == null
                 ? null
-                : ConnectionSettings.opener(
-                        pool.getJdbcUrl(),
-                        pool.getDriverClassName(),
-                        pool.getDataSourceProperties(),
-                        login.getUsername(),
-                        login.getPassword());
+                : ConnectionSettings.createOpener(
+                        config.getJdbcUrl(),
+                        config.getDriverClassName(),
+                        config.getDataSourceProperties(),
+                        credentials.getUsername(),
+                        credentials.getPassword());
     }
 
     /**
      * Returns the current credentials. Rotating credentials come from a provider, a setter, or a subclass that
      * overrides one of the getters.
      */
-    private static Credentials credentials(HikariConfig pool) {
-        HikariCredentialsProvider provider = CREDENTIALS_PROVIDER_PRESENT ? pool.getCredentialsProvider() : null;
+    private static Credentials credentials(HikariConfig config) {
+        HikariCredentialsProvider provider = CREDENTIALS_PROVIDER_PRESENT ? config.getCredentialsProvider() : null;
         if (provider != null) {
             return provider.getCredentials();
         }
         boolean overridesCredentials =
-                ClassUtils.getMethod(pool.getClass(), "getCredentials").getDeclaringClass() != HikariConfig.class;
-        return overridesCredentials ? pool.getCredentials() : Credentials.of(pool.getUsername(), pool.getPassword());
+                ClassUtils.getMethod(config.getClass(), "getCredentials").getDeclaringClass() != HikariConfig.class;
+        return overridesCredentials ? config.getCredentials() : Credentials.of(config.getUsername(), config.getPassword());
     }
 }

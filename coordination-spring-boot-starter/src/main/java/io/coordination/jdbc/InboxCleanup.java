@@ -59,7 +59,7 @@ public final class InboxCleanup {
         this.inbox = inbox;
         this.self = self;
         this.members = members;
-        this.tables = inbox.numbers().stream()
+        this.tables = inbox.highWaterMarks().stream()
                 .map(numbers -> new LastUseRows(numbers, application, cluster))
                 .toList();
     }
@@ -86,9 +86,9 @@ public final class InboxCleanup {
      * Renews the rows of this inbox's receiver, which records that it has restarted or is still running. Call this
      * method after startup.
      */
-    public void keepOwnRows() {
+    public void renewOwnRows() {
         forEachTable((table, format) ->
-                table.forEachOfReceiver(format.replaceUnsupportedCharacters(inbox.receiver()), use -> {
+                table.forEachWithReceiver(format.replaceUnsupportedCharacters(inbox.receiver()), use -> {
                     if (use.kind() == Kind.STORE) {
                         renew(table, use);
                     }
@@ -104,7 +104,7 @@ public final class InboxCleanup {
      */
     public void sweep(@Nullable Outbox outbox) {
         recorded.clear();
-        keepOwnRows();
+        renewOwnRows();
         forEachTable((table, format) -> {
             Set<String> otherNodeIds = storedNames(members.get().stream().map(Member::node), format);
             Set<String> senders = new HashSet<>(storedNames(processes(), format));

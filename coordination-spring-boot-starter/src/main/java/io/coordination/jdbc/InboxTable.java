@@ -14,6 +14,6 @@ public record InboxTable(String name) {
     public static final String SCRIPT = "io/coordination/jdbc/inbox.sql";
 
     public InboxTable {
-        TableFormat.requireName(name, "an inbox");
+        TableFormat.requireValidName(name, "an inbox");
     }
 }

@@ -7,7 +7,7 @@ import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.Cursors.Waiting;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.TopicProgress;
-import io.coordination.durable.TopicProgress.Pending;
+import io.coordination.durable.TopicProgress.PendingWork;
 import io.coordination.jdbc.Dialect.Commit;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,9 +25,9 @@ final class JdbcCursors implements Cursors {
     /**
      * A cursor with the state of its log and deliveries.
      *
-     * @param lowest the lowest position in the log, which is 0 if a message has no position yet
+     * @param lowestPosition the lowest position in the log, which is 0 if a message has no position yet
      */
-    private record CursorRow(Cursor cursor, long now, long lowest, long first, Pending pending) {}
+    private record CursorRow(Cursor cursor, long now, long lowestPosition, long firstSequencedPosition, PendingWork pending) {}
 
     private final DurableTables tables;
 
@@ -36,23 +36,23 @@ final class JdbcCursors implements Cursors {
     }
 
     @Override
-    public List<TopicProgress> look(String node, Collection<ListenerName> listeners) {
+    public List<TopicProgress> queryProgress(String node, Collection<ListenerName> listeners) {
         List<String> ids =
                 listeners.stream().map(listener -> tables.id(listener, node)).toList();
-        List<CursorRow> found = tables.withoutTransaction(statements -> {
+        List<CursorRow> found = tables.runWithoutTransaction(statements -> {
             Dialect dialect = statements.dialect;
             if (!ids.isEmpty()) {
                 statements.execute(
-                        new Sql("update " + dialect.byId(tables.cursor) + " set seen_at = " + dialect.now() + " where ")
+                        new Sql("update " + dialect.tableReferenceById(tables.cursor) + " set seen_at = " + dialect.now() + " where ")
                                 .add(dialect.in("id", ids)));
             }
-            return statements.query(select(dialect), JdbcCursors::read);
+            return statements.query(selectCursors(dialect), JdbcCursors::read);
         });
-        return byTopic(found);
+        return groupByTopic(found);
     }
 
     /** Builds a single statement, so that a listener's cursor and its deliveries are read from the same snapshot. */
-    private Sql select(Dialect dialect) {
+    private Sql selectCursors(Dialect dialect) {
         String inLog = "(select l.log_position from " + tables.log + " l where l.topic_id = c.id";
         String firstInLog = " order by l.topic_id, l.log_position limit 1), ";
         return new Sql(
@@ -79,7 +79,7 @@ final class JdbcCursors implements Cursors {
                 row.getLong(7),
                 longOrMaxValue(row, 8),
                 longOrMaxValue(row, 9),
-                new Pending(longOrMaxValue(row, 10), longOrMaxValue(row, 11)));
+                new PendingWork(longOrMaxValue(row, 10), longOrMaxValue(row, 11)));
     }
 
     private static long longOrMaxValue(ResultSet row, int column) throws SQLException {
@@ -87,22 +87,22 @@ final class JdbcCursors implements Cursors {
         return row.wasNull() ? Long.MAX_VALUE : value;
     }
 
-    private static List<TopicProgress> byTopic(List<CursorRow> rows) {
+    private static List<TopicProgress> groupByTopic(List<CursorRow> rows) {
         return rows.stream()
                 .collect(Collectors.groupingBy(found -> found.cursor().topic()))
                 .entrySet()
                 .stream()
-                .map(topic -> progress(topic.getKey(), topic.getValue()))
+                .map(topic -> toProgress(topic.getKey(), topic.getValue()))
                 .toList();
     }
 
-    private static TopicProgress progress(String topic, List<CursorRow> rows) {
+    private static TopicProgress toProgress(String topic, List<CursorRow> rows) {
         return new TopicProgress(
                 topic,
                 rows.get(0).now(),
                 rows.stream().map(CursorRow::cursor).toList(),
-                rows.stream().anyMatch(row -> row.lowest() == 0),
-                rows.stream().mapToLong(CursorRow::first).min().orElseThrow(),
+                rows.stream().anyMatch(row -> row.lowestPosition() == 0),
+                rows.stream().mapToLong(CursorRow::firstSequencedPosition).min().orElseThrow(),
                 rows.stream()
                         .filter(row -> row.cursor().isListener())
                         .collect(Collectors.toMap(row -> row.cursor().listener(), CursorRow::pending)));
@@ -110,21 +110,21 @@ final class JdbcCursors implements Cursors {
 
     @Override
     public Changes change(String topic, Function<TopicProgress, Changes> decision) {
-        return tables.underLock(
-                topic, tables.startId(topic), body -> tables.transaction(Commit.DURABLE, body), statements -> {
-                    List<CursorRow> rows = statements.queryNow(select(statements.dialect), JdbcCursors::read).stream()
+        return tables.runWithTopicLock(
+                topic, tables.startId(topic), body -> tables.inTransaction(Commit.DURABLE, body), statements -> {
+                    List<CursorRow> rows = statements.queryNow(selectCursors(statements.dialect), JdbcCursors::read).stream()
                             .filter(row -> row.cursor().topic().equals(topic))
                             .toList();
-                    Set<String> present =
+                    Set<String> existingIds =
                             rows.stream().map(row -> tables.id(row.cursor())).collect(Collectors.toSet());
-                    Changes changes = decision.apply(progress(topic, rows));
+                    Changes changes = decision.apply(toProgress(topic, rows));
                     // Use the same order in which other statements lock these rows
                     changes.put().stream()
                             .sorted(Comparator.comparing(tables::id))
                             .forEach(cursor -> statements.execute(
-                                    present.contains(tables.id(cursor)) ? update(cursor) : insert(cursor)));
+                                    existingIds.contains(tables.id(cursor)) ? update(cursor) : insert(cursor)));
                     if (!changes.delete().isEmpty()) {
-                        statements.execute(DurableTables.delete(
+                        statements.execute(DurableTables.deleteSql(
                                 statements.dialect,
                                 tables.cursor,
                                 changes.delete().stream().map(tables::id).toList()));
@@ -160,8 +160,8 @@ final class JdbcCursors implements Cursors {
     @Override
     public void advance(ListenerName listener, String node, long position) {
         List<String> ids = List.of(tables.id(listener, ""), tables.id(listener, node));
-        AtomicInteger unused = tables.withoutTransaction(statements -> statements.count(new Sql(
-                        "update " + statements.dialect.byId(tables.cursor)
+        AtomicInteger unused = tables.runWithoutTransaction(statements -> statements.count(new Sql(
+                        "update " + statements.dialect.tableReferenceById(tables.cursor)
                                 + " set log_position = ? where log_position < ? and ",
                         position,
                         position)
@@ -193,7 +193,7 @@ final class JdbcCursors implements Cursors {
                                 + " where topic_id = ? and log_position = ? order by topic_id, log_position, committed_at limit 1)",
                         topicId,
                         oldestPosition);
-        return tables.withoutTransaction(statements ->
+        return tables.runWithoutTransaction(statements ->
                         statements.query(sql, (row, index) -> new Waiting(row.getLong(1), row.getLong(2))))
                 .get(0);
     }

@@ -28,21 +28,21 @@ final class JdbcDeadLetters implements DeadLetterStore {
     private final DurableTables tables;
 
     /** The SQL fragment that selects this cluster's dead letters that are not being redelivered. */
-    private final String visibleLetters;
+    private final String fromClause;
 
     JdbcDeadLetters(DurableTables tables) {
         this.tables = tables;
-        this.visibleLetters = " from " + tables.deadLetter + " d where scope_id = ? and not exists (select 1 from "
-                + tables.log + " l where l.id = concat('" + DurableTables.REDELIVERY + "', d.id))";
+        this.fromClause = " from " + tables.deadLetter + " d where scope_id = ? and not exists (select 1 from "
+                + tables.log + " l where l.id = concat('" + DurableTables.REDELIVERY_PREFIX + "', d.id))";
     }
 
     @Override
     public void put(StoredDeadLetter letter) {
-        boolean unused = tables.transaction(Commit.DURABLE, statements -> {
+        boolean unused = tables.inTransaction(Commit.DURABLE, statements -> {
             if (statements
                     .queryNow(
                             new Sql("select 1 from " + tables.deadLetter + " where id = ?", letter.id()),
-                            DurableTables::number)
+                            DurableTables::mapLong)
                     .isEmpty()) {
                 insert(statements, letter);
             }
@@ -54,11 +54,11 @@ final class JdbcDeadLetters implements DeadLetterStore {
     public boolean replaceDelivery(long position, StoredDeadLetter letter) {
         Sql delete = JdbcDeliveries.delete(
                 tables, tables.id(new ListenerName(letter.topic(), letter.listener()), ""), position);
-        return ifDeleted(delete, statements -> insert(statements, letter));
+        return deleteAndThen(delete, statements -> insert(statements, letter));
     }
 
-    private boolean ifDeleted(Sql delete, Consumer<Statements> action) {
-        return tables.transaction(Commit.DURABLE, statements -> {
+    private boolean deleteAndThen(Sql delete, Consumer<Statements> action) {
+        return tables.inTransaction(Commit.DURABLE, statements -> {
             AtomicInteger deleted = statements.count(delete);
             statements.send();
             if (deleted.get() == 1) {
@@ -90,12 +90,12 @@ final class JdbcDeadLetters implements DeadLetterStore {
      * may use a limited character set.
      */
     private String sanitize(Statements statements, String error) {
-        return statements.format(tables.deadLetter).replaceUnsupportedCharacters(error.replace('\0', ' '));
+        return statements.readTableFormat(tables.deadLetter).replaceUnsupportedCharacters(error.replace('\0', ' '));
     }
 
     @Override
     public List<StoredDeadLetter> find(Filter filter, int maximum) {
-        Sql sql = new Sql("select " + COLUMNS + visibleLetters, tables.scope);
+        Sql sql = new Sql("select " + COLUMNS + fromClause, tables.scope);
         if (filter.id() != null) {
             sql.add(" and id = ?", filter.id().replace('\0', ' '));
         }
@@ -109,7 +109,7 @@ final class JdbcDeadLetters implements DeadLetterStore {
                     filter.message().number());
         }
         sql.add(filter.id() != null ? "" : " order by scope_id, failed_at").add(" limit ?", maximum);
-        return tables.withoutTransaction(statements -> statements.query(sql, JdbcDeadLetters::read));
+        return tables.runWithoutTransaction(statements -> statements.query(sql, JdbcDeadLetters::read));
     }
 
     private static StoredDeadLetter read(ResultSet row, int index) throws SQLException {
@@ -128,18 +128,18 @@ final class JdbcDeadLetters implements DeadLetterStore {
     @Override
     public Map<ListenerName, Long> counts() {
         Sql sql = new Sql(
-                "select topic, listener, count(*)" + visibleLetters + " group by topic, listener", tables.scope);
-        List<Map.Entry<ListenerName, Long>> counts = tables.withoutTransaction(statements -> statements.query(
+                "select topic, listener, count(*)" + fromClause + " group by topic, listener", tables.scope);
+        List<Map.Entry<ListenerName, Long>> counts = tables.runWithoutTransaction(statements -> statements.query(
                 sql, (row, index) -> Map.entry(new ListenerName(row.getString(1), row.getString(2)), row.getLong(3))));
         return counts.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     @Override
     public @Nullable String copyToLog(StoredDeadLetter letter, String node) {
-        String key = DurableTables.REDELIVERY + letter.id();
-        boolean isNew = tables.transaction(Commit.DURABLE, statements -> {
+        String key = DurableTables.REDELIVERY_PREFIX + letter.id();
+        boolean isNew = tables.inTransaction(Commit.DURABLE, statements -> {
             boolean isMissing = statements
-                    .queryNow(new Sql("select 1 from " + tables.log + " where id = ?", key), DurableTables::number)
+                    .queryNow(new Sql("select 1 from " + tables.log + " where id = ?", key), DurableTables::mapLong)
                     .isEmpty();
             if (isMissing) {
                 addToLog(statements, letter, node);
@@ -151,15 +151,15 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     @Override
     public @Nullable String moveToLog(StoredDeadLetter letter) {
-        return ifDeleted(deleteStatement(letter.id()), statements -> addToLog(statements, letter, ""))
-                ? DurableTables.REDELIVERY + letter.id()
+        return deleteAndThen(deleteStatement(letter.id()), statements -> addToLog(statements, letter, ""))
+                ? DurableTables.REDELIVERY_PREFIX + letter.id()
                 : null;
     }
 
     private void addToLog(Statements statements, StoredDeadLetter letter, String node) {
-        statements.execute(tables.append(
+        statements.execute(tables.appendSql(
                 statements.dialect,
-                DurableTables.REDELIVERY + letter.id(),
+                DurableTables.REDELIVERY_PREFIX + letter.id(),
                 letter.topic(),
                 letter.message(),
                 letter.payload(),
@@ -168,7 +168,7 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     @Override
     public boolean delete(String id) {
-        return tables.transaction(Commit.DURABLE, statements -> statements.count(deleteStatement(id)))
+        return tables.inTransaction(Commit.DURABLE, statements -> statements.count(deleteStatement(id)))
                         .get()
                 == 1;
     }

@@ -26,27 +26,27 @@ final class JdbcDeliveries implements Deliveries {
 
     private final DurableTables tables;
     private final CallersTransaction transaction;
-    private final Supplier<PlatformTransactionManager> manager;
+    private final Supplier<PlatformTransactionManager> transactionManager;
 
     /** Whether the driver can pipeline statements. Determined when the first message is handled. */
     private volatile boolean canPipeline;
 
-    JdbcDeliveries(DurableTables tables, CallersTransaction transaction, Supplier<PlatformTransactionManager> manager) {
+    JdbcDeliveries(DurableTables tables, CallersTransaction transaction, Supplier<PlatformTransactionManager> transactionManager) {
         this.tables = tables;
         this.transaction = transaction;
-        this.manager = manager;
+        this.transactionManager = transactionManager;
     }
 
     @Override
-    public String keyOf(ListenerName listener, String key) {
+    public String toStorageKey(ListenerName listener, String key) {
         return tables.id(listener.topic(), listener.name(), "", key);
     }
 
     /** A database crash may lose this transaction, unless a listener has committed a later transaction. */
     @Override
-    public <T> T exclusively(ListenerName listener, Function<KeyTransaction, T> steps) {
-        return tables.transaction(
-                Commit.MAY_BE_LOST, statements -> steps.apply(new JdbcKeyTransaction(tables, statements, listener)));
+    public <T> T runExclusively(ListenerName listener, Function<KeyTransaction, T> action) {
+        return tables.inTransaction(
+                Commit.MAY_BE_LOST, statements -> action.apply(new JdbcKeyTransaction(tables, statements, listener)));
     }
 
     /** Deletes the delivery last, so that an instance that is paused in its listener does not block other instances. */
@@ -58,11 +58,11 @@ final class JdbcDeliveries implements Deliveries {
             call.run();
         };
         String listenerId = tables.id(listener, "");
-        PlatformTransactionManager original = manager.get();
+        PlatformTransactionManager original = transactionManager.get();
         try {
-            return canPipeline && DeleteWithCommit.canReplace(original)
+            return canPipeline && DeleteOnCommitTransactionManager.canReplace(original)
                     ? deleteWithCommit(
-                            new DeleteWithCommit(
+                            new DeleteOnCommitTransactionManager(
                                     (DataSourceTransactionManager) original,
                                     transaction,
                                     delete(tables, listenerId, position)),
@@ -74,21 +74,21 @@ final class JdbcDeliveries implements Deliveries {
         }
     }
 
-    private boolean deleteWithCommit(DeleteWithCommit transactions, ListenerName listener, Inbox.Handling handling) {
+    private boolean deleteWithCommit(DeleteOnCommitTransactionManager manager, ListenerName listener, Inbox.Handling handling) {
         try {
-            new TransactionTemplate(transactions).executeWithoutResult(status -> {
+            new TransactionTemplate(manager).executeWithoutResult(status -> {
                 requireOwnTransaction(listener);
                 HandlingFailedException.run(handling);
             });
             return true;
-        } catch (DeleteWithCommit.NothingDeletedException lost) {
+        } catch (DeleteOnCommitTransactionManager.NothingDeletedException alreadyDeleted) {
             return false;
         }
     }
 
     private boolean deleteBeforeCommit(
-            PlatformTransactionManager transactions, ListenerName listener, long position, Inbox.Handling handling) {
-        return Objects.requireNonNull(new TransactionTemplate(transactions).execute(status -> {
+            PlatformTransactionManager manager, ListenerName listener, long position, Inbox.Handling handling) {
+        return Objects.requireNonNull(new TransactionTemplate(manager).execute(status -> {
             requireOwnTransaction(listener);
             canPipeline = transaction.runInside(jdbc -> Dialect.of(jdbc).canPipeline(jdbc));
             Runnable requireNotRolledBack = watchForRollback(listener);
@@ -108,9 +108,9 @@ final class JdbcDeliveries implements Deliveries {
      */
     private void applyNetworkTimeout(Duration timeout) {
         Object unused = new JdbcTemplate(transaction.dataSource(), true).execute((Connection connection) -> {
-            int original = NetworkTimeout.set(connection, (int) Math.min(Integer.MAX_VALUE, timeout.toMillis()));
+            int original = NetworkTimeout.setTimeout(connection, (int) Math.min(Integer.MAX_VALUE, timeout.toMillis()));
             if (original != 0) {
-                return NetworkTimeout.set(connection, original);
+                return NetworkTimeout.setTimeout(connection, original);
             }
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override
@@ -166,8 +166,8 @@ final class JdbcDeliveries implements Deliveries {
     @Override
     public void clear(ListenerName listener, long upTo) {
         String listenerId = tables.id(listener, "");
-        List<Long> unused = tables.bulkTransaction(statements -> {
-            List<Long> cursor = tables.lock(statements, listenerId);
+        List<Long> unused = tables.runInBulkTransaction(statements -> {
+            List<Long> cursor = tables.lockCursor(statements, listenerId);
             statements.execute(new Sql(
                     "delete from " + tables.delivery + " where listener_id = ? and log_position <= ?",
                     listenerId,

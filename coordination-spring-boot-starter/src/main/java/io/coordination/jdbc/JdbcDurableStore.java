@@ -26,17 +26,17 @@ public final class JdbcDurableStore implements AutoCloseable {
      * Creates the store without opening a connection.
      *
      * @param cluster the name of the cluster; instances of other clusters do not see its messages
-     * @param transactions supplies the transaction manager for listeners that run once per application; it must use the
+     * @param transactionManager supplies the transaction manager for listeners that run once per application; it must use the
      *     outbox's data source
      */
-    public JdbcDurableStore(JdbcOutbox outbox, String cluster, Supplier<PlatformTransactionManager> transactions) {
+    public JdbcDurableStore(JdbcOutbox outbox, String cluster, Supplier<PlatformTransactionManager> transactionManager) {
         DataSource dataSource = outbox.transaction.dataSource();
         connections = DedicatedConnections.forMessages(dataSource, outbox.table);
         tables = new DurableTables(outbox.table, cluster, dataSource, connections);
         store = new DurableStore(
                 new JdbcTopicLog(tables, outbox),
                 new JdbcCursors(tables),
-                new JdbcDeliveries(tables, outbox.transaction, transactions),
+                new JdbcDeliveries(tables, outbox.transaction, transactionManager),
                 new JdbcDeadLetters(tables));
     }
 
@@ -44,7 +44,7 @@ public final class JdbcDurableStore implements AutoCloseable {
      * {@return the reason why the tables cannot be used, with a remedy, or empty if they are usable} Throws an
      * exception if the database does not respond.
      */
-    public Optional<String> problem() {
+    public Optional<String> findProblem() {
         return tables.findProblem();
     }
 

@@ -33,10 +33,10 @@ import org.springframework.dao.DataAccessException;
  */
 public final class JdbcFencingGuard implements Fence {
 
-    private static final Duration SHUT_OUT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration REVOCATION_TIMEOUT = Duration.ofSeconds(5);
 
     /** One token table per data source. */
-    private final List<HighWaterMarks> tokens;
+    private final List<HighWaterMarks> tokenTables;
 
     /** Creates a guard that uses the default table, {@value FenceTable#DEFAULT_NAME}. */
     public JdbcFencingGuard(DataSource dataSource) {
@@ -65,7 +65,7 @@ public final class JdbcFencingGuard implements Fence {
                 "guard",
                 "Call the guard inside the transaction that writes, for example in a @Transactional method; otherwise a"
                         + " later holder could write between the check and the write.");
-        this.tokens = HighWaterMarks.forDataSources(dataSources, layout);
+        this.tokenTables = HighWaterMarks.forDataSources(dataSources, layout);
     }
 
     /**
@@ -86,7 +86,7 @@ public final class JdbcFencingGuard implements Fence {
      *     missing
      */
     public void check(Resource resource, FencingToken token) {
-        if (!HighWaterMarks.forCurrentTransaction(tokens).raise(key(resource), token.value(), errorPrefix(resource))) {
+        if (!HighWaterMarks.forCurrentTransaction(tokenTables).raise(key(resource), token.value(), errorPrefix(resource))) {
             throw new StaleTokenException(resource, token);
         }
     }
@@ -99,15 +99,15 @@ public final class JdbcFencingGuard implements Fence {
     @Override
     public void shutOut(Resource resource, FencingToken token) {
         List<IllegalStateException> missingTableErrors = new ArrayList<>();
-        for (HighWaterMarks marks : tokens) {
+        for (HighWaterMarks marks : tokenTables) {
             try {
-                marks.raiseInNewTransaction(key(resource), token.value() + 1, errorPrefix(resource), SHUT_OUT_TIMEOUT);
+                marks.raiseInNewTransaction(key(resource), token.value() + 1, errorPrefix(resource), REVOCATION_TIMEOUT);
             } catch (IllegalStateException missing) {
                 missingTableErrors.add(missing);
             }
         }
         // No checks can run in a database that lacks the table, so fail only if all of them lack it
-        if (missingTableErrors.size() == tokens.size()) {
+        if (missingTableErrors.size() == tokenTables.size()) {
             throw missingTableErrors.get(0);
         }
     }

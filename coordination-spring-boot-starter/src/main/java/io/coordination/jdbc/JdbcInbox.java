@@ -48,28 +48,28 @@ public final class JdbcInbox implements Inbox {
     record UsedRow(List<String> key, ProcessId sender) {}
 
     private final InboxTable table;
-    private final PlatformTransactionManager transactions;
+    private final PlatformTransactionManager transactionManager;
     private final String receiver;
 
     /** One table per data source. */
-    private final List<HighWaterMarks> numbers;
+    private final List<HighWaterMarks> highWaterMarks;
 
     private final Set<UsedRow> usedRows = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates an inbox that uses the default table, {@value InboxTable#DEFAULT_NAME}.
      *
-     * @param transactions the transaction manager that handlers use
+     * @param transactionManager the transaction manager that handlers use
      * @param receiver the node id of this instance, which must stay the same across restarts
      */
-    public JdbcInbox(DataSource dataSource, PlatformTransactionManager transactions, String receiver) {
-        this(dataSource, transactions, receiver, new InboxTable(InboxTable.DEFAULT_NAME));
+    public JdbcInbox(DataSource dataSource, PlatformTransactionManager transactionManager, String receiver) {
+        this(dataSource, transactionManager, receiver, new InboxTable(InboxTable.DEFAULT_NAME));
     }
 
     /** Creates an inbox that uses the given table. */
     public JdbcInbox(
-            DataSource dataSource, PlatformTransactionManager transactions, String receiver, InboxTable table) {
-        this(List.of(dataSource), transactions, receiver, table);
+            DataSource dataSource, PlatformTransactionManager transactionManager, String receiver, InboxTable table) {
+        this(List.of(dataSource), transactionManager, receiver, table);
     }
 
     /**
@@ -78,11 +78,11 @@ public final class JdbcInbox implements Inbox {
      */
     public JdbcInbox(
             Collection<DataSource> dataSources,
-            PlatformTransactionManager transactions,
+            PlatformTransactionManager transactionManager,
             String receiver,
             InboxTable table) {
         this.table = table;
-        this.transactions = transactions;
+        this.transactionManager = transactionManager;
         this.receiver = new ProcessId(receiver, 0).nodeId();
         HighWaterMarks.Layout layout = new HighWaterMarks.Layout(
                 new FeatureTables(table.name(), InboxTable.DEFAULT_NAME),
@@ -92,15 +92,15 @@ public final class JdbcInbox implements Inbox {
                 "<",
                 "inbox",
                 "Configure the inbox with the transaction manager of its data source; otherwise a" + " message could be recorded as handled although the handler's changes are lost.");
-        this.numbers = HighWaterMarks.forDataSources(dataSources, layout);
+        this.highWaterMarks = HighWaterMarks.forDataSources(dataSources, layout);
     }
 
     @Override
     public boolean handleOnce(String subscriber, MessageId message, Handling handling) throws Exception {
         List<String> key = List.of(receiver, subscriber, message.sender().toString());
         try {
-            Boolean handled = transaction().execute(status -> {
-                HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(numbers);
+            Boolean handled = transactionTemplate().execute(status -> {
+                HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(highWaterMarks);
                 // Raise the number before calling the handler, so that another process with this node id waits here
                 // until this transaction ends
                 boolean isNew = marks.raise(
@@ -128,8 +128,8 @@ public final class JdbcInbox implements Inbox {
         // Delete by id: on MariaDB and MySQL, a delete that scans the table would wait for the rows of all running
         // handlers
         String delete = "delete from " + table.name() + " where id = ?";
-        transaction()
-                .executeWithoutResult(status -> inTransaction(jdbc -> {
+        transactionTemplate()
+                .executeWithoutResult(status -> runInTransaction(jdbc -> {
                     List<String> ids = jdbc.queryForList(find, String.class, receiver, sender.toString());
                     ids.forEach(id -> jdbc.update(delete, id));
                     return ids;
@@ -140,7 +140,7 @@ public final class JdbcInbox implements Inbox {
     public Set<ProcessId> senders() {
         String sql = "select distinct sender from " + table.name() + " where receiver = ?";
         List<String> senders =
-                transaction().execute(status -> inTransaction(jdbc -> jdbc.queryForList(sql, String.class, receiver)));
+                transactionTemplate().execute(status -> runInTransaction(jdbc -> jdbc.queryForList(sql, String.class, receiver)));
         return Objects.requireNonNull(senders).stream().map(ProcessId::parse).collect(Collectors.toSet());
     }
 
@@ -148,8 +148,8 @@ public final class JdbcInbox implements Inbox {
         return receiver;
     }
 
-    List<HighWaterMarks> numbers() {
-        return numbers;
+    List<HighWaterMarks> highWaterMarks() {
+        return highWaterMarks;
     }
 
     /** Returns the live set of used rows. The cleanup removes the rows that it has processed. */
@@ -157,28 +157,28 @@ public final class JdbcInbox implements Inbox {
         return usedRows;
     }
 
-    private <T> T inTransaction(Function<JdbcTemplate, T> statement) {
-        return HighWaterMarks.forCurrentTransaction(numbers).run(statement);
+    private <T> T runInTransaction(Function<JdbcTemplate, T> statement) {
+        return HighWaterMarks.forCurrentTransaction(highWaterMarks).run(statement);
     }
 
     /**
      * Returns a template that joins the caller's transaction if it is active, and otherwise starts a new one. After a
      * commit, Spring would still join the completed transaction, and the writes could be lost.
      */
-    private TransactionTemplate transaction() {
-        TransactionTemplate transaction = new TransactionTemplate(transactions);
-        if (numbers.stream().noneMatch(HighWaterMarks::isInTransaction)) {
-            transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+    private TransactionTemplate transactionTemplate() {
+        TransactionTemplate transactionTemplate = new TransactionTemplate(transactionManager);
+        if (highWaterMarks.stream().noneMatch(HighWaterMarks::isInTransaction)) {
+            transactionTemplate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         }
-        return transaction;
+        return transactionTemplate;
     }
 
     /** Fails if the database has rolled back the transaction after an error that the handler caught. */
     private static void ensureNotRolledBack(
-            HighWaterMarks numbers, List<String> key, MessageId message, String subscriber) {
+            HighWaterMarks highWaterMarks, List<String> key, MessageId message, String subscriber) {
         DataAccessException cause = null;
         try {
-            if (numbers.isStillStored(key, message.number())) {
+            if (highWaterMarks.isStillStored(key, message.number())) {
                 return;
             }
         } catch (DataAccessException e) {

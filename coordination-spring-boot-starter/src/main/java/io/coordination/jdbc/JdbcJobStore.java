@@ -47,35 +47,35 @@ public final class JdbcJobStore implements JobStore {
     private static final int MAX_BATCH_SIZE = 256;
     private static final int MAX_NAME_LENGTH = 512;
 
-    private final AutoCommitRunner database;
+    private final AutoCommitRunner runner;
     private final JobTable table;
     private final FeatureTables tables;
-    private final Batches<List<Change>, Set<String>> batches =
-            new Batches<>(Workers.onDemand("coordination-jobs-jdbc"), MAX_BATCH_SIZE, this::write);
+    private final RequestBatcher<List<Change>, Set<String>> batches =
+            new RequestBatcher<>(Workers.onDemand("coordination-jobs-jdbc"), MAX_BATCH_SIZE, this::write);
 
     private volatile @Nullable TableFormat format;
 
     /** Creates a store whose calls fail if the database does not respond within {@code timeout}. */
     public JdbcJobStore(DataSource dataSource, JobTable table, Duration timeout) {
         this.tables = new FeatureTables(table.name(), JobTable.DEFAULT_NAME);
-        this.database = new AutoCommitRunner(dataSource, timeout, tables);
+        this.runner = new AutoCommitRunner(dataSource, timeout, tables);
         this.table = table;
     }
 
     @Override
     public Rows read(List<String> jobs) {
         return run(jdbc -> {
-            Map<String, String> byId = byId(jdbc, jobs);
+            Map<String, String> jobNamesById = jobNamesById(jdbc, jobs);
             Dialect dialect = format(jdbc).dialect();
             // The left join returns the database time even if no job is stored
             Sql sql = new Sql("select job.id, job.version, job.state, clock.micros from (select " + dialect.now()
                             + " as micros) clock left join " + table.name() + " job on ")
-                    .add(dialect.in("job.id", List.copyOf(byId.keySet())));
+                    .add(dialect.in("job.id", List.copyOf(jobNamesById.keySet())));
             Map<String, Row> rows = new HashMap<>();
             List<Long> times = jdbc.query(
                     sql.text(),
                     (row, number) -> {
-                        String job = byId.get(row.getString(1));
+                        String job = jobNamesById.get(row.getString(1));
                         if (job != null) {
                             rows.put(job, new Row(row.getLong(2), row.getString(3)));
                         }
@@ -89,12 +89,12 @@ public final class JdbcJobStore implements JobStore {
     @Override
     public Map<String, String> histories(List<String> jobs) {
         return run(jdbc -> {
-            Map<String, String> byId = byId(jdbc, jobs);
+            Map<String, String> jobNamesById = jobNamesById(jdbc, jobs);
             Sql sql = new Sql("select id, history from " + table.name() + " where history <> '' and ")
-                    .add(format(jdbc).dialect().in("id", List.copyOf(byId.keySet())));
+                    .add(format(jdbc).dialect().in("id", List.copyOf(jobNamesById.keySet())));
             Map<String, String> histories = new HashMap<>();
             RowCallbackHandler collector =
-                    row -> histories.put(Objects.requireNonNull(byId.get(row.getString(1))), row.getString(2));
+                    row -> histories.put(Objects.requireNonNull(jobNamesById.get(row.getString(1))), row.getString(2));
             jdbc.query(sql.text(), collector, sql.values());
             return histories;
         });
@@ -109,7 +109,7 @@ public final class JdbcJobStore implements JobStore {
      * Checks the write privileges without changing anything. Throws the same exception as a write if the database user
      * lacks them.
      */
-    public void checkWrites() {
+    public void checkWritePrivileges() {
         int unused = run(jdbc -> jdbc.update("update " + table.name() + " set version = version where id = ''")
                 + jdbc.update("insert into " + table.name() + " select * from " + table.name() + " where id = ''"));
     }
@@ -122,9 +122,9 @@ public final class JdbcJobStore implements JobStore {
                 .toList();
         Set<Change> written = new HashSet<>();
         for (int from = 0; from < sortedChanges.size(); from += MAX_BATCH_SIZE) {
-            List<Change> part = sortedChanges.subList(from, Math.min(sortedChanges.size(), from + MAX_BATCH_SIZE));
-            Map<Change, AtomicInteger> counts = run(jdbc -> write(jdbc, part));
-            part.stream()
+            List<Change> batch = sortedChanges.subList(from, Math.min(sortedChanges.size(), from + MAX_BATCH_SIZE));
+            Map<Change, AtomicInteger> counts = run(jdbc -> write(jdbc, batch));
+            batch.stream()
                     .filter(change -> Objects.requireNonNull(counts.get(change)).get() == 1)
                     .forEach(written::add);
         }
@@ -134,7 +134,7 @@ public final class JdbcJobStore implements JobStore {
 
     private Map<Change, AtomicInteger> write(JdbcTemplate jdbc, List<Change> changes) {
         TableFormat tableFormat = format(jdbc);
-        return Statements.separately(jdbc, Dialect.Commit.DURABLE, statements -> {
+        return Statements.runWithoutTransaction(jdbc, Dialect.Commit.DURABLE, statements -> {
             Map<Change, AtomicInteger> counts = new HashMap<>();
             for (Change change : changes) {
                 try {
@@ -176,7 +176,7 @@ public final class JdbcJobStore implements JobStore {
         return sql.add(" where id = ? and version = ?", tableFormat.id(List.of(change.job())), change.expected());
     }
 
-    private Map<String, String> byId(JdbcTemplate jdbc, List<String> jobs) {
+    private Map<String, String> jobNamesById(JdbcTemplate jdbc, List<String> jobs) {
         TableFormat tableFormat = format(jdbc);
         return jobs.stream().collect(Collectors.toMap(job -> tableFormat.id(List.of(job)), job -> job));
     }
@@ -193,7 +193,7 @@ public final class JdbcJobStore implements JobStore {
 
     private <T> T run(Function<JdbcTemplate, T> statements) {
         try {
-            return database.run(statements);
+            return runner.run(statements);
         } catch (DataAccessException failure) {
             throw SqlErrors.isTableUnusable(failure)
                     ? new UnusableTableException(tables.translateFailure(failure, ""))

@@ -46,19 +46,19 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     private final JournalInserts inserts;
     private final JournalChanges changes;
     private final JournalQueries queries;
-    private final Batches<Map.Entry<String, Duration>, Boolean> renewals;
-    private final Batches<JournalInserts.OwnedIntent, String> intents;
-    private final Batches<End, End> successes;
+    private final RequestBatcher<Map.Entry<String, Duration>, Boolean> renewals;
+    private final RequestBatcher<JournalInserts.OwnedIntent, String> intents;
+    private final RequestBatcher<End, End> successes;
 
     /** Batched separately from successes, because aborts may wait for the transaction of a paused owner. */
-    private final Batches<End, End> aborts;
+    private final RequestBatcher<End, End> aborts;
 
-    private final Batches<JournalQueries.Range, List<StoredStep>> reads;
-    private final Batches<Collection<Resource>, List<String>> lockReads;
-    private final Batches<JournalChanges.Replacement, Boolean> replacements;
-    private final Batches<List<Change>, Boolean> writes;
-    private final Batches<String, Optional<String>> idReads;
-    private final Batches<String, Boolean> probes;
+    private final RequestBatcher<JournalQueries.Range, List<StoredStep>> reads;
+    private final RequestBatcher<Collection<Resource>, List<String>> lockReads;
+    private final RequestBatcher<JournalChanges.Replacement, Boolean> replacements;
+    private final RequestBatcher<List<Change>, Boolean> writes;
+    private final RequestBatcher<String, Optional<String>> callIdReads;
+    private final RequestBatcher<String, Boolean> commitProbes;
 
     /**
      * Creates the journal without opening a connection.
@@ -82,26 +82,26 @@ public final class JdbcJournal implements Journal, AutoCloseable {
         queries = new JournalQueries(tables);
         Executor workers = Workers.onDemand("coordination-journal");
         int size = Math.min(BATCH_SIZE, MAX_BATCH_BYTES / settings.maximumSize());
-        renewals = new Batches<>(workers, Integer.MAX_VALUE, batch -> {
+        renewals = new RequestBatcher<>(workers, Integer.MAX_VALUE, batch -> {
             Set.copyOf(batch).forEach(lease -> changes.renew(lease.getKey(), lease.getValue()));
             return lease -> true;
         });
-        intents = new Batches<>(workers, size, inserts::begin);
-        successes = new Batches<>(workers, size, batch -> inserts.end(Purpose.RENEWAL, batch));
-        aborts = new Batches<>(workers, size, batch -> inserts.end(Purpose.OTHER, batch));
-        reads = new Batches<>(workers, READ_BATCH_SIZE, queries::steps);
-        lockReads = new Batches<>(workers, BATCH_SIZE, queries::attemptsHoldingLocks);
-        idReads = new Batches<>(workers, BATCH_SIZE, batch -> {
+        intents = new RequestBatcher<>(workers, size, inserts::insertIntents);
+        successes = new RequestBatcher<>(workers, size, batch -> inserts.insertEnds(Purpose.RENEWAL, batch));
+        aborts = new RequestBatcher<>(workers, size, batch -> inserts.insertEnds(Purpose.OTHER, batch));
+        reads = new RequestBatcher<>(workers, READ_BATCH_SIZE, queries::findSteps);
+        lockReads = new RequestBatcher<>(workers, BATCH_SIZE, queries::findAttemptsHoldingLocks);
+        callIdReads = new RequestBatcher<>(workers, BATCH_SIZE, batch -> {
             Map<String, String> holders = tables.runSeparately(
                     Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> inserts.holders(statements, batch));
             return callId -> Optional.ofNullable(holders.get(callId));
         });
-        probes = new Batches<>(workers, 1, batch -> {
+        commitProbes = new RequestBatcher<>(workers, 1, batch -> {
             inserts.awaitEnd(batch.get(0));
             return stepId -> true;
         });
-        replacements = new Batches<>(workers, READ_BATCH_SIZE, changes::replace);
-        writes = new Batches<>(workers, BATCH_SIZE, batch -> {
+        replacements = new RequestBatcher<>(workers, READ_BATCH_SIZE, changes::replace);
+        writes = new RequestBatcher<>(workers, BATCH_SIZE, batch -> {
             changes.write(batch.stream().flatMap(List::stream).toList());
             return written -> true;
         });
@@ -114,7 +114,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
      * @throws DataAccessException if the database does not respond
      */
     public void check() {
-        tables.check();
+        tables.verifySchema();
     }
 
     @Override
@@ -128,8 +128,8 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     }
 
     @Override
-    public @Nullable String stepWithId(String name, String operationId) {
-        return idReads.send(tables.rows.callId(name, operationId)).orElse(null);
+    public @Nullable String findStepId(String name, String operationId) {
+        return callIdReads.send(tables.rows.callId(name, operationId)).orElse(null);
     }
 
     @Override
@@ -137,7 +137,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
         try {
             return (end.isSuccess() ? successes : aborts).send(end);
         } catch (DataAccessException failure) {
-            if (SqlErrors.isBusy(failure)) {
+            if (SqlErrors.isLockConflict(failure)) {
                 return null;
             }
             throw failure;
@@ -147,10 +147,10 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     @Override
     public boolean isEnding(String stepId) {
         try {
-            boolean unused = probes.send(stepId);
+            boolean unused = commitProbes.send(stepId);
             return false;
         } catch (DataAccessException failure) {
-            if (SqlErrors.isBusy(failure)) {
+            if (SqlErrors.isLockConflict(failure)) {
                 return true;
             }
             throw failure;
@@ -172,7 +172,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     @Override
     public List<StoredStep> steps(String attempt) {
         return reads.send(
-                new JournalQueries.Range(Intent.idOf(attempt, 0), Intent.idOf(attempt, Intent.LAST_POSITION)));
+                new JournalQueries.Range(Intent.stepIdOf(attempt, 0), Intent.stepIdOf(attempt, Intent.MAX_POSITION)));
     }
 
     @Override
@@ -186,7 +186,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     }
 
     @Override
-    public List<String> attemptsUnder(Collection<Resource> locks) {
+    public List<String> attemptsHoldingLocks(Collection<Resource> locks) {
         return lockReads.send(locks);
     }
 
@@ -196,8 +196,8 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     }
 
     @Override
-    public Survey survey() {
-        return queries.survey();
+    public Statistics survey() {
+        return queries.statistics();
     }
 
     @Override
@@ -207,7 +207,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
     @Override
     public boolean cleanUp() {
-        write(queries.stepsWithoutRoot().stream()
+        write(queries.findOrphanedSteps().stream()
                 .map(step -> new Change(step.intent(), Change.Kind.DELETE))
                 .toList());
         return changes.cleanUp();

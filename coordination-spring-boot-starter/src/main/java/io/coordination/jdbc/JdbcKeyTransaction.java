@@ -2,7 +2,7 @@ package io.coordination.jdbc;
 
 import io.coordination.durable.KeyTransaction;
 import io.coordination.durable.KeyTransaction.KeyRow;
-import io.coordination.durable.KeyTransaction.Stored;
+import io.coordination.durable.KeyTransaction.StoredKeys;
 import io.coordination.durable.ListenerName;
 import io.coordination.durable.LogEntry;
 import java.util.Comparator;
@@ -37,19 +37,19 @@ final class JdbcKeyTransaction implements KeyTransaction {
     }
 
     @Override
-    public Snapshot begin(List<String> keys, int earliest, int messages) {
-        List<Long> cursor = tables.lock(statements, listenerId);
-        List<Long> now = statements.query(new Sql("select ").add(dialect.statementTime()), DurableTables::number);
-        List<KeyRow> requestedRows = keys.isEmpty() ? List.of() : keyRows(dialect.in("k.id", keys));
+    public Snapshot begin(List<String> keys, int maxEarliestKeys, int messages) {
+        List<Long> cursor = tables.lockCursor(statements, listenerId);
+        List<Long> now = statements.query(new Sql("select ").add(dialect.statementTime()), DurableTables::mapLong);
+        List<KeyRow> requestedRows = keys.isEmpty() ? List.of() : queryKeyRows(dialect.in("k.id", keys));
         List<KeyRow> earliestRows =
-                keyRows(new Sql("k.listener_id = ? order by k.listener_id, k.due_at limit ?", listenerId, earliest));
+                queryKeyRows(new Sql("k.listener_id = ? order by k.listener_id, k.due_at limit ?", listenerId, maxEarliestKeys));
         // If statements are sent one at a time instead of pipelined, the cursor has already been read
         Sql after = cursor.isEmpty()
                 ? new Sql("(select log_position from " + tables.cursor + " where id = ?)", listenerId)
                 : new Sql("?", cursor.get(0));
         List<LogEntry> page = messages == 0
                 ? List.of()
-                : statements.query(JdbcTopicLog.read(tables, listener.topic(), after, messages), DurableTables::entry);
+                : statements.query(JdbcTopicLog.read(tables, listener.topic(), after, messages), DurableTables::mapLogEntry);
         statements.send();
         if (cursor.isEmpty()) {
             throw new IllegalStateException("The listener \"" + listener.name() + "\" is not registered.");
@@ -58,7 +58,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
         return new Snapshot(now.get(0), requestedRows, earliestRows, page);
     }
 
-    private List<KeyRow> keyRows(Sql condition) {
+    private List<KeyRow> queryKeyRows(Sql condition) {
         Sql sql = new Sql("select k.id, k.owner, k.due_at, k.failed_position, k.attempts, (select d.log_position from "
                         + tables.delivery + " d where d.key_id = k.id order by d.key_id, d.log_position limit 1) from "
                         + tables.key + " k where ")
@@ -75,20 +75,20 @@ final class JdbcKeyTransaction implements KeyTransaction {
     }
 
     @Override
-    public Stored read(List<String> requested, List<String> claimed, int deliveriesPerKey) {
+    public StoredKeys read(List<String> requested, List<String> claimed, int deliveriesPerKey) {
         List<String> existing = requested.isEmpty()
                 ? List.of()
                 : statements.query(
                         new Sql("select id from " + tables.key + " where ").add(dialect.in("id", requested)),
-                        DurableTables::text);
+                        DurableTables::mapString);
         List<Map.Entry<String, LogEntry>> messages = claimed.isEmpty()
                 ? List.of()
                 : statements.query(
-                        firstDeliveriesPerKey(claimed, deliveriesPerKey),
-                        (row, index) -> Map.entry(row.getString(8), DurableTables.entry(row, index)));
+                        firstDeliveriesQuery(claimed, deliveriesPerKey),
+                        (row, index) -> Map.entry(row.getString(8), DurableTables.mapLogEntry(row, index)));
         statements.send();
         existingKeys.addAll(existing);
-        return new Stored(
+        return new StoredKeys(
                 Set.copyOf(existing),
                 messages.stream()
                         .sorted(Comparator.comparingLong(
@@ -97,8 +97,8 @@ final class JdbcKeyTransaction implements KeyTransaction {
                                 Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList()))));
     }
 
-    private Sql firstDeliveriesPerKey(List<String> keys, int maximum) {
-        Sql deliveries = dialect.forEach(
+    private Sql firstDeliveriesQuery(List<String> keys, int maximum) {
+        Sql deliveries = dialect.unionForEach(
                 keys,
                 key -> new Sql("select key_id, log_position from " + tables.delivery + " where key_id = ")
                         .add(key)
@@ -106,7 +106,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
         return new Sql("select " + DurableTables.ENTRY_COLUMNS + ", d.key_id from (")
                 .add(deliveries)
                 .add(") d ")
-                .add(dialect.lookUp(
+                .add(dialect.indexedJoin(
                         tables.log,
                         "l",
                         new Sql(
@@ -115,7 +115,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
     }
 
     @Override
-    public void write(long cursor, Map<Long, String> deliveries, List<KeyRow> put, List<String> delete) {
+    public void write(long cursor, Map<Long, String> deliveries, List<KeyRow> rowsToWrite, List<String> delete) {
         if (cursor > 0) {
             statements.execute(
                     new Sql("update " + tables.cursor + " set log_position = ? where id = ?", cursor, listenerId));
@@ -126,24 +126,24 @@ final class JdbcKeyTransaction implements KeyTransaction {
                         .map(entry -> List.<Object>of(listenerId, entry.getKey(), entry.getValue()))
                         .toList());
         // Deleting a missing row would lock a gap on MariaDB and MySQL
-        List<String> replaced = Stream.concat(put.stream().map(KeyRow::key), delete.stream())
+        List<String> replaced = Stream.concat(rowsToWrite.stream().map(KeyRow::key), delete.stream())
                 .filter(existingKeys::contains)
                 .toList();
         if (!replaced.isEmpty()) {
-            statements.execute(DurableTables.delete(dialect, tables.key, replaced));
+            statements.execute(DurableTables.deleteSql(dialect, tables.key, replaced));
         }
         insert(
                 tables.key + " (id, listener_id, owner, due_at, failed_position, attempts)",
-                put.stream()
+                rowsToWrite.stream()
                         .map(row -> List.<Object>of(
                                 row.key(), listenerId, row.owner(), row.dueAt(), row.failedPosition(), (long)
                                         row.attempts()))
                         .toList());
     }
 
-    private void insert(String into, List<List<Object>> rows) {
+    private void insert(String tableAndColumns, List<List<Object>> rows) {
         if (!rows.isEmpty()) {
-            statements.execute(new Sql("insert into " + into + " ").add(dialect.rows(rows)));
+            statements.execute(new Sql("insert into " + tableAndColumns + " ").add(dialect.insertRows(rows)));
         }
     }
 }

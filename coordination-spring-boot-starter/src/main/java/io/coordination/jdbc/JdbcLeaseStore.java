@@ -47,14 +47,14 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     private static final int SWEEP_BATCH_SIZE = 500;
 
-    private final AutoCommitRunner database;
+    private final AutoCommitRunner runner;
     private final LockTable table;
     private final @Nullable SharedWakeUps wakeUps;
 
     /** Null unless third parties can read the wake-up notifications. */
     private final @Nullable WakeUpEncryption encryption;
 
-    private final FailureIsolation isolation;
+    private final FailureIsolation failureIsolation;
     private final AtomicReference<@Nullable LeaseProtocol> protocol = new AtomicReference<>();
     private volatile boolean isDurable;
 
@@ -65,11 +65,11 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @param wakeUps notifies waiters of a release, or {@code null} if waiters must poll
      */
     public JdbcLeaseStore(DataSource dataSource, LockTable table, Duration timeout, @Nullable SharedWakeUps wakeUps) {
-        this.database = new AutoCommitRunner(dataSource, timeout, FeatureTables.of(table));
+        this.runner = new AutoCommitRunner(dataSource, timeout, FeatureTables.of(table));
         this.table = table;
         this.wakeUps = wakeUps;
         this.encryption = wakeUps != null && wakeUps.isExposed() ? WakeUpEncryption.of(table, wakeUps) : null;
-        this.isolation = new FailureIsolation(this::blockedRows, timeout);
+        this.failureIsolation = new FailureIsolation(this::lockedRows, timeout);
     }
 
     /**
@@ -80,8 +80,8 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      */
     public static void checkDatabase(Connection connection) throws SQLException {
         JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
-        Object unused = NetworkTimeout.during(connection, () -> {
-            Dialect.of(jdbc).requireLocks(jdbc);
+        Object unused = NetworkTimeout.runWithTimeout(connection, () -> {
+            Dialect.of(jdbc).requireLockSupport(jdbc);
             return jdbc;
         });
     }
@@ -94,7 +94,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      */
     public void check() throws SQLException {
         try {
-            Object unused = database.run(jdbc -> protocol(jdbc).rows().read(jdbc, List.of("")));
+            Object unused = runner.run(jdbc -> protocol(jdbc).rows().read(jdbc, List.of("")));
         } catch (DataAccessException e) {
             // This also covers errors that the server reports while connecting, such as an unknown database
             RuntimeException translated = FeatureTables.of(table).translateFailure(e, "");
@@ -113,7 +113,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     @Override
     public AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws SQLException {
         return unwrapSqlException(() ->
-                        database.run(jdbc -> Optional.ofNullable(protocol(jdbc).reacquire(jdbc, released, request))))
+                        runner.run(jdbc -> Optional.ofNullable(protocol(jdbc).reacquire(jdbc, released, request))))
                 .orElse(null);
     }
 
@@ -132,24 +132,24 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         return new LeaseBatches() {
             @Override
             public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) {
-                return isolation.run(requests, LeaseRequest::resource, JdbcLeaseStore.this::acquireAll);
+                return failureIsolation.run(requests, LeaseRequest::resource, JdbcLeaseStore.this::acquireAll);
             }
 
             @Override
             public List<CompletableFuture<RenewAnswer>> renew(List<LeaseRequest> requests) {
-                return isolation.run(requests, LeaseRequest::resource, JdbcLeaseStore.this::renewAll);
+                return failureIsolation.run(requests, LeaseRequest::resource, JdbcLeaseStore.this::renewAll);
             }
 
             @Override
             public List<CompletableFuture<ReleaseAnswer>> release(List<LeaseRelease> releases) {
-                return isolation.run(releases, LeaseRelease::resource, JdbcLeaseStore.this::releaseAll);
+                return failureIsolation.run(releases, LeaseRelease::resource, JdbcLeaseStore.this::releaseAll);
             }
         };
     }
 
     @Override
     public @Nullable String bottleneck() {
-        return database.bottleneck();
+        return runner.describeBottleneck();
     }
 
     /** Queries the database on each call until it has reported that its commits are durable. */
@@ -159,7 +159,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
             return null;
         }
         Optional<String> warning =
-                database.run(jdbc -> Optional.ofNullable(Dialect.of(jdbc).durabilityWarning(jdbc)));
+                runner.run(jdbc -> Optional.ofNullable(Dialect.of(jdbc).durabilityWarning(jdbc)));
         isDurable = warning.isEmpty();
         return warning.orElse(null);
     }
@@ -174,7 +174,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
             return List.of();
         }
         Map<Resource, LeaseRow> rows = unwrapSqlException(
-                () -> database.run(jdbc -> protocol(jdbc).rows().readLocks(jdbc, awaited)));
+                () -> runner.run(jdbc -> protocol(jdbc).rows().readLocks(jdbc, awaited)));
         rows.values().removeIf(row -> !row.isHeld());
         return awaited.stream().filter(resource -> !rows.containsKey(resource)).toList();
     }
@@ -191,10 +191,10 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         int swept = 0;
         while (true) {
             List<String> ids = unwrapSqlException(
-                    () -> database.run(jdbc -> protocol(jdbc).rows().unused(jdbc, age, SWEEP_BATCH_SIZE)));
+                    () -> runner.run(jdbc -> protocol(jdbc).rows().findUnused(jdbc, age, SWEEP_BATCH_SIZE)));
             if (!ids.isEmpty()) {
                 swept += unwrapSqlException(
-                        () -> database.run(jdbc -> protocol(jdbc).rows().deleteIfUnused(jdbc, ids, age)));
+                        () -> runner.run(jdbc -> protocol(jdbc).rows().deleteIfUnused(jdbc, ids, age)));
             }
             if (ids.size() < SWEEP_BATCH_SIZE) {
                 return swept;
@@ -209,7 +209,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     private List<RenewAnswer> renewAll(List<LeaseRequest> requests) {
-        return database.run(Purpose.RENEWAL, jdbc -> protocol(jdbc).renew(jdbc, requests));
+        return runner.run(Purpose.RENEWAL, jdbc -> protocol(jdbc).renew(jdbc, requests));
     }
 
     private List<ReleaseAnswer> releaseAll(List<LeaseRelease> releases) {
@@ -223,7 +223,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     private <T> T runAndSendWakeUps(BiFunction<JdbcTemplate, Set<WakeUp>, T> statements) {
         Set<WakeUp> toSend = new LinkedHashSet<>();
         try {
-            return database.run(jdbc -> {
+            return runner.run(jdbc -> {
                 if (encryption != null) {
                     // Read the key before a ticket is written to a row, so that this process can decrypt the wake-up
                     // for that ticket
@@ -240,14 +240,14 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         }
     }
 
-    private Set<Resource> blockedRows(List<Resource> suspects) {
-        return database.run(jdbc -> {
+    private Set<Resource> lockedRows(List<Resource> candidates) {
+        return runner.run(jdbc -> {
             LockRows rows = protocol(jdbc).rows();
             try {
-                Set<String> blockedRows =
-                        rows.blocked(jdbc, suspects.stream().map(rows::id).toList());
-                return suspects.stream()
-                        .filter(resource -> blockedRows.contains(rows.id(resource)))
+                Set<String> lockedRows =
+                        rows.blockedIds(jdbc, candidates.stream().map(rows::id).toList());
+                return candidates.stream()
+                        .filter(resource -> lockedRows.contains(rows.id(resource)))
                         .collect(Collectors.toSet());
             } catch (BadSqlGrammarException skipLockedUnsupported) {
                 // MariaDB before 10.6 and MySQL before 8 do not support SKIP LOCKED
@@ -258,7 +258,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     private LeaseProtocol protocol(JdbcTemplate jdbc) {
         if (protocol.get() == null) {
-            LockRows rows = new LockRows(jdbc, table, encryption == null ? "" : LeaseRow.DECRYPTS);
+            LockRows rows = new LockRows(jdbc, table, encryption == null ? "" : LeaseRow.DECRYPTION_MARKER);
             protocol.compareAndSet(null, new LeaseProtocol(rows, wakeUps));
         }
         return Objects.requireNonNull(protocol.get());

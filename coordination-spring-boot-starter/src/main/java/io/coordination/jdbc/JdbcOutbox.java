@@ -43,7 +43,7 @@ public final class JdbcOutbox implements Outbox {
     final OutboxTable table;
     final OutboxKeys keys;
 
-    private final AutoCommitRunner connections;
+    private final AutoCommitRunner runner;
     private final TimeSource clock = new SystemTimeSource();
     private final HybridClock hybridClock = new HybridClock();
     private volatile long size;
@@ -61,7 +61,7 @@ public final class JdbcOutbox implements Outbox {
      */
     public JdbcOutbox(DataSource dataSource, OutboxTable table, String cluster) {
         this.transaction = new CallersTransaction(dataSource, FeatureTables.of(table));
-        this.connections = new AutoCommitRunner(dataSource, NETWORK_TIMEOUT, FeatureTables.of(table));
+        this.runner = new AutoCommitRunner(dataSource, NETWORK_TIMEOUT, FeatureTables.of(table));
         this.table = table;
         this.keys = new OutboxKeys(cluster);
     }
@@ -70,7 +70,7 @@ public final class JdbcOutbox implements Outbox {
     public Row add(ProcessId owner, String topic, Body payload) {
         boolean unusedInTransaction = requireWritable(topic);
         Row row = new Row(keys.newUnloggedKey(), owner, null, topic, payload);
-        Sql insert = insert(row, nextTime());
+        Sql insert = insertStatement(row, nextTimestamp());
         int unused = translateErrors(() -> transaction.run(jdbc -> jdbc.update(insert.text(), insert.values())));
         return row;
     }
@@ -91,11 +91,11 @@ public final class JdbcOutbox implements Outbox {
     }
 
     /** Returns a timestamp that increases with each call. */
-    long nextTime() {
+    long nextTimestamp() {
         return hybridClock.next(clock.now().micros());
     }
 
-    Sql insert(Row row, long writtenAt) {
+    Sql insertStatement(Row row, long writtenAt) {
         return new Sql(
                 "insert into " + table.name()
                         + " (id, application, owner, written_at, topic, payload) values (?, ?, ?, ?, ?, ?)",
@@ -120,11 +120,11 @@ public final class JdbcOutbox implements Outbox {
         // The former owner may still be running, and may have numbered a message since it was read
         String claim = "update " + table.name() + " set owner = ?, sender = ?, message_number = ?"
                 + " where id = ? and owner = ? and coalesce(message_number, 0) = ?";
-        List<Object[]> values = IntStream.range(0, messages.size())
-                .mapToObj(i -> values(messages.get(i), owner, ids.get(i)))
+        List<Object[]> parameters = IntStream.range(0, messages.size())
+                .mapToObj(i -> parameters(messages.get(i), owner, ids.get(i)))
                 .toList();
-        return translateErrors(() -> connections.runInTransaction(jdbc -> {
-            int[] changed = jdbc.batchUpdate(claim, values);
+        return translateErrors(() -> runner.runInTransaction(jdbc -> {
+            int[] changed = jdbc.batchUpdate(claim, parameters);
             Set<String> claimed = new HashSet<>();
             Map<String, MessageId> unconfirmed = new HashMap<>();
             for (int i = 0; i < messages.size(); i++) {
@@ -160,7 +160,7 @@ public final class JdbcOutbox implements Outbox {
                 .toList();
     }
 
-    private static Object[] values(Row message, ProcessId owner, MessageId id) {
+    private static Object[] parameters(Row message, ProcessId owner, MessageId id) {
         MessageId previousId = message.id();
         return new Object[] {
             owner.toString(),
@@ -175,8 +175,8 @@ public final class JdbcOutbox implements Outbox {
     @Override
     public void remove(Collection<String> handled) {
         String sql = "delete from " + table.name() + " where id = ?";
-        List<Object[]> values = handled.stream().map(key -> new Object[] {key}).toList();
-        int[] unused = translateErrors(() -> connections.runInTransaction(jdbc -> jdbc.batchUpdate(sql, values)));
+        List<Object[]> parameters = handled.stream().map(key -> new Object[] {key}).toList();
+        int[] unused = translateErrors(() -> runner.runInTransaction(jdbc -> jdbc.batchUpdate(sql, parameters)));
     }
 
     @Override
@@ -186,7 +186,7 @@ public final class JdbcOutbox implements Outbox {
                         table.application())
                 .add(keys.clusterCondition())
                 .add(" group by owner");
-        List<Owner> owners = translateErrors(() -> connections.run(jdbc -> jdbc.query(
+        List<Owner> owners = translateErrors(() -> runner.run(jdbc -> jdbc.query(
                 sql.text(),
                 (row, number) -> new Owner(ProcessId.parse(row.getString(1)), row.getLong(2), row.getLong(3)),
                 sql.values())));
@@ -199,7 +199,7 @@ public final class JdbcOutbox implements Outbox {
     @Override
     public Set<ProcessId> senders() {
         String sql = "select distinct sender from " + table.name() + " where sender is not null";
-        return translateErrors(() -> connections.run(jdbc -> jdbc.queryForList(sql, String.class))).stream()
+        return translateErrors(() -> runner.run(jdbc -> jdbc.queryForList(sql, String.class))).stream()
                 .map(ProcessId::parse)
                 .collect(Collectors.toSet());
     }
@@ -214,7 +214,7 @@ public final class JdbcOutbox implements Outbox {
         String sql = "select id, sender, message_number, topic, payload from " + table.name()
                 + " where owner = ? and application = ?"
                 + " order by case when sender is null then 1 else 0 end, sender, message_number, written_at";
-        return translateErrors(() -> connections.run(jdbc -> {
+        return translateErrors(() -> runner.run(jdbc -> {
             jdbc.setMaxRows(limit);
             return jdbc.query(sql, (row, number) -> read(row, owner), owner.toString(), table.application());
         }));

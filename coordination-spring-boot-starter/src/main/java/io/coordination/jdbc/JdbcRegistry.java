@@ -4,7 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.discovery.NodeIdReservations;
 import io.coordination.discovery.NodeIdReservations.Reservation;
 import io.coordination.discovery.RegistrationReader;
-import io.coordination.discovery.RegistrationReader.Stored;
+import io.coordination.discovery.RegistrationReader.StoredRegistration;
 import io.coordination.discovery.Registry;
 import io.coordination.discovery.Registry.Entry;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 public final class JdbcRegistry implements Registry, NodeIdReservations {
     private static final int SCOPE_DIGITS = 24;
 
-    private final AutoCommitRunner database;
+    private final AutoCommitRunner runner;
     private final String table;
     private final RegistrationReader reader;
 
@@ -29,24 +29,24 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
      * The row ids of this cluster start with this prefix followed by a 5, which sorts between 0 and 9 in every
      * collation.
      */
-    private final String scope;
+    private final String idPrefix;
 
     /**
      * Creates a registry. Processes discover each other if their tables name the same application and their clusters
      * are the same.
      */
     public JdbcRegistry(DataSource dataSource, LockTable table, String cluster, Duration timeout) {
-        this.database = new AutoCommitRunner(dataSource, timeout, FeatureTables.of(table));
+        this.runner = new AutoCommitRunner(dataSource, timeout, FeatureTables.of(table));
         this.table = table.name();
         this.reader = new RegistrationReader("the table " + table.name());
-        this.scope =
+        this.idPrefix =
                 "i" + TableFormat.digest(List.of(table.application(), cluster)).substring(0, SCOPE_DIGITS);
     }
 
     @Override
     public void put(String id, ProcessId process, String details, Duration lifetime) {
-        long micros = Sql.micros(lifetime);
-        int unused = database.run(jdbc -> {
+        long micros = Sql.toMicros(lifetime);
+        int unused = runner.run(jdbc -> {
             String now = Dialect.of(jdbc).now();
             int renewed = jdbc.update(
                     "update " + table + " set token_base = case when lease_until > " + now + " then token_base else "
@@ -74,31 +74,31 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
 
     @Override
     public void remove(String id) {
-        int unused = database.run(jdbc -> jdbc.update("delete from " + table + " where id = ?", row(id)));
+        int unused = runner.run(jdbc -> jdbc.update("delete from " + table + " where id = ?", row(id)));
     }
 
     @Override
     public List<Entry> list() {
         // A migration may have widened the columns
         int truncateAt = RegistrationReader.MAXIMUM_LENGTH + 1;
-        return reader.read(database.run(jdbc -> jdbc.query(
+        return reader.read(runner.run(jdbc -> jdbc.query(
                 "select left(id, 64), left(next_owner, " + truncateAt + "), left(lock_key, " + truncateAt
                         + "), token_base, lease_until from " + table
                         + " where id between ? and ? and lease_until > "
                         + Dialect.of(jdbc).now()
                         + " order by lease_until limit " + RegistrationReader.MAXIMUM_COUNT,
-                (row, number) -> new Stored(
+                (row, number) -> new StoredRegistration(
                         row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5)),
-                scope + 0,
-                scope + 9)));
+                idPrefix + 0,
+                idPrefix + 9)));
     }
 
     @Override
     public Reservation reserve(String nodeId, String claimant, Duration lifetime) {
         String id = reservationRowId(nodeId);
-        long micros = Sql.micros(lifetime);
+        long micros = Sql.toMicros(lifetime);
         // If two instances insert the row concurrently, the statements of the second are retried
-        return database.run(jdbc -> {
+        return runner.run(jdbc -> {
             String now = Dialect.of(jdbc).now();
             jdbc.update(
                     "update " + table + " set next_owner = ?, lease_until = " + now
@@ -125,15 +125,15 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
 
     @Override
     public void release(String nodeId, String claimant) {
-        int unused = database.run(jdbc -> jdbc.update(
+        int unused = runner.run(jdbc -> jdbc.update(
                 "delete from " + table + " where id = ? and next_owner = ?", reservationRowId(nodeId), claimant));
     }
 
     private String reservationRowId(String nodeId) {
-        return "n" + TableFormat.digest(List.of(scope, nodeId)).substring(0, 2 * SCOPE_DIGITS);
+        return "n" + TableFormat.digest(List.of(idPrefix, nodeId)).substring(0, 2 * SCOPE_DIGITS);
     }
 
     private String row(String id) {
-        return scope + 5 + id;
+        return idPrefix + 5 + id;
     }
 }

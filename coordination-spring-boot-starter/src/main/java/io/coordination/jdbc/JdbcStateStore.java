@@ -85,13 +85,13 @@ public final class JdbcStateStore implements SharedStateStore {
             TableFormat tableFormat = format(jdbc);
             String sql = "select state, version, token, transition_id, stamp, definition, pending_to, pending_until - "
                     + tableFormat.dialect().now() + " from " + table.name() + " where id = ?";
-            return jdbc.query(sql, (row, number) -> read(row), tableFormat.id(List.of(machine, key)));
+            return jdbc.query(sql, (row, rowNumber) -> mapRow(row), tableFormat.id(List.of(machine, key)));
         });
         return found.isEmpty() ? null : found.get(0);
     }
 
-    private static StoredState read(ResultSet row) throws SQLException {
-        String to = row.getString(7);
+    private static StoredState mapRow(ResultSet row) throws SQLException {
+        String pendingTarget = row.getString(7);
         return new StoredState(
                 row.getString(1),
                 row.getLong(2),
@@ -99,7 +99,7 @@ public final class JdbcStateStore implements SharedStateStore {
                 row.getString(4),
                 row.getString(5),
                 row.getString(6),
-                to == null ? null : new Pending(to, Duration.of(row.getLong(8), ChronoUnit.MICROS)));
+                pendingTarget == null ? null : new Pending(pendingTarget, Duration.of(row.getLong(8), ChronoUnit.MICROS)));
     }
 
     @Override
@@ -107,7 +107,7 @@ public final class JdbcStateStore implements SharedStateStore {
         try {
             return run(jdbc -> write(jdbc, machine, key, expected, next) == 1);
         } catch (DataAccessException e) {
-            if (SqlErrors.isBusy(e) && !isInTransaction()) {
+            if (SqlErrors.isLockConflict(e) && !isInTransaction()) {
                 // Nothing was written: another transaction has changed the row or is about to change it
                 return false;
             }
@@ -128,7 +128,7 @@ public final class JdbcStateStore implements SharedStateStore {
                 next.stamp(),
                 next.definition(),
                 pending == null ? null : tableFormat.replaceUnsupportedCharacters(pending.to()),
-                pending == null ? 0 : Sql.micros(pending.left()),
+                pending == null ? 0 : Sql.toMicros(pending.left()),
                 id));
         if (expected.isEmpty()) {
             values.add(tableFormat.replaceUnsupportedCharacters(machine.substring(0, Math.min(machine.length(), 255))));

@@ -6,7 +6,7 @@ import io.coordination.causal.Outbox;
 import io.coordination.channel.Body;
 import io.coordination.durable.LogEntry;
 import io.coordination.durable.TopicLog;
-import io.coordination.durable.TopicLog.Added;
+import io.coordination.durable.TopicLog.AddedMessage;
 import io.coordination.jdbc.ConnectionPool.Purpose;
 import io.coordination.jdbc.Dialect.Commit;
 import java.util.List;
@@ -33,14 +33,14 @@ final class JdbcTopicLog implements TopicLog {
     }
 
     @Override
-    public Added add(ProcessId owner, String topic, Body payload, Runnable committed) {
+    public AddedMessage add(ProcessId owner, String topic, Body payload, Runnable onCommit) {
         boolean inTransaction = outbox.requireWritable(topic);
-        long number = outbox.nextTime();
+        long number = outbox.nextTimestamp();
         Outbox.Row row = new Outbox.Row(outbox.keys.newLoggedKey(number), owner, null, topic, payload);
         MessageId id = new MessageId(owner, number);
         Function<Statements, Boolean> write = statements -> {
-            statements.execute(outbox.insert(row, number));
-            statements.execute(tables.append(statements.dialect, row.key(), topic, id, payload, null));
+            statements.execute(outbox.insertStatement(row, number));
+            statements.execute(tables.appendSql(statements.dialect, row.key(), topic, id, payload, null));
             return true;
         };
         boolean unused = outbox.translateErrors(() -> inTransaction
@@ -51,18 +51,18 @@ final class JdbcTopicLog implements TopicLog {
                     return written;
                 })
                 : outbox.transaction.runOutside(
-                        jdbc -> Statements.inTransaction(jdbc, dialect -> List.of("begin"), write)));
+                        jdbc -> Statements.runInTransaction(jdbc, dialect -> List.of("begin"), write)));
         if (inTransaction) {
-            CommitTime.of(tables, outbox.transaction).add(row.key(), topic, committed);
+            CommitTimeSynchronization.of(tables, outbox.transaction).add(row.key(), topic, onCommit);
         } else {
-            committed.run();
+            onCommit.run();
         }
-        return new Added(row, id);
+        return new AddedMessage(row, id);
     }
 
     @Override
     public void announce(ProcessId writer) {
-        foreignMessages.announce(writer);
+        foreignMessages.registerWriter(writer);
     }
 
     @Override
@@ -79,28 +79,28 @@ final class JdbcTopicLog implements TopicLog {
      * Uses the connection that is reserved for lease renewals, because no message is delivered until it is sequenced.
      */
     @Override
-    public int sequence(String topic, int maximum) {
+    public int assignPositions(String topic, int maximum) {
         String topicId = tables.topicId(topic);
-        Sql firstIds = new Sql(
+        Sql selectUnsequencedIds = new Sql(
                 "select id from " + tables.log + " where topic_id = ? and log_position = 0"
                         + " order by topic_id, log_position, committed_at, message_number limit ?",
                 topicId,
                 maximum);
-        List<Long> count = tables.transaction(Purpose.RENEWAL, Commit.DURABLE, statements -> {
-            List<Long> head = tables.lock(statements, topicId);
-            Sql singleStatement = statements.dialect.sequence(tables.log, tables.cursor, topicId, firstIds);
+        List<Long> count = tables.inTransaction(Purpose.RENEWAL, Commit.DURABLE, statements -> {
+            List<Long> head = tables.lockCursor(statements, topicId);
+            Sql singleStatement = statements.dialect.assignPositionsSql(tables.log, tables.cursor, topicId, selectUnsequencedIds);
             if (singleStatement != null) {
-                return statements.query(singleStatement, DurableTables::number);
+                return statements.query(singleStatement, DurableTables::mapLong);
             }
-            List<String> ids = statements.queryNow(firstIds, DurableTables::text);
-            return ids.isEmpty() || head.isEmpty() ? List.of() : List.of(number(statements, topicId, head.get(0), ids));
+            List<String> ids = statements.queryNow(selectUnsequencedIds, DurableTables::mapString);
+            return ids.isEmpty() || head.isEmpty() ? List.of() : List.of(assignPositions(statements, topicId, head.get(0), ids));
         });
         return count.isEmpty() ? 0 : Math.toIntExact(count.get(0));
     }
 
-    private long number(Statements statements, String topicId, long head, List<String> ids) {
+    private long assignPositions(Statements statements, String topicId, long head, List<String> ids) {
         Dialect dialect = statements.dialect;
-        statements.execute(new Sql("update " + dialect.byId(tables.log) + " set log_position = ? + ", head)
+        statements.execute(new Sql("update " + dialect.tableReferenceById(tables.log) + " set log_position = ? + ", head)
                 .add(dialect.positionIn("id", ids))
                 .add(" where ")
                 .add(dialect.in("id", ids)));
@@ -111,8 +111,8 @@ final class JdbcTopicLog implements TopicLog {
 
     @Override
     public List<LogEntry> read(String topic, long after, int maximum) {
-        return tables.withoutTransaction(statements ->
-                statements.query(read(tables, topic, new Sql("?", after), maximum), DurableTables::entry));
+        return tables.runWithoutTransaction(statements ->
+                statements.query(read(tables, topic, new Sql("?", after), maximum), DurableTables::mapLogEntry));
     }
 
     static Sql read(DurableTables tables, String topic, Sql after, int maximum) {
@@ -125,11 +125,11 @@ final class JdbcTopicLog implements TopicLog {
     }
 
     @Override
-    public Map<String, Long> positions(List<String> keys) {
+    public Map<String, Long> findPositions(List<String> keys) {
         if (keys.isEmpty()) {
             return Map.of();
         }
-        List<Map.Entry<String, Long>> found = tables.withoutTransaction(statements -> statements.query(
+        List<Map.Entry<String, Long>> found = tables.runWithoutTransaction(statements -> statements.query(
                 new Sql("select id, log_position from " + tables.log + " where ")
                         .add(statements.dialect.in("id", keys)),
                 (row, index) -> Map.entry(row.getString(1), row.getLong(2))));
@@ -137,14 +137,14 @@ final class JdbcTopicLog implements TopicLog {
     }
 
     @Override
-    public OptionalLong firstSince(String topic, long time) {
+    public OptionalLong findFirstPositionSince(String topic, long time) {
         Sql sql = new Sql(
                 "select log_position from " + tables.log
                         + " where topic_id = ? and log_position > 0 and committed_at >= ?"
                         + " order by topic_id, log_position limit 1",
                 tables.topicId(topic),
                 time);
-        return tables.withoutTransaction(statements -> statements.query(sql, DurableTables::number)).stream()
+        return tables.runWithoutTransaction(statements -> statements.query(sql, DurableTables::mapLong)).stream()
                 .mapToLong(Long::longValue)
                 .findFirst();
     }
@@ -152,16 +152,16 @@ final class JdbcTopicLog implements TopicLog {
     /** Deletes by id: on MariaDB and MySQL, a range delete would wait for an adjacent uncommitted row. */
     @Override
     public int delete(String topic, long upTo, int maximum) {
-        Sql find = new Sql(
+        Sql selectIds = new Sql(
                 "select id from " + tables.log + " where topic_id = ? and log_position > 0 and log_position <= ?"
                         + " order by topic_id, log_position limit ?",
                 tables.topicId(topic),
                 upTo,
                 maximum);
-        return tables.transaction(Commit.MAY_BE_LOST, statements -> {
-            List<String> ids = statements.queryNow(find, DurableTables::text);
+        return tables.inTransaction(Commit.MAY_BE_LOST, statements -> {
+            List<String> ids = statements.queryNow(selectIds, DurableTables::mapString);
             if (!ids.isEmpty()) {
-                statements.execute(DurableTables.delete(statements.dialect, tables.log, ids));
+                statements.execute(DurableTables.deleteSql(statements.dialect, tables.log, ids));
             }
             return ids.size();
         });

@@ -15,6 +15,6 @@ public record JobTable(String name, String application) {
     public static final String SCRIPT = "io/coordination/jdbc/job.sql";
 
     public JobTable {
-        TableFormat.requireName(name, "a job");
+        TableFormat.requireValidName(name, "a job");
     }
 }

@@ -31,7 +31,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
 
     void renew(String owner, Duration lease) {
         boolean unused = tables.runSeparately(Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> {
-            Sql expiry = new Sql(statements.dialect.now() + " + ?", Sql.micros(lease));
+            Sql expiry = new Sql(statements.dialect.now() + " + ?", Sql.toMicros(lease));
             AtomicInteger renewed = statements.count(new Sql("update " + tables.owner + " set expires_at = ")
                     .add(expiry)
                     .add(" where id = ?", owner));
@@ -65,7 +65,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
         Progress next = replacement.next();
         Progress expected = replacement.expected();
         return new Sql(
-                "update " + dialect.byId(tables.step)
+                "update " + dialect.tableReferenceById(tables.step)
                         + " set state = ?, owner = ?, tries = ?, crashes = ?, problem = ?, due_at = " + dialect.now()
                         + " + ? where id = ? and state = ? and owner = ? and tries = ?",
                 next.state().name(),
@@ -73,7 +73,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
                 next.tries(),
                 next.crashes(),
                 JournalRows.encodeProblem(next.problem()),
-                Sql.micros(next.dueIn()),
+                Sql.toMicros(next.dueIn()),
                 replacement.rootId(),
                 expected.state().name(),
                 expected.owner(),
@@ -83,20 +83,20 @@ record JournalChanges(JournalTables tables, Duration retention) {
     void write(List<Change> changes) {
         boolean unused = tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
             Dialect dialect = statements.dialect;
-            String closed =
+            String closeAssignments =
                     "state = 'CLOSED', owner = '', problem = '', arguments = '', due_at = " + dialect.now() + " + ?";
-            long retentionMicros = Sql.micros(retention);
-            update(statements, new Sql("has_rollback = 0"), ids(changes, Change.Kind.UNDONE, Intent::isRoot));
+            long retentionMicros = Sql.toMicros(retention);
+            update(statements, new Sql("has_rollback = 0"), stepIds(changes, Change.Kind.UNDONE, Intent::isRoot));
             update(
                     statements,
                     new Sql("has_rollback = 0, call_id = id"),
-                    ids(changes, Change.Kind.UNDONE, step -> !step.isRoot()));
-            update(statements, new Sql(closed, retentionMicros), ids(changes, Change.Kind.KEEP, step -> true));
+                    stepIds(changes, Change.Kind.UNDONE, step -> !step.isRoot()));
+            update(statements, new Sql(closeAssignments, retentionMicros), stepIds(changes, Change.Kind.KEEP, step -> true));
             update(
                     statements,
-                    new Sql(closed + ", call_id = id", retentionMicros),
-                    ids(changes, Change.Kind.KEEP_WITHOUT_ID, step -> true));
-            deleteSteps(statements, ids(changes, Change.Kind.DELETE, step -> true));
+                    new Sql(closeAssignments + ", call_id = id", retentionMicros),
+                    stepIds(changes, Change.Kind.KEEP_WITHOUT_ID, step -> true));
+            deleteSteps(statements, stepIds(changes, Change.Kind.DELETE, step -> true));
             delete(
                     statements,
                     tables.lock,
@@ -109,7 +109,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
         });
     }
 
-    private static List<String> ids(List<Change> changes, Change.Kind kind, Predicate<Intent> filter) {
+    private static List<String> stepIds(List<Change> changes, Change.Kind kind, Predicate<Intent> filter) {
         return changes.stream()
                 .filter(change -> change.kind() == kind && filter.test(change.step()))
                 .map(change -> change.step().id())
@@ -117,28 +117,28 @@ record JournalChanges(JournalTables tables, Duration retention) {
                 .toList();
     }
 
-    private void update(Statements statements, Sql assignments, List<String> ids) {
+    private void update(Statements statements, Sql assignments, List<String> stepIds) {
         Dialect dialect = statements.dialect;
-        partition(ids)
-                .forEach(chunk -> statements.execute(new Sql("update " + dialect.byId(tables.step) + " set ")
+        partition(stepIds)
+                .forEach(chunk -> statements.execute(new Sql("update " + dialect.tableReferenceById(tables.step) + " set ")
                         .add(assignments)
                         .add(" where ")
                         .add(dialect.in("id", chunk))));
     }
 
-    private void deleteSteps(Statements statements, List<String> ids) {
-        delete(statements, tables.step, ids);
-        delete(statements, tables.end, ids);
+    private void deleteSteps(Statements statements, List<String> stepIds) {
+        delete(statements, tables.step, stepIds);
+        delete(statements, tables.end, stepIds);
     }
 
-    private static void delete(Statements statements, String table, List<String> ids) {
-        partition(ids).forEach(chunk -> statements.execute(DurableTables.delete(statements.dialect, table, chunk)));
+    private static void delete(Statements statements, String table, List<String> stepIds) {
+        partition(stepIds).forEach(chunk -> statements.execute(DurableTables.deleteSql(statements.dialect, table, chunk)));
     }
 
     /** Deletes a batch of expired rows, and returns whether more expired rows may remain. */
     boolean cleanUp() {
         String scope = tables.rows.scope;
-        List<String> expired = tables.query(
+        List<String> expiredSteps = tables.query(
                 Purpose.OTHER,
                 dialect -> new Sql(
                                 "select id from " + tables.step
@@ -146,21 +146,21 @@ record JournalChanges(JournalTables tables, Duration retention) {
                                 scope)
                         .add(dialect.statementTime())
                         .add(" order by scope_id, state, due_at limit " + CHUNK_SIZE),
-                DurableTables::text);
-        List<String> owners = tables.query(
+                DurableTables::mapString);
+        List<String> expiredOwners = tables.query(
                 Purpose.OTHER,
                 dialect -> new Sql(
                         "select id from " + tables.owner + " where expires_at < " + dialect.now() + " - ? limit "
                                 + CHUNK_SIZE,
-                        Sql.micros(Duration.ofHours(1))),
-                DurableTables::text);
-        if (!expired.isEmpty() || !owners.isEmpty()) {
+                        Sql.toMicros(Duration.ofHours(1))),
+                DurableTables::mapString);
+        if (!expiredSteps.isEmpty() || !expiredOwners.isEmpty()) {
             boolean unused = tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
-                deleteSteps(statements, expired.stream().sorted().toList());
-                delete(statements, tables.owner, owners);
+                deleteSteps(statements, expiredSteps.stream().sorted().toList());
+                delete(statements, tables.owner, expiredOwners);
                 return true;
             });
         }
-        return expired.size() == CHUNK_SIZE;
+        return expiredSteps.size() == CHUNK_SIZE;
     }
 }

@@ -28,7 +28,7 @@ record JournalInserts(JournalTables tables) {
     record OwnedIntent(Intent intent, String owner) {}
 
     /** Inserts the intents, and returns a function that maps each intent to the step that holds its operation id. */
-    Function<OwnedIntent, String> begin(List<OwnedIntent> batch) {
+    Function<OwnedIntent, String> insertIntents(List<OwnedIntent> batch) {
         JournalRows rows = tables.rows;
         Function<Statements, Map<String, String>> body = statements -> {
             // Use the same order on all instances, so that two batches cannot deadlock
@@ -53,7 +53,7 @@ record JournalInserts(JournalTables tables) {
     }
 
     Map<String, String> holders(Statements statements, List<String> callIds) {
-        return byKey(statements.queryNow(
+        return toMap(statements.queryNow(
                 new Sql("select call_id, id from " + tables.step + " where ")
                         .add(statements.dialect.in("call_id", callIds)),
                 (row, index) -> Map.entry(row.getString(1), row.getString(2))));
@@ -66,9 +66,9 @@ record JournalInserts(JournalTables tables) {
                 .flatMap(step -> step.locks().stream().map(lock -> tables.rows.lockValues(step, lock)))
                 .toList();
         try {
-            for (List<List<Object>> part : JournalChanges.partition(locks)) {
-                statements.execute(JournalTables.insert(
-                        statements.dialect, tables.lock + " (id, scope_id, lock_id, root_id, lock_name)", part));
+            for (List<List<Object>> chunk : JournalChanges.partition(locks)) {
+                statements.execute(JournalTables.buildInsert(
+                        statements.dialect, tables.lock + " (id, scope_id, lock_id, root_id, lock_name)", chunk));
             }
         } catch (DuplicateKeyException duplicate) {
             // An earlier call has already committed this intent with all its locks
@@ -79,7 +79,7 @@ record JournalInserts(JournalTables tables) {
     }
 
     /** Inserts the end records, and returns a function that maps each of them to the record stored for its step. */
-    Function<End, End> end(Purpose purpose, List<End> batch) {
+    Function<End, End> insertEnds(Purpose purpose, List<End> batch) {
         Map<String, End> endsByStepId = new TreeMap<>();
         batch.forEach(end -> endsByStepId.putIfAbsent(end.stepId(), end));
         Map<String, List<Object>> rows = new TreeMap<>();
@@ -92,12 +92,12 @@ record JournalInserts(JournalTables tables) {
                         endTable(),
                         rows,
                         id -> Objects.requireNonNull(endsByStepId.get(id)),
-                        () -> ends(statements, List.copyOf(endsByStepId.keySet()))));
+                        () -> queryEnds(statements, List.copyOf(endsByStepId.keySet()))));
         return end -> Objects.requireNonNull(stored.get(end.stepId()));
     }
 
-    private Map<String, End> ends(Statements statements, List<String> ids) {
-        return byKey(statements.queryNow(
+    private Map<String, End> queryEnds(Statements statements, List<String> ids) {
+        return toMap(statements.queryNow(
                 new Sql("select " + JournalRows.END_COLUMNS + " from " + tables.end + " where ")
                         .add(statements.dialect.in("id", ids)),
                 (row, index) -> Map.entry(row.getString(1), Objects.requireNonNull(JournalRows.end(row)))));
@@ -110,9 +110,9 @@ record JournalInserts(JournalTables tables) {
     void awaitEnd(String stepId) {
         boolean unused = tables.runInTransaction(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
             try {
-                statements.execute(JournalTables.insert(
+                statements.execute(JournalTables.buildInsert(
                         statements.dialect, endTable(), List.of(List.of(stepId, "PROBE", "", ""))));
-            } catch (DuplicateKeyException committed) {
+            } catch (DuplicateKeyException alreadyEnded) {
                 return false;
             }
             statements.execute(new Sql("delete from " + tables.end + " where id = ? and outcome = 'PROBE'", stepId));
@@ -123,15 +123,15 @@ record JournalInserts(JournalTables tables) {
     /** Inserts the end record in the given transaction. Returns false if the step already has one. */
     boolean insertEndInTransaction(JdbcTemplate transaction, End end) {
         try {
-            Sql insert = insertStatement(end).add(Dialect.of(transaction).ignoreDuplicateClause());
+            Sql insert = buildEndInsert(end).add(Dialect.of(transaction).ignoreDuplicateClause());
             return transaction.update(insert.text(), insert.values()) == 1;
-        } catch (DuplicateKeyException present) {
+        } catch (DuplicateKeyException alreadyEnded) {
             return false;
         }
     }
 
     /** Returns an insert that fails if the step already has an end record. */
-    Sql insertStatement(End end) {
+    Sql buildEndInsert(End end) {
         return new Sql(
                 "insert into " + endTable() + " values (?, ?, ?, ?)",
                 JournalRows.endValues(end).toArray());
@@ -148,15 +148,15 @@ record JournalInserts(JournalTables tables) {
      */
     private static <V> Map<String, V> insert(
             Statements statements,
-            String into,
+            String tableWithColumns,
             Map<String, List<Object>> rows,
             Function<String, V> insertedValue,
             Supplier<Map<String, V>> stored) {
         Map<String, List<Object>> missing = new TreeMap<>(rows);
         Map<String, V> values = new HashMap<>();
         // A conflicting row may be deleted before it can be read
-        for (int round = 0; round < 5 && !missing.isEmpty(); round++) {
-            if (tryInsertAll(statements, into, List.copyOf(missing.values()))) {
+        for (int attempt = 0; attempt < 5 && !missing.isEmpty(); attempt++) {
+            if (tryInsertAll(statements, tableWithColumns, List.copyOf(missing.values()))) {
                 missing.keySet().forEach(key -> values.put(key, insertedValue.apply(key)));
                 return values;
             }
@@ -165,14 +165,14 @@ record JournalInserts(JournalTables tables) {
         }
         if (!missing.isEmpty()) {
             throw new ConcurrencyFailureException(
-                    "Could not insert into " + into + " because other instances keep changing the conflicting rows.");
+                    "Could not insert into " + tableWithColumns + " because other instances keep changing the conflicting rows.");
         }
         return values;
     }
 
-    private static boolean tryInsertAll(Statements statements, String into, List<List<Object>> rows) {
+    private static boolean tryInsertAll(Statements statements, String tableWithColumns, List<List<Object>> rows) {
         try {
-            AtomicInteger inserted = statements.count(JournalTables.insert(statements.dialect, into, rows));
+            AtomicInteger inserted = statements.count(JournalTables.buildInsert(statements.dialect, tableWithColumns, rows));
             statements.send();
             return inserted.get() == rows.size();
         } catch (DuplicateKeyException duplicate) {
@@ -180,7 +180,7 @@ record JournalInserts(JournalTables tables) {
         }
     }
 
-    private static <V> Map<String, V> byKey(List<Map.Entry<String, V>> entries) {
+    private static <V> Map<String, V> toMap(List<Map.Entry<String, V>> entries) {
         return entries.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

@@ -29,7 +29,7 @@ record JournalQueries(JournalTables tables) {
     /** An inclusive range of step ids. */
     record Range(String first, String last) {}
 
-    Function<Range, List<StoredStep>> steps(List<Range> batch) {
+    Function<Range, List<StoredStep>> findSteps(List<Range> batch) {
         NavigableMap<String, StoredStep> found = new TreeMap<>();
         tables.query(
                         Purpose.RENEWAL,
@@ -37,7 +37,7 @@ record JournalQueries(JournalTables tables) {
                                 .addEach(
                                         new LinkedHashSet<>(batch),
                                         " union all ",
-                                        range -> stepsWhere(
+                                        range -> buildStepQuery(
                                                 dialect, "s.id between ? and ?", range.first(), range.last())),
                         JournalRows::step)
                 .forEach(step -> found.put(step.intent().id(), step));
@@ -46,7 +46,7 @@ record JournalQueries(JournalTables tables) {
                 found.subMap(range.first(), true, range.last(), true).values());
     }
 
-    private Sql stepsWhere(Dialect dialect, String condition, Object... values) {
+    private Sql buildStepQuery(Dialect dialect, String condition, Object... values) {
         return new Sql(
                 "select s.*, e.outcome, e.excluded, e.result, o.expires_at, " + dialect.now() + " as read_at from "
                         + tables.step + " s left join " + tables.end + " e on e.id = s.id left join " + tables.owner
@@ -58,10 +58,10 @@ record JournalQueries(JournalTables tables) {
      * Finds nested steps whose root step is closed or missing. A paused owner inserted them after another instance had
      * taken over the operation, and did not delete them. Their bodies never ran.
      */
-    List<StoredStep> stepsWithoutRoot() {
+    List<StoredStep> findOrphanedSteps() {
         return tables.query(
                 Purpose.OTHER,
-                dialect -> stepsWhere(
+                dialect -> buildStepQuery(
                         dialect,
                         "s.scope_id = ? and s.state = 'NESTED' and coalesce((select r.state from " + tables.step
                                 + " r where r.id = concat(left(s.id, 32), '000000')), 'CLOSED') = 'CLOSED' limit "
@@ -70,14 +70,14 @@ record JournalQueries(JournalTables tables) {
                 JournalRows::step);
     }
 
-    Function<Collection<Resource>, List<String>> attemptsHoldingLocks(List<Collection<Resource>> batch) {
+    Function<Collection<Resource>, List<String>> findAttemptsHoldingLocks(List<Collection<Resource>> batch) {
         List<String> lockIds = batch.stream()
                 .flatMap(Collection::stream)
                 .map(tables.rows::lockId)
                 .distinct()
                 .toList();
         Map<String, List<String>> roots = new HashMap<>();
-        for (List<String> part : JournalChanges.partition(lockIds)) {
+        for (List<String> chunk : JournalChanges.partition(lockIds)) {
             tables.query(
                             Purpose.RENEWAL,
                             dialect -> new Sql(
@@ -86,14 +86,14 @@ record JournalQueries(JournalTables tables) {
                                                     + " e where e.id = l.root_id), '') <> '" + JournalRows.SUCCESS
                                                     + "' and l.scope_id = ? and ",
                                             tables.rows.scope)
-                                    .add(dialect.in("l.lock_id", part)),
+                                    .add(dialect.in("l.lock_id", chunk)),
                             (row, index) -> Map.entry(row.getString(1), row.getString(2)))
                     .forEach(row -> roots.computeIfAbsent(row.getKey(), lock -> new ArrayList<>())
                             .add(row.getValue()));
         }
         return locks -> locks.stream()
                 .flatMap(lock -> roots.getOrDefault(tables.rows.lockId(lock), List.of()).stream())
-                .map(Intent::attemptOf)
+                .map(Intent::attemptIdOf)
                 .distinct()
                 .sorted(Comparator.reverseOrder())
                 .toList();
@@ -124,9 +124,9 @@ record JournalQueries(JournalTables tables) {
         return owners;
     }
 
-    Journal.Survey survey() {
+    Journal.Statistics statistics() {
         String scope = tables.rows.scope;
-        List<Journal.Survey> survey = tables.runSeparately(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
+        List<Journal.Statistics> statistics = tables.runSeparately(Purpose.OTHER, Commit.MAY_BE_LOST, statements -> {
             List<String> names = statements.query(
                     new Sql(
                             "select distinct lock_name from " + tables.lock + " where scope_id = ? limit " + PAGE_SIZE,
@@ -138,9 +138,9 @@ record JournalQueries(JournalTables tables) {
                                     + tables.step + " where " + OPEN_CONDITION,
                             scope),
                     (row, index) ->
-                            new Journal.Survey(Set.copyOf(names), row.getLong(1), row.getLong(2), row.getLong(3)));
+                            new Journal.Statistics(Set.copyOf(names), row.getLong(1), row.getLong(2), row.getLong(3)));
         });
-        return survey.get(0);
+        return statistics.get(0);
     }
 
     List<String> findStuck(int limit) {
@@ -151,6 +151,6 @@ record JournalQueries(JournalTables tables) {
                                 + " and problem <> '' order by started_at, id limit ?",
                         tables.rows.scope,
                         limit),
-                DurableTables::text);
+                DurableTables::mapString);
     }
 }

@@ -86,7 +86,7 @@ final class JournalRows {
                 node,
                 ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()),
                 step.hasRollback() ? 1L : 0L,
-                Sql.micros(step.rollbackTimeout()),
+                Sql.toMicros(step.rollbackTimeout()),
                 step.fingerprint(),
                 step.locks().stream()
                         .map(lock -> escape(lock.name()) + "\t" + escape(lock.key()))
@@ -99,17 +99,17 @@ final class JournalRows {
                 lockRowId(step, lock),
                 scope,
                 lockId(lock),
-                Intent.idOf(Intent.attemptOf(step.id()), 0),
+                Intent.stepIdOf(Intent.attemptIdOf(step.id()), 0),
                 escape(lock.name()));
     }
 
     /** Returns the column values of an end record. Excluded steps are stored by their positions in the attempt. */
     static List<Object> endValues(End end) {
-        int prefix = Intent.attemptOf(end.stepId()).length();
+        int prefix = Intent.attemptIdOf(end.stepId()).length();
         return List.of(
                 end.stepId(),
-                !end.isSuccess() ? ABORT : end.excluded().isEmpty() ? SUCCESS : PARTIAL,
-                end.excluded().stream().map(step -> step.substring(prefix)).collect(Collectors.joining(" ")),
+                !end.isSuccess() ? ABORT : end.excludedSteps().isEmpty() ? SUCCESS : PARTIAL,
+                end.excludedSteps().stream().map(step -> step.substring(prefix)).collect(Collectors.joining(" ")),
                 end.result());
     }
 
@@ -121,7 +121,7 @@ final class JournalRows {
             return null;
         }
         Set<String> excluded = Arrays.stream(StringUtils.tokenizeToStringArray(row.getString("excluded"), " "))
-                .map(Intent.attemptOf(id)::concat)
+                .map(Intent.attemptIdOf(id)::concat)
                 .collect(Collectors.toSet());
         return new End(id, !outcome.equals(ABORT), row.getString("result"), excluded);
     }

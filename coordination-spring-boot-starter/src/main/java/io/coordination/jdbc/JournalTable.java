@@ -16,6 +16,6 @@ public record JournalTable(String name, String application) {
     public static final String SCRIPT = "io/coordination/jdbc/operation.sql";
 
     public JournalTable {
-        TableFormat.requireName(name, "an operation");
+        TableFormat.requireValidName(name, "an operation");
     }
 }

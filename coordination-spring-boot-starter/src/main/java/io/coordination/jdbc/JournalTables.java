@@ -25,14 +25,14 @@ final class JournalTables {
     private final FeatureTables featureTables;
     private final AutoCommitRunner runner;
 
-    JournalTables(JournalTable table, String node, DataSource connections) {
+    JournalTables(JournalTable table, String node, DataSource dataSource) {
         step = table.name();
         end = step + "_end";
         lock = step + "_lock";
         owner = step + "_owner";
         rows = new JournalRows(table.application(), node);
         featureTables = FeatureTables.of(table);
-        runner = new AutoCommitRunner(connections, TIMEOUT, featureTables);
+        runner = new AutoCommitRunner(dataSource, TIMEOUT, featureTables);
     }
 
     /**
@@ -40,15 +40,15 @@ final class JournalTables {
      * deadlock.
      */
     <T> T runSeparately(Purpose purpose, Commit commit, Function<Statements, T> body) {
-        return runner.run(purpose, jdbc -> Statements.separately(jdbc, commit, body));
+        return runner.run(purpose, jdbc -> Statements.runWithoutTransaction(jdbc, commit, body));
     }
 
     /** Runs a transaction without gap locks, which would block operations that insert their end records. */
     <T> T runInTransaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
         Function<Dialect, List<String>> begin =
-                dialect -> Stream.concat(dialect.beginBulk().stream(), dialect.settings(commit).stream())
+                dialect -> Stream.concat(dialect.beginBulkStatements().stream(), dialect.settingStatements(commit).stream())
                         .toList();
-        return runner.run(purpose, jdbc -> Statements.inTransaction(jdbc, begin, body));
+        return runner.run(purpose, jdbc -> Statements.runInTransaction(jdbc, begin, body));
     }
 
     <T> List<T> query(Purpose purpose, Function<Dialect, Sql> sql, RowMapper<T> mapper) {
@@ -57,16 +57,16 @@ final class JournalTables {
     }
 
     /** Throws {@link IllegalStateException} if a table is missing, or the database is not supported. */
-    void check() {
+    void verifySchema() {
         try {
             boolean unused = runner.run(jdbc -> {
                 Dialect dialect = Dialect.of(jdbc);
-                if (dialect instanceof GenericDialect other) {
+                if (dialect instanceof GenericDialect generic) {
                     throw new IllegalStateException(
                             "The database of durable operations must be PostgreSQL, MariaDB, MySQL or H2, but is "
-                                    + other.product() + ".");
+                                    + generic.product() + ".");
                 }
-                dialect.requireLocks(jdbc);
+                dialect.requireLockSupport(jdbc);
                 Stream.of(step, end, lock, owner)
                         .forEach(table -> jdbc.execute("select id from " + table + " where id = ''"));
                 return true;
@@ -76,7 +76,7 @@ final class JournalTables {
         }
     }
 
-    static Sql insert(Dialect dialect, String target, List<List<Object>> rows) {
-        return new Sql("insert into " + target + " ").add(dialect.rows(rows)).add(dialect.ignoreDuplicateClause());
+    static Sql buildInsert(Dialect dialect, String target, List<List<Object>> rows) {
+        return new Sql("insert into " + target + " ").add(dialect.insertRows(rows)).add(dialect.ignoreDuplicateClause());
     }
 }

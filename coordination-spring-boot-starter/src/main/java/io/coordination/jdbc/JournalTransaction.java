@@ -18,8 +18,8 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
     private final JournalInserts inserts;
     private final @Nullable CommitPipeline pipeline;
     private final boolean canWrite;
-    private final TransactionOutcome outcome = TransactionOutcome.watch();
-    private Runnable check = () -> {};
+    private final TransactionOutcome outcome = TransactionOutcome.track();
+    private Runnable beforeCommitCheck = () -> {};
     private volatile boolean isCompleting;
 
     private JournalTransaction(
@@ -65,7 +65,7 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
     @Override
     public boolean endWithCommit(End end, Consumer<Commit> onSent) {
         return pipeline != null
-                && pipeline.sendWithCommit(transaction, inserts.insertStatement(end), commit -> {
+                && pipeline.sendWithCommit(transaction, inserts.buildEndInsert(end), commit -> {
                     Commit result = Commit.UNANSWERED;
                     try {
                         commit.run();
@@ -80,13 +80,13 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
     }
 
     @Override
-    public void beforeCommit(Runnable value) {
-        check = value;
+    public void beforeCommit(Runnable callback) {
+        beforeCommitCheck = callback;
     }
 
     @Override
     public void beforeCommit(boolean readOnly) {
-        check.run();
+        beforeCommitCheck.run();
     }
 
     /**

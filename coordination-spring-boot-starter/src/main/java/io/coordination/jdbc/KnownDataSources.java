@@ -21,20 +21,20 @@ import org.springframework.util.ClassUtils;
 /** Finds the pool or driver behind a wrapped data source and reads its current settings. */
 final class KnownDataSources {
 
-    private static final int MAXIMUM_WRAPPERS = 20;
+    private static final int MAX_WRAPPER_DEPTH = 20;
 
     /** The settings readers, keyed by class name because all of these classes are optional dependencies. */
     private static final Map<String, Function<DataSource, @Nullable ConnectionSettings>> READERS = Map.of(
             "com.zaxxer.hikari.HikariDataSource", pool -> HikariRecipe.of(pool),
-            "org.apache.tomcat.jdbc.pool.DataSource", KnownDataSources::tomcat,
-            "org.apache.commons.dbcp2.BasicDataSource", KnownDataSources::dbcp,
-            "com.mchange.v2.c3p0.ComboPooledDataSource", KnownDataSources::c3p0,
-            "com.alibaba.druid.pool.DruidDataSource", KnownDataSources::druid,
-            "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource", KnownDataSources::unpooled,
-            "org.postgresql.ds.PGSimpleDataSource", KnownDataSources::unpooled,
-            "org.mariadb.jdbc.MariaDbDataSource", KnownDataSources::unpooled,
-            "com.mysql.cj.jdbc.MysqlDataSource", KnownDataSources::unpooled,
-            "org.h2.jdbcx.JdbcDataSource", KnownDataSources::unpooled);
+            "org.apache.tomcat.jdbc.pool.DataSource", KnownDataSources::readTomcatSettings,
+            "org.apache.commons.dbcp2.BasicDataSource", KnownDataSources::readDbcpSettings,
+            "com.mchange.v2.c3p0.ComboPooledDataSource", KnownDataSources::readC3p0Settings,
+            "com.alibaba.druid.pool.DruidDataSource", KnownDataSources::readDruidSettings,
+            "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource", KnownDataSources::readUnpooledSettings,
+            "org.postgresql.ds.PGSimpleDataSource", KnownDataSources::readUnpooledSettings,
+            "org.mariadb.jdbc.MariaDbDataSource", KnownDataSources::readUnpooledSettings,
+            "com.mysql.cj.jdbc.MysqlDataSource", KnownDataSources::readUnpooledSettings,
+            "org.h2.jdbcx.JdbcDataSource", KnownDataSources::readUnpooledSettings);
 
     private KnownDataSources() {}
 
@@ -46,9 +46,9 @@ final class KnownDataSources {
     }
 
     /** Returns null if the data source is of an unknown type or does not expose its settings. */
-    static @Nullable ConnectionSettings recipe(DataSource outermost) throws Exception {
+    static @Nullable ConnectionSettings readSettings(DataSource outermost) throws Exception {
         DataSource layer = outermost;
-        for (int depth = 0; layer != null && depth < MAXIMUM_WRAPPERS; depth++) {
+        for (int depth = 0; layer != null && depth < MAX_WRAPPER_DEPTH; depth++) {
             for (Class<?> type = layer.getClass();
                     type != null && !(layer instanceof Advised);
                     type = type.getSuperclass()) {
@@ -66,15 +66,15 @@ final class KnownDataSources {
      * Returns the pool's name, or null if it is a HikariCP pool with spare capacity, which means that it is waiting for
      * the database. Avoids the pool's {@code toString()}, which may contain a password.
      */
-    static @Nullable String nameIfExhausted(DataSource pool) {
-        PropertyAccessor state = new BeanWrapperImpl(pool);
-        if (!state.isReadableProperty("hikariPoolMXBean.activeConnections")) {
+    static @Nullable String getPoolNameIfExhausted(DataSource pool) {
+        PropertyAccessor accessor = new BeanWrapperImpl(pool);
+        if (!accessor.isReadableProperty("hikariPoolMXBean.activeConnections")) {
             return ClassUtils.getUserClass(pool).getName();
         }
         return Objects.equals(
-                        state.getPropertyValue("hikariPoolMXBean.activeConnections"),
-                        state.getPropertyValue("maximumPoolSize"))
-                ? stringProperty(state, "poolName")
+                        accessor.getPropertyValue("hikariPoolMXBean.activeConnections"),
+                        accessor.getPropertyValue("maximumPoolSize"))
+                ? getStringProperty(accessor, "poolName")
                 : null;
     }
 
@@ -96,78 +96,78 @@ final class KnownDataSources {
     }
 
     /** Returns null for a data source that shares a single connection, because it cannot open new ones. */
-    private static @Nullable ConnectionSettings unpooled(DataSource driver) {
-        return driver instanceof SingleConnectionDataSource
+    private static @Nullable ConnectionSettings readUnpooledSettings(DataSource connectionSource) {
+        return connectionSource instanceof SingleConnectionDataSource
                 ? null
-                : new ConnectionSettings(driver::getConnection, null, null, List.of());
+                : new ConnectionSettings(connectionSource::getConnection, null, null, List.of());
     }
 
-    private static @Nullable ConnectionSettings tomcat(DataSource pool) {
+    private static @Nullable ConnectionSettings readTomcatSettings(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(
                 Objects.requireNonNull(new BeanWrapperImpl(pool).getPropertyValue("poolProperties")));
-        SqlCall<Connection> driver =
-                driver(settings, "url", "driverClassName", "username", settings.getPropertyValue("dbProperties"));
-        return driver == null
+        SqlCall<Connection> connectionSource =
+                connectionSource(settings, "url", "driverClassName", "username", settings.getPropertyValue("dbProperties"));
+        return connectionSource == null
                 ? null
                 : new ConnectionSettings(
-                        driver,
-                        stringProperty(settings, "defaultCatalog"),
+                        connectionSource,
+                        getStringProperty(settings, "defaultCatalog"),
                         null,
-                        Stream.ofNullable(stringProperty(settings, "initSQL")).toList());
+                        Stream.ofNullable(getStringProperty(settings, "initSQL")).toList());
     }
 
-    private static @Nullable ConnectionSettings dbcp(DataSource pool) {
+    private static @Nullable ConnectionSettings readDbcpSettings(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(pool);
         // The connection properties have no public getter
         Object properties = new DirectFieldAccessor(pool).getPropertyValue("connectionProperties");
-        SqlCall<Connection> driver = driver(settings, "url", "driverClassName", "username", properties);
-        return driver == null
+        SqlCall<Connection> connectionSource = connectionSource(settings, "url", "driverClassName", "username", properties);
+        return connectionSource == null
                 ? null
                 : new ConnectionSettings(
-                        driver,
-                        stringProperty(settings, "defaultCatalog"),
-                        stringProperty(settings, "defaultSchema"),
-                        initSql(settings));
+                        connectionSource,
+                        getStringProperty(settings, "defaultCatalog"),
+                        getStringProperty(settings, "defaultSchema"),
+                        getInitSql(settings));
     }
 
-    private static @Nullable ConnectionSettings druid(DataSource pool) {
+    private static @Nullable ConnectionSettings readDruidSettings(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(pool);
-        SqlCall<Connection> driver =
-                driver(settings, "url", "driverClassName", "username", settings.getPropertyValue("connectProperties"));
-        return driver == null
+        SqlCall<Connection> connectionSource =
+                connectionSource(settings, "url", "driverClassName", "username", settings.getPropertyValue("connectProperties"));
+        return connectionSource == null
                 ? null
-                : new ConnectionSettings(driver, stringProperty(settings, "defaultCatalog"), null, initSql(settings));
+                : new ConnectionSettings(connectionSource, getStringProperty(settings, "defaultCatalog"), null, getInitSql(settings));
     }
 
-    private static @Nullable ConnectionSettings c3p0(DataSource pool) {
+    private static @Nullable ConnectionSettings readC3p0Settings(DataSource pool) {
         PropertyAccessor settings = new BeanWrapperImpl(pool);
-        SqlCall<Connection> driver =
-                driver(settings, "jdbcUrl", "driverClass", "user", settings.getPropertyValue("properties"));
-        return driver == null ? null : new ConnectionSettings(driver, null, null, List.of());
+        SqlCall<Connection> connectionSource =
+                connectionSource(settings, "jdbcUrl", "driverClass", "user", settings.getPropertyValue("properties"));
+        return connectionSource == null ? null : new ConnectionSettings(connectionSource, null, null, List.of());
     }
 
     /**
      * Returns a call that opens a connection with the pool's settings, or null if the pool has no URL. The string
      * arguments are the names of the pool's properties.
      */
-    private static @Nullable SqlCall<Connection> driver(
-            PropertyAccessor settings, String url, String driverClass, String user, @Nullable Object properties) {
-        String jdbcUrl = stringProperty(settings, url);
+    private static @Nullable SqlCall<Connection> connectionSource(
+            PropertyAccessor settings, String urlProperty, String driverClassProperty, String userProperty, @Nullable Object properties) {
+        String jdbcUrl = getStringProperty(settings, urlProperty);
         return jdbcUrl == null
                 ? null
-                : ConnectionSettings.opener(
+                : ConnectionSettings.createOpener(
                         jdbcUrl,
-                        stringProperty(settings, driverClass),
+                        getStringProperty(settings, driverClassProperty),
                         properties instanceof Map<?, ?> map ? map : Map.of(),
-                        stringProperty(settings, user),
-                        stringProperty(settings, "password"));
+                        getStringProperty(settings, userProperty),
+                        getStringProperty(settings, "password"));
     }
 
-    private static @Nullable String stringProperty(PropertyAccessor settings, String property) {
+    private static @Nullable String getStringProperty(PropertyAccessor settings, String property) {
         return (String) settings.getPropertyValue(property);
     }
 
-    private static List<String> initSql(PropertyAccessor settings) {
+    private static List<String> getInitSql(PropertyAccessor settings) {
         return settings.getPropertyValue("connectionInitSqls") instanceof Collection<?> statements
                 ? statements.stream().map(String::valueOf).toList()
                 : List.of();

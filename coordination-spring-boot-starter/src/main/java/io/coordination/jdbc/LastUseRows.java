@@ -94,8 +94,8 @@ final class LastUseRows {
         String name = table.substring(dot + 1);
         // In MariaDB and MySQL the part before the dot is the catalog
         String catalog = dot < 0 ? connection.getCatalog() : null;
-        for (String stored : List.of(name, name.toLowerCase(Locale.ROOT), name.toUpperCase(Locale.ROOT))) {
-            try (ResultSet tables = connection.getMetaData().getTables(catalog, null, stored, null)) {
+        for (String storedName : List.of(name, name.toLowerCase(Locale.ROOT), name.toUpperCase(Locale.ROOT))) {
+            try (ResultSet tables = connection.getMetaData().getTables(catalog, null, storedName, null)) {
                 if (tables.next()) {
                     return true;
                 }
@@ -124,13 +124,13 @@ final class LastUseRows {
         });
     }
 
-    void forEachOfReceiver(String receiver, Consumer<LastUse> action) {
+    void forEachWithReceiver(String receiver, Consumer<LastUse> action) {
         forEach(new Sql("r.receiver = ?", receiver), action);
     }
 
     void forEachOlderThan(Duration age, Consumer<LastUse> action) {
         String now = inbox.runOutsideTransaction(Dialect::of).now();
-        forEach(new Sql("u.last_number < " + now + " - ?", Sql.micros(age)), action);
+        forEach(new Sql("u.last_number < " + now + " - ?", Sql.toMicros(age)), action);
     }
 
     /** Passes each matching last-use record to the action. Reads in pages, without locking rows. */
@@ -145,7 +145,7 @@ final class LastUseRows {
                     .add(condition)
                     .add(" order by u.id limit " + PAGE_SIZE);
             List<LastUse> page = inbox.runOutsideTransaction(
-                    jdbc -> jdbc.query(select.text(), (row, index) -> read(row), select.values()));
+                    jdbc -> jdbc.query(select.text(), (row, index) -> mapRow(row), select.values()));
             page.forEach(action);
             if (page.size() < PAGE_SIZE) {
                 return;
@@ -154,7 +154,7 @@ final class LastUseRows {
         }
     }
 
-    private static LastUse read(ResultSet row) throws SQLException {
+    private static LastUse mapRow(ResultSet row) throws SQLException {
         String[] state = row.getString(3).split("/", 2);
         String rowId = row.getString(4);
         return new LastUse(
@@ -166,9 +166,9 @@ final class LastUseRows {
     }
 
     /** Deletes a last-use record and its inbox row. The inbox row is kept if either has changed since it was read. */
-    void delete(LastUse use) {
-        InboxRow row = use.row();
-        if (delete(use.id(), use.time()) && row != null) {
+    void delete(LastUse lastUse) {
+        InboxRow row = lastUse.row();
+        if (delete(lastUse.id(), lastUse.time()) && row != null) {
             boolean unused = delete(row.id(), row.number());
         }
     }

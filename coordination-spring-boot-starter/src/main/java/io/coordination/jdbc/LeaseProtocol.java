@@ -35,7 +35,7 @@ final class LeaseProtocol {
 
     private final LockRows rows;
     private final WaiterRows waiters;
-    private final boolean wakesAll;
+    private final boolean wakeUpsReachAllInstances;
     private final BooleanSupplier receivesWaiterNotifications;
 
     /** The tickets of this store that may have a row in a queue. */
@@ -52,7 +52,7 @@ final class LeaseProtocol {
     LeaseProtocol(LockRows rows, @Nullable SharedWakeUps wakeUps) {
         this.rows = rows;
         this.waiters = new WaiterRows(rows);
-        this.wakesAll = wakeUps != null && wakeUps.reachesAll();
+        this.wakeUpsReachAllInstances = wakeUps != null && wakeUps.reachesAll();
         this.receivesWaiterNotifications = () -> wakeUps != null && wakeUps.reachesAll() && wakeUps.isReceiving();
     }
 
@@ -62,44 +62,44 @@ final class LeaseProtocol {
 
     List<AcquireAnswer> acquire(JdbcOperations jdbc, List<LeaseRequest> requests, Set<WakeUp> wakeUps) {
         List<Claim> claims = requests.stream().map(rows::claim).toList();
-        Map<String, LeaseRow> taken = rows.take(jdbc, claims);
+        Map<String, LeaseRow> rowsById = rows.take(jdbc, claims);
         List<AcquireAnswer> responses = new ArrayList<>();
-        List<Waiter> joining = new ArrayList<>();
-        List<Waiter> served = new ArrayList<>();
-        List<LeaseRow> untrusted = new ArrayList<>();
+        List<Waiter> toEnqueue = new ArrayList<>();
+        List<Waiter> toDequeue = new ArrayList<>();
+        List<LeaseRow> rowsWithUnreliableQueue = new ArrayList<>();
         for (int i = 0; i < requests.size(); i++) {
             LeaseRequest request = requests.get(i);
             Claim claim = claims.get(i);
-            LeaseRow row = taken.get(claim.id());
+            LeaseRow row = rowsById.get(claim.id());
             if (row == null) {
                 throw new ConcurrencyFailureException(
                         "The row of lock " + request.resource() + " was deleted while the lock was being acquired.");
             }
             Waiter waiter = new Waiter(claim.id(), request.ticket());
             if (row.owner().equals(claim.owner())) {
-                responses.add(granted(request, row));
+                responses.add(toGrant(request, row));
                 notifiedHolders.remove(waiter);
                 if (queued.contains(waiter)) {
-                    served.add(waiter);
+                    toDequeue.add(waiter);
                 }
                 if (row.mustWakeAll()) {
-                    untrusted.add(row);
+                    rowsWithUnreliableQueue.add(row);
                     wakeUps.add(new WakeUp(
-                            SharedWakeUps.EVERYBODY, request.resource(), row.othersWait() == LeaseRow.UNLISTED));
+                            SharedWakeUps.EVERYBODY, request.resource(), row.waiterState() == LeaseRow.UNQUEUED_WAITER));
                 }
             } else {
                 responses.add(busy(row));
                 if (!row.next().equals(claim.owner())) {
-                    joining.add(waiter);
-                } else if (wakesAll && row.isHeld() && !row.owner().equals(notifiedHolders.put(waiter, row.owner()))) {
+                    toEnqueue.add(waiter);
+                } else if (wakeUpsReachAllInstances && row.isHeld() && !row.owner().equals(notifiedHolders.put(waiter, row.owner()))) {
                     wakeUps.add(new WakeUp(
-                            LeaseRow.process(row.owner()), request.resource(), !LeaseRow.decrypts(row.owner())));
+                            LeaseRow.parseProcess(row.owner()), request.resource(), !LeaseRow.canDecrypt(row.owner())));
                 }
             }
         }
-        join(jdbc, joining);
-        leave(jdbc, served);
-        resetQueues(jdbc, untrusted);
+        enqueue(jdbc, toEnqueue);
+        dequeue(jdbc, toDequeue);
+        resetQueues(jdbc, rowsWithUnreliableQueue);
         return responses;
     }
 
@@ -108,7 +108,7 @@ final class LeaseProtocol {
         LeaseRow row = rows.reacquire(jdbc, released, claim)
                 ? rows.read(jdbc, List.of(claim.id())).get(claim.id())
                 : null;
-        return row != null && row.owner().equals(claim.owner()) ? granted(request, row) : null;
+        return row != null && row.owner().equals(claim.owner()) ? toGrant(request, row) : null;
     }
 
     List<RenewAnswer> renew(JdbcOperations jdbc, List<LeaseRequest> requests) {
@@ -122,7 +122,7 @@ final class LeaseProtocol {
             LeaseRow row = renewed.get(claims.get(i).id());
             responses.add(
                     row != null && row.owner().equals(claims.get(i).owner())
-                            ? new RenewAnswer.Renewed(requests.get(i).sentAt(), othersMayWait(row))
+                            ? new RenewAnswer.Renewed(requests.get(i).sentAt(), mayHaveWaiters(row))
                             : new RenewAnswer.NotHeld());
         }
         return responses;
@@ -166,35 +166,35 @@ final class LeaseProtocol {
                 pending.put(row, release);
             }
         }
-        Function<String, List<String>> queues = waiters.queues(
+        Function<String, List<String>> queues = waiters.readQueues(
                 jdbc,
                 pending.keySet().stream()
-                        .filter(row -> row.othersWait() != 0)
+                        .filter(row -> row.waiterState() != 0)
                         .map(LeaseRow::id)
                         .toList());
         List<HandOver> handOvers = new ArrayList<>();
         pending.forEach((row, release) -> {
             HandOver handOver = HandOver.of(row, rows.encode(release.ticket()), queues.apply(row.id()));
             handOvers.add(handOver);
-            String woken = handOver.wakeTarget();
-            if (woken != null) {
-                wakeUps.add(new WakeUp(woken, release.resource(), handOver.wakesEarlierRelease()));
+            String wakeTarget = handOver.wakeTarget();
+            if (wakeTarget != null) {
+                wakeUps.add(new WakeUp(wakeTarget, release.resource(), handOver.mayWakeOlderVersion()));
             }
         });
         return handOvers.isEmpty() || rows.handOver(jdbc, handOvers) == handOvers.size();
     }
 
-    private void join(JdbcOperations jdbc, List<Waiter> joining) {
-        if (!joining.isEmpty()) {
-            queued.addAll(joining);
-            waiters.add(jdbc, joining);
+    private void enqueue(JdbcOperations jdbc, List<Waiter> toEnqueue) {
+        if (!toEnqueue.isEmpty()) {
+            queued.addAll(toEnqueue);
+            waiters.add(jdbc, toEnqueue);
         }
     }
 
-    private void leave(JdbcOperations jdbc, List<Waiter> served) {
-        if (!served.isEmpty()) {
-            waiters.remove(jdbc, served);
-            served.forEach(queued::remove);
+    private void dequeue(JdbcOperations jdbc, List<Waiter> toDequeue) {
+        if (!toDequeue.isEmpty()) {
+            waiters.remove(jdbc, toDequeue);
+            toDequeue.forEach(queued::remove);
         }
     }
 
@@ -206,21 +206,21 @@ final class LeaseProtocol {
         }
     }
 
-    AcquireAnswer.Granted grantedWithoutWaiters(LeaseRequest request, long tokenBase) {
+    AcquireAnswer.Granted toUncontendedGrant(LeaseRequest request, long tokenBase) {
         return new AcquireAnswer.Granted(tokenBase, request.sentAt(), !receivesWaiterNotifications.getAsBoolean());
     }
 
-    private AcquireAnswer.Granted granted(LeaseRequest request, LeaseRow row) {
-        return new AcquireAnswer.Granted(row.tokenBase(), request.sentAt(), othersMayWait(row));
+    private AcquireAnswer.Granted toGrant(LeaseRequest request, LeaseRow row) {
+        return new AcquireAnswer.Granted(row.tokenBase(), request.sentAt(), mayHaveWaiters(row));
     }
 
     /** Without wake-ups, the holder is not notified of waiters that arrive later. */
-    private boolean othersMayWait(LeaseRow row) {
+    private boolean mayHaveWaiters(LeaseRow row) {
         return !receivesWaiterNotifications.getAsBoolean() || row.hasWaiters();
     }
 
     private AcquireAnswer.Busy busy(LeaseRow row) {
-        AcquireAnswer.Busy busy = row.busy();
-        return wakesAll ? busy : new AcquireAnswer.Busy(Duration.ZERO, busy.holder(), busy.elsewhere());
+        AcquireAnswer.Busy busy = row.toBusyResponse();
+        return wakeUpsReachAllInstances ? busy : new AcquireAnswer.Busy(Duration.ZERO, busy.holder(), busy.elsewhere());
     }
 }

@@ -13,12 +13,12 @@ import java.time.temporal.ChronoUnit;
  * @param owner the ticket that holds the lease or held it last; empty if it was released
  * @param thread the name of the owner's thread, for diagnostics
  * @param tokenBase the fencing token base of the latest grant
- * @param remaining microseconds until the lease expires; zero or negative if the lock is free
+ * @param remainingMicros microseconds until the lease expires; zero or negative if the lock is free
  * @param next the ticket that is served next; empty if none has been chosen
- * @param othersWait 0 if no other ticket is waiting; otherwise {@link #UNLISTED}, {@link #UNTRUSTED}, or a value of at
+ * @param waiterState 0 if no other ticket is waiting; otherwise {@link #UNQUEUED_WAITER}, {@link #QUEUE_UNRELIABLE}, or a value of at
  *     least {@link #QUEUED}
  */
-record LeaseRow(String id, String owner, String thread, long tokenBase, long remaining, String next, int othersWait) {
+record LeaseRow(String id, String owner, String thread, long tokenBase, long remainingMicros, String next, int waiterState) {
 
     /** How long a free lock stays reserved for the next ticket, in microseconds. */
     static final long RESERVATION_MICROS = 250_000;
@@ -27,10 +27,10 @@ record LeaseRow(String id, String owner, String thread, long tokenBase, long rem
      * An instance running release 0.1 or 0.2 is waiting without a queue entry, so all waiters must be woken. Those
      * releases treat all nonzero values the same.
      */
-    static final int UNLISTED = 1;
+    static final int UNQUEUED_WAITER = 1;
 
     /** The next ticket missed its reservation. Other queued waiters may be dead too, so all waiters must be woken. */
-    static final int UNTRUSTED = 2;
+    static final int QUEUE_UNRELIABLE = 2;
 
     /**
      * All other waiters are in the queue. The value is incremented when a waiter leaves, so that a concurrent release
@@ -42,7 +42,7 @@ record LeaseRow(String id, String owner, String thread, long tokenBase, long rem
      * Prefixes the timestamp of a ticket whose process can decrypt wake-ups. Releases 0.1 and 0.2 never parse the
      * timestamp.
      */
-    static final String DECRYPTS = "+";
+    static final String DECRYPTION_MARKER = "+";
 
     /**
      * Returns the select list for a lock row.
@@ -53,7 +53,7 @@ record LeaseRow(String id, String owner, String thread, long tokenBase, long rem
         return "id, owner, thread, token_base, lease_until - " + now + ", next_owner, others_wait";
     }
 
-    static LeaseRow read(ResultSet row, int number) throws SQLException {
+    static LeaseRow mapRow(ResultSet row, int rowNumber) throws SQLException {
         return new LeaseRow(
                 row.getString(1),
                 row.getString(2),
@@ -65,47 +65,47 @@ record LeaseRow(String id, String owner, String thread, long tokenBase, long rem
     }
 
     /** Extracts the process from an encoded ticket. */
-    static String process(String ticket) {
+    static String parseProcess(String ticket) {
         return ticket.substring(0, Math.max(0, ticket.lastIndexOf('@')));
     }
 
     /** Extracts the timestamp from an encoded ticket, or returns 0 for an empty string. */
-    static long micros(String ticket) {
+    static long timeMicros(String ticket) {
         return ticket.isEmpty() ? 0 : Long.parseLong(ticket.substring(ticket.lastIndexOf('@') + 1));
     }
 
     /** Whether the process of this ticket can decrypt wake-ups. */
-    static boolean decrypts(String ticket) {
-        return ticket.startsWith(DECRYPTS, ticket.lastIndexOf('@') + 1);
+    static boolean canDecrypt(String ticket) {
+        return ticket.startsWith(DECRYPTION_MARKER, ticket.lastIndexOf('@') + 1);
     }
 
     /** Whether all waiters must be woken because the queue is incomplete or unreliable. */
     boolean mustWakeAll() {
-        return othersWait == UNLISTED || othersWait == UNTRUSTED;
+        return waiterState == UNQUEUED_WAITER || waiterState == QUEUE_UNRELIABLE;
     }
 
     boolean isHeld() {
-        return remaining > 0;
+        return remainingMicros > 0;
     }
 
     boolean hasWaiters() {
-        return !next.isEmpty() || othersWait != 0;
+        return !next.isEmpty() || waiterState != 0;
     }
 
     /** Whether a ticket that is not queued would be granted the lease. */
     boolean isAvailableTo(String ticket) {
-        return owner.equals(ticket) || remaining + (hasWaiters() ? RESERVATION_MICROS : 0) <= 0;
+        return owner.equals(ticket) || remainingMicros + (hasWaiters() ? RESERVATION_MICROS : 0) <= 0;
     }
 
-    AcquireAnswer.Busy busy() {
+    AcquireAnswer.Busy toBusyResponse() {
         // A free lock is reserved for the next ticket
-        long micros = isHeld() ? remaining : remaining + RESERVATION_MICROS;
-        Duration retryAfter = Duration.of(Math.max(0, micros), ChronoUnit.MICROS);
+        long timeMicros = isHeld() ? remainingMicros : remainingMicros + RESERVATION_MICROS;
+        Duration retryAfter = Duration.of(Math.max(0, timeMicros), ChronoUnit.MICROS);
         return isHeld()
                 ? new AcquireAnswer.Busy(
                         retryAfter,
-                        process(owner) + " (" + thread + ")",
-                        LockStatus.Elsewhere.read(process(owner), tokenBase))
+                        parseProcess(owner) + " (" + thread + ")",
+                        LockStatus.Elsewhere.read(parseProcess(owner), tokenBase))
                 : new AcquireAnswer.Busy(retryAfter, null);
     }
 }

@@ -33,18 +33,18 @@ final class LockRows {
     private final Dialect dialect;
     private final String now;
     private final TakeRules rules;
-    private final String ticketMark;
+    private final String ticketMarker;
 
     /**
      * Reads the format of the table.
      *
-     * @param ticketMark {@link LeaseRow#DECRYPTS}, or empty
+     * @param ticketMarker {@link LeaseRow#DECRYPTION_MARKER}, or empty
      * @throws IllegalStateException if locks are not supported on this database
      */
-    LockRows(JdbcOperations jdbc, LockTable table, String ticketMark) {
-        this.ticketMark = ticketMark;
+    LockRows(JdbcOperations jdbc, LockTable table, String ticketMarker) {
+        this.ticketMarker = ticketMarker;
         this.dialect = Dialect.of(jdbc);
-        dialect.requireLocks(jdbc);
+        dialect.requireLockSupport(jdbc);
         this.table = table.name();
         this.format = TableFormat.of(jdbc, table.name(), table.application());
         this.now = dialect.now();
@@ -57,7 +57,7 @@ final class LockRows {
 
     /** Encodes a ticket of this process as it is stored in the rows. */
     String encode(Ticket ticket) {
-        return ticket.owner() + "@" + ticketMark + ticket.micros();
+        return ticket.owner() + "@" + ticketMarker + ticket.micros();
     }
 
     Claim claim(LeaseRequest request) {
@@ -70,7 +70,7 @@ final class LockRows {
                 request.ticket().micros(),
                 format.replaceUnsupportedCharacters(
                         sanitizeThreadName(request.holder().thread())),
-                Sql.micros(request.lease()));
+                Sql.toMicros(request.lease()));
     }
 
     /**
@@ -78,7 +78,7 @@ final class LockRows {
      * two batches cannot deadlock.
      */
     Map<String, LeaseRow> take(JdbcOperations jdbc, List<Claim> claims) {
-        return byId(dialect.take(
+        return rowsById(dialect.take(
                 jdbc,
                 rules,
                 claims.stream().sorted(Comparator.comparing(Claim::id)).toList()));
@@ -88,10 +88,10 @@ final class LockRows {
     @Nullable
     List<FoundPermit> searchPermits(JdbcOperations jdbc, List<LeaseRequest> searches) {
         return dialect.searchPermits(
-                jdbc, rules, searches.stream().map(this::permitClaim).toList());
+                jdbc, rules, searches.stream().map(this::toPermitClaim).toList());
     }
 
-    private PermitClaim permitClaim(LeaseRequest search) {
+    private PermitClaim toPermitClaim(LeaseRequest search) {
         Permit first = Objects.requireNonNull(search.permit());
         return new PermitClaim(
                 first,
@@ -124,18 +124,18 @@ final class LockRows {
                 claims.stream().collect(Collectors.toMap(claim -> claim.id() + claim.owner(), Claim::lease, Math::max));
         long defaultLease = leases.values().iterator().next();
         leases.values().removeIf(lease -> lease == defaultLease);
-        Sql length = leases.isEmpty()
+        Sql leaseDuration = leases.isEmpty()
                 ? new Sql("?", defaultLease)
                 : new Sql("case concat(id, owner) ")
                         .addEach(
                                 leases.entrySet(),
                                 " ",
-                                other -> new Sql("when ? then " + other.getValue(), other.getKey()))
+                                entry -> new Sql("when ? then " + entry.getValue(), entry.getKey()))
                         .add(" else " + defaultLease + " end");
         Sql update = new Sql(update() + "lease_until = greatest(lease_until, " + now + " + ")
-                .add(length)
+                .add(leaseDuration)
                 .add(")")
-                .add(heldBy(
+                .add(heldByCondition(
                         claims.stream().map(Claim::id).toList(),
                         claims.stream().map(Claim::owner).toList()));
         dialect.update(jdbc, update, Commit.DURABLE);
@@ -144,12 +144,12 @@ final class LockRows {
     /** Releases the leases that these tickets hold and that have no waiters. Returns the number of leases released. */
     int releaseUncontended(JdbcOperations jdbc, List<String> ids, List<String> tickets) {
         Sql update = new Sql(update() + "owner = '', lease_until = " + now)
-                .add(heldBy(ids, tickets))
+                .add(heldByCondition(ids, tickets))
                 .add(" and next_ticket = 0 and others_wait = 0");
         return dialect.update(jdbc, update, Commit.MAY_BE_LOST);
     }
 
-    private Sql heldBy(List<String> ids, List<String> tickets) {
+    private Sql heldByCondition(List<String> ids, List<String> tickets) {
         // Match id and ticket as a pair, because one ticket may hold one permit of a lock while waiting for another
         List<String> pairs = IntStream.range(0, ids.size())
                 .mapToObj(i -> ids.get(i) + tickets.get(i))
@@ -163,7 +163,7 @@ final class LockRows {
      */
     int handOver(JdbcOperations jdbc, List<HandOver> handOvers) {
         Sql update = new Sql(update())
-                .add(assign(
+                .add(buildAssignment(
                         "lease_until",
                         handOvers,
                         change -> new Sql(
@@ -171,13 +171,13 @@ final class LockRows {
                                         ? now
                                         : change.isFree() ? "greatest(lease_until, " + now + ")" : "lease_until")))
                 .add(", ")
-                .add(assign("owner", handOvers, change -> new Sql(change.releasedByHolder() ? "''" : "owner")))
+                .add(buildAssignment("owner", handOvers, change -> new Sql(change.releasedByHolder() ? "''" : "owner")))
                 .add(", ")
-                .add(assign("next_owner", handOvers, change -> new Sql("?", change.next())))
+                .add(buildAssignment("next_owner", handOvers, change -> new Sql("?", change.next())))
                 .add(", ")
-                .add(assign("next_ticket", handOvers, change -> new Sql("?", LeaseRow.micros(change.next()))))
+                .add(buildAssignment("next_ticket", handOvers, change -> new Sql("?", LeaseRow.timeMicros(change.next()))))
                 .add(", ")
-                .add(assign("others_wait", handOvers, change -> new Sql("?", change.othersWait())))
+                .add(buildAssignment("others_wait", handOvers, change -> new Sql("?", change.othersWait())))
                 .add(" where ")
                 .add(dialect.in(
                         "id",
@@ -190,7 +190,7 @@ final class LockRows {
         return dialect.update(jdbc, update, Commit.MAY_BE_LOST);
     }
 
-    private static Sql assign(String column, List<HandOver> handOvers, Function<HandOver, Sql> value) {
+    private static Sql buildAssignment(String column, List<HandOver> handOvers, Function<HandOver, Sql> value) {
         return new Sql(column + " = case id ")
                 .addEach(
                         handOvers,
@@ -205,7 +205,7 @@ final class LockRows {
                 row.id(),
                 row.owner(),
                 row.next(),
-                row.othersWait());
+                row.waiterState());
     }
 
     /** Forces a concurrent release that has already read the queues of these locks to read them again. */
@@ -222,7 +222,7 @@ final class LockRows {
     void clearWaiterFlags(JdbcOperations jdbc, List<LeaseRow> read) {
         read.stream()
                 .collect(Collectors.groupingBy(
-                        LeaseRow::othersWait, Collectors.mapping(LeaseRow::id, Collectors.toList())))
+                        LeaseRow::waiterState, Collectors.mapping(LeaseRow::id, Collectors.toList())))
                 .forEach((othersWait, ids) -> {
                     Sql update = new Sql(update() + "others_wait = 0 where others_wait = " + othersWait + " and ");
                     dialect.update(jdbc, update.add(dialect.in("id", ids)), Commit.MAY_BE_LOST);
@@ -233,10 +233,10 @@ final class LockRows {
     Map<Resource, LeaseRow> readLocks(JdbcOperations jdbc, List<Resource> locks) {
         Map<Resource, LeaseRow> found = new HashMap<>();
         for (int from = 0; from < locks.size(); from += LeaseBatches.MAXIMUM_SIZE) {
-            Map<String, Resource> byId =
+            Map<String, Resource> rowsById =
                     locks.subList(from, Math.min(locks.size(), from + LeaseBatches.MAXIMUM_SIZE)).stream()
                             .collect(Collectors.toMap(this::id, Function.identity(), (first, duplicate) -> first));
-            read(jdbc, List.copyOf(byId.keySet())).forEach((id, row) -> found.put(byId.get(id), row));
+            read(jdbc, List.copyOf(rowsById.keySet())).forEach((id, row) -> found.put(rowsById.get(id), row));
         }
         return found;
     }
@@ -248,18 +248,18 @@ final class LockRows {
     /** @param condition a condition on the id column */
     Map<String, LeaseRow> read(JdbcOperations jdbc, Sql condition) {
         Sql select =
-                new Sql("select " + LeaseRow.columns(now) + " from " + dialect.byId(table) + " where ").add(condition);
-        return byId(dialect.query(jdbc, select, LeaseRow::read));
+                new Sql("select " + LeaseRow.columns(now) + " from " + dialect.tableReferenceById(table) + " where ").add(condition);
+        return rowsById(dialect.query(jdbc, select, LeaseRow::mapRow));
     }
 
     /** Returns the ids of the rows that another transaction has locked, without waiting for that transaction. */
-    Set<String> blocked(JdbcOperations jdbc, List<String> ids) {
-        Set<String> blocked = new HashSet<>(read(jdbc, ids).keySet());
-        Sql select = new Sql("select id from " + dialect.byId(table) + " where ")
+    Set<String> blockedIds(JdbcOperations jdbc, List<String> ids) {
+        Set<String> blockedIds = new HashSet<>(read(jdbc, ids).keySet());
+        Sql select = new Sql("select id from " + dialect.tableReferenceById(table) + " where ")
                 .add(dialect.in("id", ids))
                 .add(" for update skip locked");
-        dialect.query(jdbc, select, (row, number) -> row.getString(1)).forEach(blocked::remove);
-        return blocked;
+        dialect.query(jdbc, select, (row, number) -> row.getString(1)).forEach(blockedIds::remove);
+        return blockedIds;
     }
 
     void delete(JdbcOperations jdbc, List<String> ids) {
@@ -270,7 +270,7 @@ final class LockRows {
      * Finds the rows of locks that have not been held for the given duration. Takes no row locks, so it never blocks a
      * caller.
      */
-    List<String> unused(JdbcOperations jdbc, Duration age, int limit) {
+    List<String> findUnused(JdbcOperations jdbc, Duration age, int limit) {
         Sql select = new Sql("select id from " + table + " where ")
                 .add(unusedCondition(age))
                 .add(" limit " + limit);
@@ -283,18 +283,18 @@ final class LockRows {
 
     private Sql unusedCondition(Duration age) {
         return new Sql(
-                "lease_until < " + now + " - ? and token_base < " + now + " - ?", Sql.micros(age), Sql.micros(age));
+                "lease_until < " + now + " - ? and token_base < " + now + " - ?", Sql.toMicros(age), Sql.toMicros(age));
     }
 
     private Sql deleteStatement(List<String> ids) {
-        return new Sql(dialect.deleteById(table) + " where ").add(dialect.in("id", ids));
+        return new Sql(dialect.deleteByIdPrefix(table) + " where ").add(dialect.in("id", ids));
     }
 
     private String update() {
-        return "update " + dialect.byId(table) + " set ";
+        return "update " + dialect.tableReferenceById(table) + " set ";
     }
 
-    private static Map<String, LeaseRow> byId(List<LeaseRow> rows) {
+    private static Map<String, LeaseRow> rowsById(List<LeaseRow> rows) {
         return rows.stream().collect(Collectors.toMap(LeaseRow::id, Function.identity()));
     }
 

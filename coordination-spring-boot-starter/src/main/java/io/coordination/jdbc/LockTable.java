@@ -16,7 +16,7 @@ public record LockTable(String name, String application) {
     public static final String SCRIPT = "io/coordination/jdbc/lock.sql";
 
     public LockTable {
-        TableFormat.requireName(name, "a lock");
+        TableFormat.requireValidName(name, "a lock");
     }
 
     /** Creates a table definition whose locks are shared by all applications. */

@@ -13,6 +13,6 @@ public record MailboxTable(String name) {
     public static final String SCRIPT = "io/coordination/jdbc/mailbox.sql";
 
     public MailboxTable {
-        TableFormat.requireName(name, "a mailbox");
+        TableFormat.requireValidName(name, "a mailbox");
     }
 }

@@ -16,16 +16,16 @@ import org.springframework.jdbc.core.JdbcOperations;
  */
 record MySqlDialect() implements Dialect {
 
-    private static final String CHANGES = TakeRules.changes("", "values($1)");
+    private static final String UPSERT_ASSIGNMENTS = TakeRules.assignments("", "values($1)");
 
     /**
      * Appended to the last assignment. Yields the fencing token base if the lease is granted and no other ticket is
      * waiting, and 0 otherwise.
      */
-    private static final String RETURN_TOKEN =
+    private static final String RETURN_TOKEN_SUFFIX =
             " + 0 * last_insert_id(if(owner = values(owner) and next_ticket = 0 and others_wait = 0, token_base, 0))";
 
-    private static final String CHARACTER_SET = "select min(character_set_name) from information_schema.columns"
+    private static final String CHARACTER_SET_QUERY = "select min(character_set_name) from information_schema.columns"
             + " where table_schema = coalesce(nullif(?, ''), database()) and table_name = ? and character_set_name is not null";
 
     @Override
@@ -37,7 +37,7 @@ record MySqlDialect() implements Dialect {
     public @Nullable String characterSet(JdbcOperations jdbc, String table) {
         int dot = table.indexOf('.');
         return jdbc.queryForObject(
-                CHARACTER_SET, String.class, table.substring(0, Math.max(0, dot)), table.substring(dot + 1));
+                CHARACTER_SET_QUERY, String.class, table.substring(0, Math.max(0, dot)), table.substring(dot + 1));
     }
 
     @Override
@@ -52,7 +52,7 @@ record MySqlDialect() implements Dialect {
 
     /** Rejects SQL modes that change the meaning of the statements. ORACLE implies SIMULTANEOUS_ASSIGNMENT. */
     @Override
-    public void requireLocks(JdbcOperations jdbc) {
+    public void requireLockSupport(JdbcOperations jdbc) {
         String modes = Objects.requireNonNull(jdbc.queryForObject("select @@sql_mode", String.class));
         for (String unsupportedMode : List.of("ORACLE", "SIMULTANEOUS_ASSIGNMENT", "EMPTY_STRING_IS_NULL")) {
             if (List.of(modes.split(",")).contains(unsupportedMode)) {
@@ -65,10 +65,10 @@ record MySqlDialect() implements Dialect {
 
     @Override
     public @Nullable String durabilityWarning(JdbcOperations jdbc) {
-        String flush = jdbc.queryForObject("select @@innodb_flush_log_at_trx_commit", String.class);
-        return "0".equals(flush) || "2".equals(flush)
+        String flushSetting = jdbc.queryForObject("select @@innodb_flush_log_at_trx_commit", String.class);
+        return "0".equals(flushSetting) || "2".equals(flushSetting)
                 ? "The database may lose a granted lock in a crash because" + " innodb_flush_log_at_trx_commit is "
-                        + flush + ". Two instances could then hold the same lock. Set it to 1."
+                        + flushSetting + ". Two instances could then hold the same lock. Set it to 1."
                 : null;
     }
 
@@ -79,10 +79,10 @@ record MySqlDialect() implements Dialect {
                 "(" + rules.row("?, ?, ?, ?, ?, ?", isSingleClaim ? "last_insert_id(" + now() + ")" : now(), "?") + ")";
         Sql upsert = new Sql("insert into " + rules.table() + " " + rules.columns() + " values ")
                 .addEach(claims, ", ", claim -> new Sql(row, claim.values()))
-                .add(" on duplicate key update " + CHANGES);
+                .add(" on duplicate key update " + UPSERT_ASSIGNMENTS);
         if (isSingleClaim) {
             Claim claim = claims.get(0);
-            long tokenBase = lastInsertId(jdbc, upsert.add(RETURN_TOKEN));
+            long tokenBase = executeForLastInsertId(jdbc, upsert.add(RETURN_TOKEN_SUFFIX));
             if (tokenBase != 0) {
                 return List.of(
                         new LeaseRow(claim.id(), claim.owner(), claim.thread(), tokenBase, claim.lease(), "", 0));
@@ -90,24 +90,24 @@ record MySqlDialect() implements Dialect {
         } else {
             jdbc.update(upsert.text(), upsert.values());
         }
-        Sql read = new Sql("select " + LeaseRow.columns(now()) + " from " + byId(rules.table()) + " where ")
+        Sql select = new Sql("select " + LeaseRow.columns(now()) + " from " + tableReferenceById(rules.table()) + " where ")
                 .add(in("id", claims.stream().map(Claim::id).toList()));
-        return query(jdbc, read, LeaseRow::read);
+        return query(jdbc, select, LeaseRow::mapRow);
     }
 
     /** Forces the primary index, because a full scan of a small table would wait for every locked row. */
     @Override
-    public String byId(String table) {
+    public String tableReferenceById(String table) {
         return table + " force index (primary)";
     }
 
     @Override
-    public String deleteById(String table) {
-        return "delete " + table + " from " + byId(table);
+    public String deleteByIdPrefix(String table) {
+        return "delete " + table + " from " + tableReferenceById(table);
     }
 
     @Override
-    public List<String> beginBulk() {
+    public List<String> beginBulkStatements() {
         return List.of("set transaction isolation level read committed", "begin");
     }
 
@@ -121,12 +121,12 @@ record MySqlDialect() implements Dialect {
     }
 
     @Override
-    public Sql positionIn(String column, List<String> texts) {
-        return new Sql("field(" + column + ", ?".repeat(texts.size()) + ")", texts.toArray());
+    public Sql positionIn(String column, List<String> values) {
+        return new Sql("field(" + column + ", ?".repeat(values.size()) + ")", values.toArray());
     }
 
     @Override
-    public Sql lookUp(String table, String alias, Sql condition) {
+    public Sql indexedJoin(String table, String alias, Sql condition) {
         return new Sql("straight_join " + table + " " + alias + " on ").add(condition);
     }
 
@@ -135,18 +135,18 @@ record MySqlDialect() implements Dialect {
      * would block each other.
      */
     @Override
-    public boolean raiseMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
-        String upsert = mark.insert("", "last_insert_id(?)")
+    public boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
+        String upsert = mark.insertSql("", "last_insert_id(?)")
                 + " on duplicate key update %1$s = if(%1$s %2$s values(%1$s), last_insert_id(values(%1$s)), %1$s + last_insert_id(0))"
                         .formatted(mark.column(), mark.operator());
-        return lastInsertId(jdbc, new Sql(upsert, mark.values().toArray())) != 0
+        return executeForLastInsertId(jdbc, new Sql(upsert, mark.values().toArray())) != 0
                 // With useAffectedRows, the driver returns nothing if the row already had this number
                 || (mark.operator().equals("<=")
-                        && mark.stored(jdbc, " for update").contains(mark.number()));
+                        && mark.readStoredNumber(jdbc, " for update").contains(mark.number()));
     }
 
     /** Runs the statement and returns the value it passed to {@code last_insert_id}, or 0 if there is none. */
-    private static long lastInsertId(JdbcOperations jdbc, Sql update) {
+    private static long executeForLastInsertId(JdbcOperations jdbc, Sql update) {
         return Objects.requireNonNull(jdbc.execute(
                 connection -> connection.prepareStatement(update.text(), Statement.RETURN_GENERATED_KEYS),
                 (PreparedStatement statement) -> {

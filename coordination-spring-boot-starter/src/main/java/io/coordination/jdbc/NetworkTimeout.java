@@ -26,10 +26,10 @@ public final class NetworkTimeout {
      * Runs statements on an application connection with a temporary 60 s timeout, unless the connection already has a
      * timeout.
      */
-    public static <T> T during(Connection connection, Supplier<T> statements) throws SQLException {
-        int original = set(connection, Math.toIntExact(DEFAULT_TIMEOUT.toMillis()));
+    public static <T> T runWithTimeout(Connection connection, Supplier<T> statements) throws SQLException {
+        int original = setTimeout(connection, Math.toIntExact(DEFAULT_TIMEOUT.toMillis()));
         if (original != 0) {
-            set(connection, original);
+            setTimeout(connection, original);
         }
         try {
             return statements.get();
@@ -39,12 +39,12 @@ public final class NetworkTimeout {
     }
 
     /** {@return the driver properties that set a login timeout for the given URL} */
-    public static Map<String, String> ofLogin(String url) {
+    public static Map<String, String> loginTimeoutProperties(String url) {
         return Dialect.ofUrl(url).loginTimeouts();
     }
 
     /** Sets the timeout and returns the previous value. */
-    static int set(Connection connection, int millis) throws SQLException {
+    static int setTimeout(Connection connection, int millis) throws SQLException {
         if (!Dialect.of(connection).hasNetworkTimeout()) {
             return millis;
         }
@@ -62,7 +62,7 @@ public final class NetworkTimeout {
     /** Restores the timeout, because not all pools reset it. */
     static void restore(Connection connection, int millis) {
         try {
-            set(connection, millis);
+            setTimeout(connection, millis);
         } catch (SQLException ex) {
             log.debug("Could not restore the network timeout of a broken connection; leaving it to the pool", ex);
         }

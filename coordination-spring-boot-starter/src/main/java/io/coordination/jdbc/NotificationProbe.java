@@ -20,27 +20,27 @@ final class NotificationProbe {
     /** Every round must succeed, because a pooler may drop only some notifications. */
     private static final int ROUNDS = 3;
 
-    private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(2);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** Limits retries, because PgBouncer logs every notification it drops. */
-    private static final long PAUSE_AFTER_FAILURE = TimeUnit.MINUTES.toNanos(1);
+    private static final long RETRY_DELAY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final AutoCommitRunner database;
+    private final AutoCommitRunner runner;
     private final String channel;
-    private final Consumer<PGNotification> otherNotifications;
+    private final Consumer<PGNotification> otherNotificationHandler;
     private long sentCount;
     private boolean hasPassed;
     private long testedAt;
 
-    /** @param otherNotifications receives the notifications that arrive on other channels during a test */
-    NotificationProbe(AutoCommitRunner database, String address, Consumer<PGNotification> otherNotifications) {
-        this.database = database;
+    /** @param otherNotificationHandler receives the notifications that arrive on other channels during a test */
+    NotificationProbe(AutoCommitRunner runner, String address, Consumer<PGNotification> otherNotificationHandler) {
+        this.runner = runner;
         this.channel = "coordination_probe_" + address;
-        this.otherNotifications = otherNotifications;
+        this.otherNotificationHandler = otherNotificationHandler;
     }
 
     /** Subscribes a new connection to the test channel, and returns whether notifications reach it. */
-    boolean passes(Connection connection) throws SQLException {
+    boolean listenAndTest(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("listen " + channel);
         }
@@ -48,9 +48,9 @@ final class NotificationProbe {
     }
 
     /** Tests the same connection again, and returns whether the result differs. */
-    boolean hasChanged(Connection connection) throws SQLException {
+    boolean retest(Connection connection) throws SQLException {
         boolean previous = hasPassed;
-        return (previous || System.nanoTime() - testedAt >= PAUSE_AFTER_FAILURE) && test(connection) != previous;
+        return (previous || System.nanoTime() - testedAt >= RETRY_DELAY_NANOS) && test(connection) != previous;
     }
 
     /** Whether this notification shows that the last test failed only because the database was slow. */
@@ -70,16 +70,16 @@ final class NotificationProbe {
     }
 
     private void send() throws SQLException {
-        String text = Long.toString(++sentCount);
+        String payload = Long.toString(++sentCount);
         try {
-            Object unused = database.run(jdbc -> jdbc.queryForList("select pg_notify(?, ?)", channel, text));
+            Object unused = runner.run(jdbc -> jdbc.queryForList("select pg_notify(?, ?)", channel, payload));
         } catch (DataAccessException failure) {
             throw failure.getCause() instanceof SQLException cause ? cause : new SQLException(failure);
         }
     }
 
     private boolean awaitNotification(PGConnection postgres) throws SQLException {
-        long deadline = System.nanoTime() + TIMEOUT;
+        long deadline = System.nanoTime() + TIMEOUT_NANOS;
         boolean hasArrived = false;
         do {
             // A timeout of zero would wait indefinitely
@@ -89,7 +89,7 @@ final class NotificationProbe {
                 if (isLatest(notification)) {
                     hasArrived = true;
                 } else {
-                    otherNotifications.accept(notification);
+                    otherNotificationHandler.accept(notification);
                 }
             }
         } while (!hasArrived && deadline - System.nanoTime() > 0);

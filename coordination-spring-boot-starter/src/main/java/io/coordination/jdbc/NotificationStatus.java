@@ -17,9 +17,9 @@ final class NotificationStatus {
     /**
      * How long to wait for the first test: longer than a failing test takes, and shorter than the handshake timeout.
      */
-    private static final long FIRST_TEST_SECONDS = 3;
+    private static final long FIRST_TEST_TIMEOUT_SECONDS = 3;
 
-    private final CompletableFuture<Boolean> tested = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> firstTestDone = new CompletableFuture<>();
     private final Consumer<Boolean> listener;
     private volatile boolean isDelivering = true;
 
@@ -37,14 +37,14 @@ final class NotificationStatus {
      * immediately.
      */
     void awaitFirstTest() {
-        tested.completeOnTimeout(false, FIRST_TEST_SECONDS, TimeUnit.SECONDS).join();
+        firstTestDone.completeOnTimeout(false, FIRST_TEST_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
     void markAvailable() {
         if (!isDelivering) {
             log.info("Database notifications are being delivered again.");
         }
-        set(true);
+        recordResult(true);
     }
 
     void markUnavailable(String reason) {
@@ -55,7 +55,7 @@ final class NotificationStatus {
                             + " Instances without a direct link use the mailbox table.",
                     reason);
         }
-        set(false);
+        recordResult(false);
     }
 
     /**
@@ -69,9 +69,9 @@ final class NotificationStatus {
         }
     }
 
-    private void set(boolean result) {
+    private void recordResult(boolean result) {
         isDelivering = result;
         listener.accept(result);
-        tested.complete(true);
+        firstTestDone.complete(true);
     }
 }

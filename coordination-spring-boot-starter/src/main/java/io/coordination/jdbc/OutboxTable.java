@@ -15,6 +15,6 @@ public record OutboxTable(String name, String application) {
     public static final String SCRIPT = "io/coordination/jdbc/outbox.sql";
 
     public OutboxTable {
-        TableFormat.requireName(name, "an outbox");
+        TableFormat.requireValidName(name, "an outbox");
     }
 }

@@ -34,7 +34,7 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wak
     private static final int INITIAL_READ_SIZE = 8;
 
     List<AcquireAnswer> acquire(List<LeaseRequest> requests) {
-        Map<LeaseRequest, AcquireAnswer> responses = take(
+        Map<LeaseRequest, AcquireAnswer> responses = tryAcquire(
                 requests.stream().filter(request -> request.permit() == null).toList());
         for (int attempt = 0; attempt < MAX_ATTEMPTS && responses.size() < requests.size(); attempt++) {
             search(
@@ -53,43 +53,43 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wak
     private void search(List<LeaseRequest> searches, Map<LeaseRequest, AcquireAnswer> responses) {
         List<FoundPermit> results = protocol.rows().searchPermits(jdbc, searches);
         searches.forEach(search -> responses.put(search, new AcquireAnswer.NoFreePermit()));
-        Map<Permit, LeaseRequest> toTake = new HashMap<>();
+        Map<Permit, LeaseRequest> toAcquire = new HashMap<>();
         Set<Resource> chosen = new HashSet<>();
-        for (FoundPermit found : results == null ? read(searches) : results) {
+        for (FoundPermit found : results == null ? findAvailablePermits(searches) : results) {
             LeaseRequest search = searches.get(found.search());
-            Permit permit = first(search).withNumber(found.number());
+            Permit permit = firstPermit(search).withNumber(found.number());
             responses.remove(search);
             if (found.tokenBase() != 0) {
                 responses.put(
                         search,
                         new AcquireAnswer.PermitGranted(
-                                permit, protocol.grantedWithoutWaiters(search, found.tokenBase())));
-            } else if (found.needsTakeRules() && chosen.add(permit.resource())) {
-                toTake.put(permit, search);
+                                permit, protocol.toUncontendedGrant(search, found.tokenBase())));
+            } else if (found.needsAcquisition() && chosen.add(permit.resource())) {
+                toAcquire.put(permit, search);
             }
         }
-        takePermits(toTake, responses);
+        tryAcquirePermits(toAcquire, responses);
     }
 
-    private void takePermits(Map<Permit, LeaseRequest> searches, Map<LeaseRequest, AcquireAnswer> responses) {
-        Map<LeaseRequest, AcquireAnswer> taken = take(searches.entrySet().stream()
+    private void tryAcquirePermits(Map<Permit, LeaseRequest> searches, Map<LeaseRequest, AcquireAnswer> responses) {
+        Map<LeaseRequest, AcquireAnswer> acquireResponses = tryAcquire(searches.entrySet().stream()
                 .map(search -> search.getValue().only(search.getKey()))
                 .toList());
-        List<LeaseRelease> refused = new ArrayList<>();
+        List<LeaseRelease> rejected = new ArrayList<>();
         searches.forEach((permit, search) -> {
-            if (taken.get(search.only(permit)) instanceof AcquireAnswer.Granted granted) {
+            if (acquireResponses.get(search.only(permit)) instanceof AcquireAnswer.Granted granted) {
                 responses.put(search, new AcquireAnswer.PermitGranted(permit, granted));
             } else {
-                refused.add(new LeaseRelease(permit.resource(), search.ticket()));
+                rejected.add(new LeaseRelease(permit.resource(), search.ticket()));
             }
         });
-        if (!refused.isEmpty()) {
+        if (!rejected.isEmpty()) {
             // The rejected tickets have joined a queue, so withdraw them
-            protocol.release(jdbc, refused, wakeUps);
+            protocol.release(jdbc, rejected, wakeUps);
         }
     }
 
-    private Map<LeaseRequest, AcquireAnswer> take(List<LeaseRequest> requests) {
+    private Map<LeaseRequest, AcquireAnswer> tryAcquire(List<LeaseRequest> requests) {
         List<AcquireAnswer> responses = requests.isEmpty() ? List.of() : protocol.acquire(jdbc, requests, wakeUps);
         Map<LeaseRequest, AcquireAnswer> byRequest = new HashMap<>();
         for (int i = 0; i < requests.size(); i++) {
@@ -99,25 +99,25 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wak
     }
 
     /** Chooses a different available permit for each search. */
-    private List<FoundPermit> read(List<LeaseRequest> searches) {
+    private List<FoundPermit> findAvailablePermits(List<LeaseRequest> searches) {
         List<FoundPermit> found = new ArrayList<>();
         Set<Resource> chosen = new HashSet<>();
         List<Integer> pending = IntStream.range(0, searches.size()).boxed().collect(Collectors.toList());
         for (int maxPermits : List.of(INITIAL_READ_SIZE, LockOptions.MAXIMUM_PERMITS)) {
             List<Resource> candidates = pending.stream()
-                    .flatMap(i -> permits(first(searches.get(i)), maxPermits))
+                    .flatMap(i -> candidatePermits(firstPermit(searches.get(i)), maxPermits))
                     .map(Permit::resource)
                     .distinct()
                     .toList();
             Map<Resource, LeaseRow> rows = protocol.rows().readLocks(jdbc, candidates);
             pending.removeIf(i -> {
                 LeaseRequest search = searches.get(i);
-                Optional<Permit> available = permits(first(search), maxPermits)
+                Optional<Permit> available = candidatePermits(firstPermit(search), maxPermits)
                         .filter(permit ->
                                 isAvailable(rows.get(permit.resource()), search) && chosen.add(permit.resource()))
                         .findFirst();
                 available.ifPresent(permit -> found.add(new FoundPermit(i, permit.number(), 0, true)));
-                return available.isPresent() || first(search).limit() <= maxPermits;
+                return available.isPresent() || firstPermit(search).limit() <= maxPermits;
             });
         }
         return found;
@@ -127,11 +127,11 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wak
         return row == null || row.isAvailableTo(protocol.rows().encode(search.ticket()));
     }
 
-    private static Stream<Permit> permits(Permit first, int maxPermits) {
-        return IntStream.range(0, Math.min(maxPermits, first.limit())).mapToObj(first::plus);
+    private static Stream<Permit> candidatePermits(Permit firstPermit, int maxPermits) {
+        return IntStream.range(0, Math.min(maxPermits, firstPermit.limit())).mapToObj(firstPermit::plus);
     }
 
-    private static Permit first(LeaseRequest search) {
+    private static Permit firstPermit(LeaseRequest search) {
         return Objects.requireNonNull(search.permit());
     }
 }

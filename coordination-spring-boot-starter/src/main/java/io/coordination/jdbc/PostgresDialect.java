@@ -29,7 +29,7 @@ record PostgresDialect() implements Dialect {
     private static final boolean HAS_DRIVER =
             ClassUtils.isPresent("org.postgresql.PGConnection", PostgresDialect.class.getClassLoader());
 
-    private static final String CHANGES = TakeRules.changes("held.", "excluded.$1");
+    private static final String UPSERT_ASSIGNMENTS = TakeRules.assignments("held.", "excluded.$1");
 
     /** These settings are local to the statement's transaction, so they do not leak into a pool or PgBouncer. */
     private static final String LOCK_TIMEOUT = "set_config('lock_timeout', '500ms', true)";
@@ -38,11 +38,11 @@ record PostgresDialect() implements Dialect {
      * Forces a flush on commit, because a crash must not undo a granted lock or an assigned log position, regardless of
      * the server configuration. A stronger server setting is kept.
      */
-    private static final String FLUSH =
+    private static final String SYNCHRONOUS_COMMIT =
             "set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)";
 
     /** A single expression that applies the settings for statements that grant locks. */
-    private static final String GRANT_SETTINGS = "(" + LOCK_TIMEOUT + " || " + FLUSH + ")";
+    private static final String GRANT_SETTINGS = "(" + LOCK_TIMEOUT + " || " + SYNCHRONOUS_COMMIT + ")";
 
     /**
      * Forces index scans, because a query plan created for a small table stays cached as the table grows, and only an
@@ -54,7 +54,7 @@ record PostgresDialect() implements Dialect {
     /** Commits without waiting for a flush. A later durable commit also flushes this commit. */
     private static final String ASYNCHRONOUS_COMMIT = ", set_config('synchronous_commit', 'off', true)";
 
-    private static final String SEARCH = """
+    private static final String PERMIT_SEARCH_SQL = """
             with chosen as (
               select asked.*, found.* from unnest(cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]),
                   cast(? as bigint[]), cast(? as text[]), cast(? as bigint[]), cast(? as integer[]), cast(? as integer[]))
@@ -132,16 +132,16 @@ record PostgresDialect() implements Dialect {
                         + rules.row("id, lock_name, lock_key, owner, ticket, thread", now(), "lease")
                         + " from unnest(cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as text[]), cast(? as bigint[]), cast(? as text[]),"
                         + " cast(? as bigint[])) as claims(id, lock_name, lock_key, owner, ticket, thread, lease) where (select "
-                        + GRANT_SETTINGS + ") is not null on conflict (id) do update set " + CHANGES
+                        + GRANT_SETTINGS + ") is not null on conflict (id) do update set " + UPSERT_ASSIGNMENTS
                         + " returning " + LeaseRow.columns(now()),
-                texts(claims, Claim::id),
-                texts(claims, Claim::name),
-                texts(claims, Claim::key),
-                texts(claims, Claim::owner),
+                textValues(claims, Claim::id),
+                textValues(claims, Claim::name),
+                textValues(claims, Claim::key),
+                textValues(claims, Claim::owner),
                 claims.stream().mapToLong(Claim::ticket).toArray(),
-                texts(claims, Claim::thread),
+                textValues(claims, Claim::thread),
                 claims.stream().mapToLong(Claim::lease).toArray());
-        return jdbc.query(upsert.text(), LeaseRow::read, upsert.values());
+        return jdbc.query(upsert.text(), LeaseRow::mapRow, upsert.values());
     }
 
     /**
@@ -152,7 +152,7 @@ record PostgresDialect() implements Dialect {
         List<Claim> claims = searches.stream().map(PermitClaim::claim).toList();
         HexFormat hex = HexFormat.of();
         Sql search = new Sql(
-                SEARCH.formatted(
+                PERMIT_SEARCH_SQL.formatted(
                         rules.table(),
                         rules.columns(),
                         rules.row("id, lock_name, lock_key || suffix, owner, ticket, thread", now(), "lease"),
@@ -160,16 +160,16 @@ record PostgresDialect() implements Dialect {
                         Permit.SEPARATOR,
                         LeaseRow.RESERVATION_MICROS,
                         GRANT_SETTINGS),
-                texts(searches, PermitClaim::idPrefix),
-                texts(
+                textValues(searches, PermitClaim::idPrefix),
+                textValues(
                         searches,
                         permitClaim ->
                                 hex.formatHex(permitClaim.first().lock().key().getBytes(StandardCharsets.UTF_8))),
-                texts(claims, Claim::name),
-                texts(claims, Claim::key),
-                texts(claims, Claim::owner),
+                textValues(claims, Claim::name),
+                textValues(claims, Claim::key),
+                textValues(claims, Claim::owner),
                 claims.stream().mapToLong(Claim::ticket).toArray(),
-                texts(claims, Claim::thread),
+                textValues(claims, Claim::thread),
                 claims.stream().mapToLong(Claim::lease).toArray(),
                 searches.stream()
                         .mapToInt(permitClaim -> permitClaim.first().number())
@@ -183,13 +183,13 @@ record PostgresDialect() implements Dialect {
                 (row, index) -> new FoundPermit(row.getInt(1) - 1, row.getInt(2), row.getLong(3), row.getBoolean(4)));
     }
 
-    private static <T> String[] texts(List<T> items, Function<T, String> text) {
+    private static <T> String[] textValues(List<T> items, Function<T, String> text) {
         return items.stream().map(text).toArray(String[]::new);
     }
 
     @Override
-    public Sql in(String column, List<String> texts) {
-        return new Sql(column + " = any(cast(? as text[]))", (Object) texts.toArray(String[]::new));
+    public Sql in(String column, List<String> textValues) {
+        return new Sql(column + " = any(cast(? as text[]))", (Object) textValues.toArray(String[]::new));
     }
 
     /** Sends the settings before the statement, in the same round trip and transaction. */
@@ -205,7 +205,7 @@ record PostgresDialect() implements Dialect {
     }
 
     private static String commitSetting(Commit commit) {
-        return commit == Commit.DURABLE ? ", " + FLUSH : ASYNCHRONOUS_COMMIT;
+        return commit == Commit.DURABLE ? ", " + SYNCHRONOUS_COMMIT : ASYNCHRONOUS_COMMIT;
     }
 
     /**
@@ -247,24 +247,24 @@ record PostgresDialect() implements Dialect {
      * a listener.
      */
     @Override
-    public List<String> settings(Commit commit) {
+    public List<String> settingStatements(Commit commit) {
         return List.of("select " + LOCK_TIMEOUT + USE_INDEX
                 + ", set_config('jit', 'off', true), set_config('idle_in_transaction_session_timeout', '5s', true)"
                 + commitSetting(commit));
     }
 
     @Override
-    public List<String> begin(Commit commit) {
-        return Stream.concat(beginBulk().stream(), settings(commit).stream()).toList();
+    public List<String> beginStatements(Commit commit) {
+        return Stream.concat(beginBulkStatements().stream(), settingStatements(commit).stream()).toList();
     }
 
     @Override
-    public List<String> beginBulk() {
+    public List<String> beginBulkStatements() {
         return List.of("begin isolation level read committed");
     }
 
     @Override
-    public Sql sequence(String log, String cursors, String headId, Sql firstIds) {
+    public Sql assignPositionsSql(String log, String cursors, String headId, Sql firstIds) {
         return new Sql("with next as (select cast(array(")
                 .add(firstIds)
                 .add(
@@ -279,7 +279,7 @@ record PostgresDialect() implements Dialect {
     }
 
     @Override
-    public Sql rows(List<List<Object>> rows) {
+    public Sql insertRows(List<List<Object>> rows) {
         List<Integer> columns = IntStream.range(0, rows.get(0).size()).boxed().toList();
         return new Sql("select * from unnest(")
                 .addEach(
@@ -287,21 +287,21 @@ record PostgresDialect() implements Dialect {
                         ", ",
                         column -> new Sql(
                                 rows.get(0).get(column) instanceof Long ? "cast(? as bigint[])" : "cast(? as text[])",
-                                (Object) texts(rows, row -> row.get(column).toString())))
+                                (Object) textValues(rows, row -> row.get(column).toString())))
                 .add(")");
     }
 
     @Override
-    public Sql forEach(List<String> texts, UnaryOperator<Sql> query) {
+    public Sql unionForEach(List<String> textValues, UnaryOperator<Sql> query) {
         return new Sql("select found.* from unnest(cast(? as text[])) as asked(value) cross join lateral (", (Object)
-                        texts.toArray(String[]::new))
+                        textValues.toArray(String[]::new))
                 .add(query.apply(new Sql("asked.value")))
                 .add(") as found");
     }
 
     /** The limit prevents the planner from scanning the whole table for a hash join. */
     @Override
-    public Sql lookUp(String table, String alias, Sql condition) {
+    public Sql indexedJoin(String table, String alias, Sql condition) {
         return new Sql("cross join lateral (select * from " + table + " " + alias + " where ")
                 .add(condition)
                 .add(" limit 1) " + alias);
@@ -325,8 +325,8 @@ record PostgresDialect() implements Dialect {
     }
 
     @Override
-    public boolean raiseMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
-        String upsert = mark.insert(" as mark", "?")
+    public boolean raiseHighWaterMark(JdbcOperations jdbc, HighWaterMarkUpdate mark) {
+        String upsert = mark.insertSql(" as mark", "?")
                 + " on conflict (id) do update set %1$s = excluded.%1$s where mark.%1$s %2$s excluded.%1$s"
                         .formatted(mark.column(), mark.operator());
         return jdbc.update(upsert, mark.values().toArray()) == 1;

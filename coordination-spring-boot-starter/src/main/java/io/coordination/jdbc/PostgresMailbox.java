@@ -17,13 +17,13 @@ final class PostgresMailbox implements Mailbox {
     /** Set on every send. A response is then expected, so a lack of traffic suggests a broken connection. */
     final AtomicBoolean hasSent = new AtomicBoolean();
 
-    volatile Consumer<String> receiver = text -> {};
+    volatile Consumer<String> receiver = packetText -> {};
 
     PostgresMailbox(AutoCommitRunner database) {
         this.database = database;
     }
 
-    static String channel(String address) {
+    static String channelName(String address) {
         return "coordination_" + address;
     }
 
@@ -33,19 +33,19 @@ final class PostgresMailbox implements Mailbox {
     }
 
     @Override
-    public void open(Consumer<String> value) {
-        receiver = value;
+    public void open(Consumer<String> newReceiver) {
+        receiver = newReceiver;
     }
 
     @Override
     public void send(List<Packet> packets) {
         hasSent.set(true);
-        String[] channels = packets.stream().map(packet -> channel(packet.to())).toArray(String[]::new);
-        String[] texts = packets.stream().map(Packet::text).toArray(String[]::new);
+        String[] channels = packets.stream().map(packet -> channelName(packet.to())).toArray(String[]::new);
+        String[] payloads = packets.stream().map(Packet::text).toArray(String[]::new);
         Object unused = database.run(jdbc -> jdbc.queryForList(
                 "select count(pg_notify(channel, packet)) from unnest(cast(? as text[]), cast(? as text[])) as packets(channel, packet)",
                 Long.class,
                 channels,
-                texts));
+                payloads));
     }
 }

@@ -42,7 +42,7 @@ public final class PostgresWakeUps implements AutoCloseable {
     private final PostgresMailbox mailbox;
     private final NotificationStatus status;
     private final NotificationProbe probe;
-    private final Thread listener;
+    private final Thread listenerThread;
     private volatile @Nullable FallbackWakeUps linkFallback;
     private volatile @Nullable Connection listenerConnection;
     private volatile boolean isClosed;
@@ -69,9 +69,9 @@ public final class PostgresWakeUps implements AutoCloseable {
         this.mailbox = new PostgresMailbox(database);
         this.status = new NotificationStatus(wakeUps::setReceiving);
         this.probe = new NotificationProbe(database, mailbox.address(), this::dispatch);
-        this.listener = new Thread(this::listen, "coordination-wake-ups");
-        listener.setDaemon(true);
-        listener.start();
+        this.listenerThread = new Thread(this::listen, "coordination-wake-ups");
+        listenerThread.setDaemon(true);
+        listenerThread.start();
     }
 
     /** {@return the wake-ups to pass to the store and the lock manager} */
@@ -106,29 +106,29 @@ public final class PostgresWakeUps implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        listener.interrupt();
-        Connection open = listenerConnection;
-        if (open != null) {
+        listenerThread.interrupt();
+        Connection currentConnection = listenerConnection;
+        if (currentConnection != null) {
             try {
                 // An interrupt does not unblock a socket read
-                open.abort(Runnable::run);
+                currentConnection.abort(Runnable::run);
             } catch (SQLException e) {
                 log.debug("The listener connection is already closed", e);
             }
         }
     }
 
-    private void send(List<String> texts) {
+    private void send(List<String> payloads) {
         FallbackWakeUps fallback = linkFallback;
         if (fallback != null) {
-            fallback.send(texts);
+            fallback.send(payloads);
         }
         try {
             Object unused = database.run(jdbc -> jdbc.queryForList(
                     "select count(pg_notify(?, wake_up)) from unnest(cast(? as text[])) as wake_up",
                     Long.class,
                     CHANNEL,
-                    texts.toArray(String[]::new)));
+                    payloads.toArray(String[]::new)));
         } catch (DataAccessException e) {
             log.debug("Failed to send a wake-up; waiters may notice the free lock up to a second late", e);
         }
@@ -144,10 +144,10 @@ public final class PostgresWakeUps implements AutoCloseable {
                     status.markUnavailable("the connections do not come from the PostgreSQL driver");
                     return;
                 }
-                NetworkTimeout.set(connection, POLL_TIMEOUT_MILLIS);
+                NetworkTimeout.setTimeout(connection, POLL_TIMEOUT_MILLIS);
                 connection.setAutoCommit(true);
-                if (probe.passes(connection)) {
-                    statement.execute("listen " + PostgresMailbox.channel(mailbox.address()));
+                if (probe.listenAndTest(connection)) {
+                    statement.execute("listen " + PostgresMailbox.channelName(mailbox.address()));
                     statement.execute("listen " + CHANNEL);
                     status.markAvailable();
                 } else {
@@ -175,14 +175,14 @@ public final class PostgresWakeUps implements AutoCloseable {
 
     /** Receives notifications until the connection should be replaced and probed again. */
     private void receive(Connection connection) throws SQLException {
-        PGConnection postgres = connection.unwrap(PGConnection.class);
+        PGConnection pgConnection = connection.unwrap(PGConnection.class);
         while (!isClosed) {
-            PGNotification[] notifications = postgres.getNotifications(POLL_TIMEOUT_MILLIS);
+            PGNotification[] notifications = pgConnection.getNotifications(POLL_TIMEOUT_MILLIS);
             if (notifications == null || notifications.length == 0) {
                 if (!connection.isValid(POLL_TIMEOUT_MILLIS / 1_000)) {
                     throw new SQLException("The connection was lost.");
                 }
-                if (mailbox.hasSent.getAndSet(false) && probe.hasChanged(connection)) {
+                if (mailbox.hasSent.getAndSet(false) && probe.retest(connection)) {
                     return;
                 }
                 continue;
@@ -200,7 +200,7 @@ public final class PostgresWakeUps implements AutoCloseable {
         try {
             if (notification.getName().equals(CHANNEL)) {
                 wakeUps.received(notification.getParameter());
-            } else if (notification.getName().equals(PostgresMailbox.channel(mailbox.address()))) {
+            } else if (notification.getName().equals(PostgresMailbox.channelName(mailbox.address()))) {
                 mailbox.receiver.accept(notification.getParameter());
             }
         } catch (RuntimeException e) {

@@ -55,8 +55,8 @@ public final class SpringTransactions implements OperationSurroundings, Transact
     }
 
     @Override
-    public @Nullable Runnable afterCompletion(Consumer<Boolean> committed) {
-        return isInTransaction() ? TransactionOutcome.addListener(committed) : null;
+    public @Nullable Runnable afterCompletion(Consumer<Boolean> completionCallback) {
+        return isInTransaction() ? TransactionOutcome.addListener(completionCallback) : null;
     }
 
     private static boolean isInTransaction() {

@@ -13,12 +13,12 @@ final class Sql {
     private final StringBuilder text = new StringBuilder();
     private final List<Object> values = new ArrayList<>();
 
-    Sql(String start, Object... parameters) {
-        add(start, parameters);
+    Sql(String initialText, Object... parameters) {
+        add(initialText, parameters);
     }
 
     /** Converts a duration to microseconds, the unit of all times in the starter's tables. */
-    static long micros(Duration duration) {
+    static long toMicros(Duration duration) {
         return duration.toNanos() / 1_000;
     }
 

@@ -20,43 +20,43 @@ final class SqlErrors {
      * The SQL states for a missing table. The first is PostgreSQL's, and the second is used by the other databases. H2
      * uses the third if a table with a similar name exists, and the fourth if the database is empty.
      */
-    private static final Set<String> MISSING_TABLE = Set.of("42P01", "42S02", "42S03", "42S04");
+    private static final Set<String> MISSING_TABLE_STATES = Set.of("42P01", "42S02", "42S03", "42S04");
 
     /**
      * The SQL states for a missing column. The first is PostgreSQL's, and the second is used by the other databases.
      */
-    private static final Set<String> MISSING_COLUMN = Set.of("42703", "42S22");
+    private static final Set<String> MISSING_COLUMN_STATES = Set.of("42703", "42S22");
 
     private static final String ACCESS_DENIED_IN_POSTGRES = "42501";
 
     /**
      * The MariaDB and MySQL error codes for denied access to a database, a table and a column, followed by the H2 code.
      */
-    private static final Set<Integer> ACCESS_DENIED = Set.of(1044, 1142, 1143, 90096);
+    private static final Set<Integer> ACCESS_DENIED_CODES = Set.of(1044, 1142, 1143, 90096);
 
     private static final String TOO_MANY_CONNECTIONS_IN_POSTGRES = "53300";
 
     /** The MariaDB and MySQL error codes for the server-wide connection limit and the two per-user limits. */
-    private static final Set<Integer> TOO_MANY_CONNECTIONS = Set.of(1040, 1203, 1226);
+    private static final Set<Integer> TOO_MANY_CONNECTIONS_CODES = Set.of(1040, 1203, 1226);
 
     private SqlErrors() {}
 
     /** Whether the database is running, but rejects the credentials or has reached its connection limit. */
     static boolean isLoginRefused(Exception failure) {
-        return state(failure).startsWith("28")
-                || state(failure).equals(TOO_MANY_CONNECTIONS_IN_POSTGRES)
-                || TOO_MANY_CONNECTIONS.contains(code(failure));
+        return sqlState(failure).startsWith("28")
+                || sqlState(failure).equals(TOO_MANY_CONNECTIONS_IN_POSTGRES)
+                || TOO_MANY_CONNECTIONS_CODES.contains(errorCode(failure));
     }
 
     /**
      * Whether the failure was caused by a row, its values or a missing table, so that a new connection would not help.
      */
     static boolean isStatementError(Exception failure) {
-        String state = state(failure);
-        return isBusy(failure)
-                || state.startsWith("22")
-                || state.startsWith("23")
-                || (state.startsWith("42") && !isAccessDenied(failure));
+        String sqlState = sqlState(failure);
+        return isLockConflict(failure)
+                || sqlState.startsWith("22")
+                || sqlState.startsWith("23")
+                || (sqlState.startsWith("42") && !isAccessDenied(failure));
     }
 
     /**
@@ -65,39 +65,39 @@ final class SqlErrors {
      */
     static boolean isServerResponse(Exception failure) {
         return isStatementError(failure)
-                || state(failure).startsWith("25")
-                || state(failure).startsWith("P0");
+                || sqlState(failure).startsWith("25")
+                || sqlState(failure).startsWith("P0");
     }
 
     /** Whether a table is missing or the user has no permission to use it. */
     static boolean isTableUnusable(Exception failure) {
-        return isAccessDenied(failure) || state(failure).startsWith("42");
+        return isAccessDenied(failure) || sqlState(failure).startsWith("42");
     }
 
     static boolean isMissingTable(Exception failure) {
-        return MISSING_TABLE.contains(state(failure));
+        return MISSING_TABLE_STATES.contains(sqlState(failure));
     }
 
     static boolean isMissingColumn(Exception failure) {
-        return MISSING_COLUMN.contains(state(failure));
+        return MISSING_COLUMN_STATES.contains(sqlState(failure));
     }
 
     static boolean isDivisionByZero(Exception failure) {
-        return state(failure).equals("22012");
+        return sqlState(failure).equals("22012");
     }
 
     static boolean isAccessDenied(Exception failure) {
-        return state(failure).equals(ACCESS_DENIED_IN_POSTGRES) || ACCESS_DENIED.contains(code(failure));
+        return sqlState(failure).equals(ACCESS_DENIED_IN_POSTGRES) || ACCESS_DENIED_CODES.contains(errorCode(failure));
     }
 
     /** Whether the failure is a deadlock, a serialization failure or a concurrent insert of the same row. */
     static boolean isRetryable(Exception failure) {
         return !isLockTimeout(failure)
-                && (wasRolledBack(failure) || state(failure).startsWith("23"));
+                && (wasRolledBack(failure) || sqlState(failure).startsWith("23"));
     }
 
     /** Whether the database wrote nothing because of a conflict with other transactions. */
-    static boolean isBusy(Exception failure) {
+    static boolean isLockConflict(Exception failure) {
         return wasRolledBack(failure) || isLockTimeout(failure);
     }
 
@@ -106,24 +106,24 @@ final class SqlErrors {
      * unknown.
      */
     private static boolean wasRolledBack(Exception failure) {
-        return state(failure).startsWith("40") && !state(failure).equals("40003");
+        return sqlState(failure).startsWith("40") && !sqlState(failure).equals("40003");
     }
 
     private static boolean isLockTimeout(Exception failure) {
-        return LOCK_TIMEOUT_STATES.contains(state(failure)) || code(failure) == LOCK_WAIT_TIMEOUT;
+        return LOCK_TIMEOUT_STATES.contains(sqlState(failure)) || errorCode(failure) == LOCK_WAIT_TIMEOUT;
     }
 
-    private static String state(Exception failure) {
-        SQLException cause = cause(failure);
-        return cause == null ? "" : String.valueOf(cause.getSQLState());
+    private static String sqlState(Exception failure) {
+        SQLException sqlCause = sqlCause(failure);
+        return sqlCause == null ? "" : String.valueOf(sqlCause.getSQLState());
     }
 
-    private static int code(Exception failure) {
-        SQLException cause = cause(failure);
-        return cause == null ? 0 : cause.getErrorCode();
+    private static int errorCode(Exception failure) {
+        SQLException sqlCause = sqlCause(failure);
+        return sqlCause == null ? 0 : sqlCause.getErrorCode();
     }
 
-    static @Nullable SQLException cause(@Nullable Throwable failure) {
-        return failure == null || failure instanceof SQLException ? (SQLException) failure : cause(failure.getCause());
+    static @Nullable SQLException sqlCause(@Nullable Throwable failure) {
+        return failure == null || failure instanceof SQLException ? (SQLException) failure : sqlCause(failure.getCause());
     }
 }

@@ -16,7 +16,7 @@ public record StateTable(String name, String application) {
     public static final String SCRIPT = "io/coordination/jdbc/state.sql";
 
     public StateTable {
-        TableFormat.requireName(name, "a state");
+        TableFormat.requireValidName(name, "a state");
     }
 
     /** Creates a table definition whose states are shared by all applications. */

@@ -22,13 +22,13 @@ import org.springframework.jdbc.core.RowMapperResultSetExtractor;
  */
 final class Statements {
 
-    private record Pending(Sql sql, ResultSetExtractor<?> rows, IntConsumer count) {}
+    private record PendingStatement(Sql sql, ResultSetExtractor<?> rows, IntConsumer count) {}
 
     final Dialect dialect;
 
     private final JdbcTemplate jdbc;
     private final boolean isPipelined;
-    private final List<Pending> pending = new ArrayList<>();
+    private final List<PendingStatement> pending = new ArrayList<>();
 
     /** Statements that are prepended to each round trip outside a transaction. */
     private List<String> settings = List.of();
@@ -40,7 +40,7 @@ final class Statements {
     }
 
     /** Runs statements in one transaction, on a connection in auto-commit mode. */
-    static <T> T inTransaction(JdbcTemplate jdbc, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
+    static <T> T runInTransaction(JdbcTemplate jdbc, Function<Dialect, List<String>> begin, Function<Statements, T> body) {
         Statements statements = new Statements(jdbc);
         try {
             begin.apply(statements.dialect).forEach(sql -> statements.execute(new Sql(sql)));
@@ -59,22 +59,22 @@ final class Statements {
     }
 
     /** Runs statements that do not need to share a transaction. */
-    static <T> T separately(JdbcTemplate jdbc, Dialect.Commit commit, Function<Statements, T> body) {
+    static <T> T runWithoutTransaction(JdbcTemplate jdbc, Dialect.Commit commit, Function<Statements, T> body) {
         Statements statements = new Statements(jdbc);
-        statements.settings = statements.isPipelined ? statements.dialect.settings(commit) : List.of();
+        statements.settings = statements.isPipelined ? statements.dialect.settingStatements(commit) : List.of();
         T result = body.apply(statements);
         statements.send();
         return result;
     }
 
     /** Sends the pending statements and queries the table format immediately. */
-    TableFormat format(String table) {
+    TableFormat readTableFormat(String table) {
         send();
         return TableFormat.of(jdbc, table, "");
     }
 
     void execute(Sql sql) {
-        add(new Pending(sql, rows -> true, count -> {}));
+        add(new PendingStatement(sql, rows -> true, count -> {}));
     }
 
     /**
@@ -82,13 +82,13 @@ final class Statements {
      */
     AtomicInteger count(Sql sql) {
         AtomicInteger count = new AtomicInteger();
-        add(new Pending(sql, rows -> true, count::set));
+        add(new PendingStatement(sql, rows -> true, count::set));
         return count;
     }
 
     <T> List<T> query(Sql sql, RowMapper<T> mapper) {
         List<T> result = new ArrayList<>();
-        add(new Pending(
+        add(new PendingStatement(
                 sql, rows -> result.addAll(new RowMapperResultSetExtractor<>(mapper).extractData(rows)), count -> {}));
         return result;
     }
@@ -100,9 +100,9 @@ final class Statements {
         return result;
     }
 
-    private void add(Pending statement) {
+    private void add(PendingStatement statement) {
         if (pending.isEmpty()) {
-            settings.forEach(sql -> pending.add(new Pending(new Sql(sql), rows -> true, count -> {})));
+            settings.forEach(sql -> pending.add(new PendingStatement(new Sql(sql), rows -> true, count -> {})));
         }
         pending.add(statement);
         if (!isPipelined) {
@@ -114,20 +114,20 @@ final class Statements {
         if (pending.isEmpty()) {
             return;
         }
-        List<Pending> batch = List.copyOf(pending);
+        List<PendingStatement> batch = List.copyOf(pending);
         pending.clear();
-        Sql joined = new Sql("").addEach(batch, "; ", Pending::sql);
+        Sql joined = new Sql("").addEach(batch, "; ", PendingStatement::sql);
         Object unused = jdbc.execute(joined.text(), (PreparedStatement statement) -> {
             new ArgumentPreparedStatementSetter(joined.values()).setValues(statement);
             boolean hasRows = statement.execute();
             for (int i = 0; i < batch.size(); i++) {
-                read(statement, i == 0 ? hasRows : statement.getMoreResults(), batch.get(i));
+                readResult(statement, i == 0 ? hasRows : statement.getMoreResults(), batch.get(i));
             }
             return batch;
         });
     }
 
-    private static void read(Statement statement, boolean hasRows, Pending target) throws SQLException {
+    private static void readResult(Statement statement, boolean hasRows, PendingStatement target) throws SQLException {
         if (hasRows) {
             try (ResultSet rows = statement.getResultSet()) {
                 Object unused = target.rows().extractData(rows);

@@ -25,12 +25,12 @@ import org.springframework.jdbc.support.rowset.ResultSetWrappingSqlRowSetMetaDat
  */
 record TableFormat(Dialect dialect, String application, Charset charset) {
 
-    private static final String PART = "[A-Za-z_][A-Za-z0-9_]{0,62}";
-    private static final Pattern NAME = Pattern.compile("(?:" + PART + "\\.)?" + PART);
+    private static final String IDENTIFIER_REGEX = "[A-Za-z_][A-Za-z0-9_]{0,62}";
+    private static final Pattern TABLE_NAME_PATTERN = Pattern.compile("(?:" + IDENTIFIER_REGEX + "\\.)?" + IDENTIFIER_REGEX);
 
     /** Validates a table name. The name is embedded in SQL statements, so it must be a plain identifier. */
-    static void requireName(String table, String kind) {
-        if (!NAME.matcher(table).matches()) {
+    static void requireValidName(String table, String kind) {
+        if (!TABLE_NAME_PATTERN.matcher(table).matches()) {
             throw new IllegalArgumentException(
                     "The name of " + kind + " table must begin with a letter or an underscore and consist of at most 63"
                             + " letters, digits and underscores. It may be preceded by a schema name of the same"
@@ -40,11 +40,11 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
 
     static TableFormat of(JdbcOperations jdbc, String table, String application) {
         Dialect dialect = Dialect.of(jdbc);
-        boolean isShared = application.isEmpty() || !hasApplication(jdbc, table);
+        boolean isShared = application.isEmpty() || !hasApplicationColumn(jdbc, table);
         return new TableFormat(dialect, isShared ? "" : application, charset(dialect.characterSet(jdbc, table)));
     }
 
-    private static boolean hasApplication(JdbcOperations jdbc, String table) {
+    private static boolean hasApplicationColumn(JdbcOperations jdbc, String table) {
         ResultSetExtractor<Boolean> extractor =
                 rows -> Arrays.stream(new ResultSetWrappingSqlRowSetMetaData(rows.getMetaData()).getColumnNames())
                         .anyMatch("application"::equalsIgnoreCase);
@@ -64,11 +64,11 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
      * long for an index, and some databases ignore case, accents or trailing spaces when comparing. The strings
      * themselves are stored in informational columns.
      */
-    String id(List<String> texts) {
-        return digest(withApplicationPrefix(application, texts));
+    String id(List<String> parts) {
+        return digest(withApplicationPrefix(application, parts));
     }
 
-    static String digest(List<String> texts) {
+    static String digest(List<String> parts) {
         MessageDigest digest;
         try {
             digest = MessageDigest.getInstance("SHA-256");
@@ -76,7 +76,7 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
             throw new IllegalStateException(
                     "SHA-256 is not available, although every Java platform must provide it.", e);
         }
-        return HexFormat.of().formatHex(digest.digest(encode(texts)));
+        return HexFormat.of().formatHex(digest.digest(encode(parts)));
     }
 
     /** Returns the hex-encoded prefix of the digest input that is common to all ids with the given first string. */
@@ -84,9 +84,9 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
         return HexFormat.of().formatHex(encode(withApplicationPrefix(application, List.of(first))));
     }
 
-    private static byte[] encode(List<String> texts) {
+    private static byte[] encode(List<String> parts) {
         ByteArrayOutputStream encoded = new ByteArrayOutputStream(64);
-        for (String text : texts) {
+        for (String text : parts) {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             encoded.writeBytes((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
             encoded.writeBytes(bytes);
@@ -100,10 +100,10 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
     }
 
     /** Prepends the given application-specific value to the strings, unless all applications share the rows. */
-    List<String> withApplicationPrefix(String first, List<String> texts) {
+    List<String> withApplicationPrefix(String first, List<String> parts) {
         return application.isEmpty()
-                ? texts
-                : Stream.concat(Stream.of(first), texts.stream()).toList();
+                ? parts
+                : Stream.concat(Stream.of(first), parts.stream()).toList();
     }
 
     /** Returns the suffix for the column list of an insert. */

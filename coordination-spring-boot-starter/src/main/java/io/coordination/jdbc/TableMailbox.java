@@ -41,7 +41,7 @@ public final class TableMailbox implements Mailbox {
     private volatile Consumer<String> receiver = text -> {};
     private volatile boolean hasWarned;
     private long sentCount;
-    private long nextSweepAt = System.nanoTime();
+    private long nextCleanupAt = System.nanoTime();
     private String afterSender = "";
 
     /** Creates a mailbox. The table is used only between instances that have no direct link. */
@@ -64,8 +64,8 @@ public final class TableMailbox implements Mailbox {
     }
 
     @Override
-    public void open(Consumer<String> value) {
-        receiver = value;
+    public void open(Consumer<String> newReceiver) {
+        receiver = newReceiver;
     }
 
     @Override
@@ -83,12 +83,12 @@ public final class TableMailbox implements Mailbox {
                                             "(?, ?, ?, ?, " + Dialect.of(jdbc).now() + ")")),
                     values.toArray()));
         }
-        if (System.nanoTime() - nextSweepAt >= 0) {
-            nextSweepAt = System.nanoTime() + RETENTION.toNanos();
+        if (System.nanoTime() - nextCleanupAt >= 0) {
+            nextCleanupAt = System.nanoTime() + RETENTION.toNanos();
             int unused = run(jdbc -> jdbc.update(
                     "delete from " + table + " where sent_at < "
                             + Dialect.of(jdbc).now() + " - ?",
-                    Sql.micros(RETENTION)));
+                    Sql.toMicros(RETENTION)));
         }
     }
 
@@ -96,7 +96,7 @@ public final class TableMailbox implements Mailbox {
     public boolean poll() {
         int reads = 0;
         do {
-            read();
+            readBatch();
         } while (!afterSender.isEmpty() && ++reads < MAX_READS_PER_POLL);
         return true;
     }
@@ -105,7 +105,7 @@ public final class TableMailbox implements Mailbox {
      * Reads one batch. After a full batch, the next read starts with the next sender, so that one sender cannot starve
      * the others.
      */
-    private void read() {
+    private void readBatch() {
         record Row(String sender, long number, String text) {}
         List<Row> rows = run(jdbc -> jdbc.query(
                 "select sender, packet_number, left(packet, " + Packet.MAXIMUM_LENGTH + ") from " + table
@@ -114,12 +114,12 @@ public final class TableMailbox implements Mailbox {
                 address,
                 afterSender));
         afterSender = rows.size() < BATCH_SIZE ? "" : rows.get(BATCH_SIZE - 1).sender;
-        Map<String, Long> last = new HashMap<>();
+        Map<String, Long> lastNumberBySender = new HashMap<>();
         for (Row row : rows) {
-            last.put(row.sender, row.number);
+            lastNumberBySender.put(row.sender, row.number);
             receiver.accept(row.text);
         }
-        last.forEach((sender, number) -> run(jdbc -> jdbc.update(
+        lastNumberBySender.forEach((sender, number) -> run(jdbc -> jdbc.update(
                 "delete from " + table + " where receiver = ? and sender = ? and packet_number <= ?",
                 address,
                 sender,
@@ -136,15 +136,15 @@ public final class TableMailbox implements Mailbox {
             return database.run(jdbc -> Objects.requireNonNull(jdbc.execute(
                     (Connection connection) -> tables.withErrorExplanation(connection, () -> statement.apply(jdbc)))));
         } catch (DataAccessException failure) {
-            RuntimeException explained = tables.translateFailure(failure, "");
-            if (explained != failure && !hasWarned) {
+            RuntimeException translated = tables.translateFailure(failure, "");
+            if (translated != failure && !hasWarned) {
                 hasWarned = true;
                 log.warn(
                         "{}Messages reach only instances with a direct link. {}",
                         warningPrefix,
-                        explained.getMessage());
+                        translated.getMessage());
             }
-            throw explained;
+            throw translated;
         }
     }
 }

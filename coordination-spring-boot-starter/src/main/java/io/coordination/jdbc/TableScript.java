@@ -36,13 +36,13 @@ public final class TableScript {
         try {
             String product = connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT);
             return DATABASES.contains(product) ? product : null;
-        } catch (SQLException closed) {
+        } catch (SQLException connectionClosed) {
             return null;
         }
     }
 
     /** {@return instructions for creating the table} */
-    public String howToCreate() {
+    public String creationInstructions() {
         return "Create it with " + location() + "." + renameHint(" Replace %s with %s in a copy of the script first.");
     }
 
@@ -50,7 +50,7 @@ public final class TableScript {
      * Returns instructions for altering the table. Running the script would not help, because it leaves existing tables
      * unchanged.
      */
-    String howToRepair() {
+    String repairInstructions() {
         return "Alter the table to match its definition in " + location() + "."
                 + renameHint(" That script has %s in place of %s.");
     }
@@ -65,7 +65,7 @@ public final class TableScript {
         return database == null ? path + ", adapted to your database" : path;
     }
 
-    private String renameHint(String sentence) {
-        return name.equals(nameInScript) ? "" : sentence.formatted(nameInScript, name);
+    private String renameHint(String template) {
+        return name.equals(nameInScript) ? "" : template.formatted(nameInScript, name);
     }
 }

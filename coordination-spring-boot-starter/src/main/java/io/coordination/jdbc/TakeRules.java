@@ -48,30 +48,30 @@ record TakeRules(String table, String columnSuffix, String valueSuffix, String n
      * @param newColumnTemplate the template for a column of the new row, with {@code $1} for the column name. The
      *     fencing token base of the new row is the current time
      */
-    static String changes(String held, String newColumnTemplate) {
+    static String assignments(String held, String newColumnTemplate) {
         String sameOwner = "held.owner = asked.owner";
-        String free =
+        String isFree =
                 "held.lease_until <= asked.token_base and (held.next_ticket = 0 or held.next_ticket >= asked.ticket"
                         + " or held.lease_until + " + LeaseRow.RESERVATION_MICROS + " <= asked.token_base)";
-        String granted = "(" + sameOwner + " or " + free + ")";
+        String isGranted = "(" + sameOwner + " or " + isFree + ")";
         // The shorter condition saves time on databases that parse the statement on every execution
-        String isOwner = held.isEmpty() ? sameOwner : granted;
+        String isOwner = held.isEmpty() ? sameOwner : isGranted;
         String nextMissedReservation =
                 "not (" + sameOwner + ") and held.next_ticket <> 0 and held.next_ticket < asked.ticket";
         String clearsNext = "(held.next_owner in ('', asked.owner) or " + nextMissedReservation + ")";
         String becomesNext = "held.next_ticket = 0 and held.others_wait = 0";
-        String changes = "token_base = case when not (" + sameOwner + ") and " + free
+        String assignments = "token_base = case when not (" + sameOwner + ") and " + isFree
                 + " then greatest(held.token_base + 1, asked.token_base) else held.token_base end"
-                + ", others_wait = case when " + granted + " then case when held.others_wait >= " + LeaseRow.QUEUED
+                + ", others_wait = case when " + isGranted + " then case when held.others_wait >= " + LeaseRow.QUEUED
                 + " and " + nextMissedReservation
-                + " then " + LeaseRow.UNTRUSTED
+                + " then " + LeaseRow.QUEUE_UNRELIABLE
                 + " else held.others_wait end when held.others_wait = 0 and held.next_owner not in ('', asked.owner) then "
                 + LeaseRow.QUEUED
                 + " else held.others_wait end"
-                + ", next_owner = case when " + granted + " then case when " + clearsNext
+                + ", next_owner = case when " + isGranted + " then case when " + clearsNext
                 + " then '' else held.next_owner end when " + becomesNext
                 + " then asked.owner else held.next_owner end"
-                + ", owner = case when " + granted + " then asked.owner else held.owner end"
+                + ", owner = case when " + isGranted + " then asked.owner else held.owner end"
                 + ", ticket = case when " + isOwner + " then asked.ticket else held.ticket end"
                 + ", thread = case when " + isOwner + " then asked.thread else held.thread end"
                 + ", next_ticket = case when " + isOwner + " then case when " + clearsNext
@@ -79,6 +79,6 @@ record TakeRules(String table, String columnSuffix, String valueSuffix, String n
                 + " then asked.ticket else held.next_ticket end"
                 + ", lease_until = case when " + isOwner
                 + " then greatest(held.lease_until, asked.lease_until) else held.lease_until end";
-        return changes.replace("held.", held).replaceAll("asked\\.(\\w+)", newColumnTemplate);
+        return assignments.replace("held.", held).replaceAll("asked\\.(\\w+)", newColumnTemplate);
     }
 }

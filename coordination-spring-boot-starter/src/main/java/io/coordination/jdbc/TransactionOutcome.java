@@ -55,7 +55,7 @@ final class TransactionOutcome implements TransactionSynchronization {
     }
 
     /** Tracks the outcome of the transaction's work so far, without a listener. */
-    static TransactionOutcome watch() {
+    static TransactionOutcome track() {
         TransactionOutcome outcome = new TransactionOutcome(LOWEST_PRECEDENCE, null);
         TransactionSynchronizationManager.registerSynchronization(outcome);
         return outcome;

@@ -16,7 +16,7 @@ import org.springframework.jdbc.core.JdbcOperations;
  */
 record WaiterRows(LockRows rows) {
 
-    private static final int LOCK_DIGITS = 30;
+    private static final int LOCK_ID_DIGITS = 30;
     private static final int TICKET_DIGITS = 32;
 
     /** A ticket that is waiting for the lock with the given id. */
@@ -49,29 +49,29 @@ record WaiterRows(LockRows rows) {
     }
 
     /** Returns the waiting tickets for each of the given locks. */
-    Function<String, List<String>> queues(JdbcOperations jdbc, List<String> locks) {
-        Map<String, List<String>> byPrefix = read(jdbc, locks).stream()
+    Function<String, List<String>> readQueues(JdbcOperations jdbc, List<String> lockIds) {
+        Map<String, List<String>> byPrefix = read(jdbc, lockIds).stream()
                 .collect(Collectors.groupingBy(
-                        row -> row.id().substring(0, LOCK_DIGITS + 1),
+                        row -> row.id().substring(0, LOCK_ID_DIGITS + 1),
                         Collectors.mapping(LeaseRow::owner, Collectors.toList())));
         return lock -> byPrefix.getOrDefault(prefix(lock), List.of());
     }
 
-    void clear(JdbcOperations jdbc, List<String> locks) {
-        List<String> ids = read(jdbc, locks).stream().map(LeaseRow::id).toList();
+    void clear(JdbcOperations jdbc, List<String> lockIds) {
+        List<String> ids = read(jdbc, lockIds).stream().map(LeaseRow::id).toList();
         if (!ids.isEmpty()) {
             rows.delete(jdbc, ids);
         }
     }
 
-    private Collection<LeaseRow> read(JdbcOperations jdbc, List<String> locks) {
-        return locks.isEmpty()
+    private Collection<LeaseRow> read(JdbcOperations jdbc, List<String> lockIds) {
+        return lockIds.isEmpty()
                 ? List.of()
                 : rows.read(
                                 jdbc,
                                 new Sql("")
                                         .addEach(
-                                                locks,
+                                                lockIds,
                                                 " or ",
                                                 lock -> new Sql(
                                                         "id between ? and ?", prefix(lock) + 0, prefix(lock) + 9)))
@@ -79,6 +79,6 @@ record WaiterRows(LockRows rows) {
     }
 
     private static String prefix(String lock) {
-        return "w" + lock.substring(0, LOCK_DIGITS);
+        return "w" + lock.substring(0, LOCK_ID_DIGITS);
     }
 }

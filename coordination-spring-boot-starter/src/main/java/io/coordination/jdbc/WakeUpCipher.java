@@ -30,7 +30,7 @@ final class WakeUpCipher {
      * Plaintexts are padded with zero bytes to a multiple of this size to hide their length. They never contain zero
      * bytes themselves.
      */
-    private static final int PADDED_BYTES = 256;
+    private static final int PADDING_BLOCK_BYTES = 256;
 
     private final SecretKey key;
 
@@ -43,13 +43,13 @@ final class WakeUpCipher {
     }
 
     static String newKey() {
-        return HexFormat.of().formatHex(random(KEY_BYTES));
+        return HexFormat.of().formatHex(randomBytes(KEY_BYTES));
     }
 
-    String encrypt(String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        byte[] padded = Arrays.copyOf(bytes, (bytes.length / PADDED_BYTES + 1) * PADDED_BYTES);
-        byte[] nonce = random(NONCE_BYTES);
+    String encrypt(String plaintext) {
+        byte[] bytes = plaintext.getBytes(StandardCharsets.UTF_8);
+        byte[] padded = Arrays.copyOf(bytes, (bytes.length / PADDING_BLOCK_BYTES + 1) * PADDING_BLOCK_BYTES);
+        byte[] nonce = randomBytes(NONCE_BYTES);
         try {
             return Base64.getEncoder()
                     .encodeToString(ByteBuffer.allocate(NONCE_BYTES + padded.length + TAG_BYTES)
@@ -65,7 +65,7 @@ final class WakeUpCipher {
     Optional<String> decrypt(String encrypted) {
         try {
             byte[] bytes = Base64.getDecoder().decode(encrypted);
-            if (bytes.length < NONCE_BYTES + PADDED_BYTES + TAG_BYTES) {
+            if (bytes.length < NONCE_BYTES + PADDING_BLOCK_BYTES + TAG_BYTES) {
                 return Optional.empty();
             }
             byte[] padded = cipher(Cipher.DECRYPT_MODE, bytes).doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES);
@@ -82,7 +82,7 @@ final class WakeUpCipher {
         return cipher;
     }
 
-    private static byte[] random(int length) {
+    private static byte[] randomBytes(int length) {
         byte[] bytes = new byte[length];
         RANDOM.nextBytes(bytes);
         return bytes;

@@ -20,17 +20,17 @@ import org.springframework.jdbc.core.JdbcOperations;
 final class WakeUpEncryption {
 
     /** The id and lock name of the key row. */
-    private static final String ROW = "coordination-wake-up-key";
+    private static final String KEY_ROW_ID = "coordination-wake-up-key";
 
     /**
      * Limits how often the key is re-read, because wake-ups for other tables in the same database cannot be decrypted
      * either and may arrive constantly.
      */
-    private static final long REREAD_INTERVAL = TimeUnit.SECONDS.toNanos(1);
+    private static final long REREAD_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final String table;
     private volatile @Nullable WakeUpCipher cipher;
-    private volatile boolean mayBeOutdated;
+    private volatile boolean keyMayBeOutdated;
     private volatile long nextRereadAt = System.nanoTime();
 
     private WakeUpEncryption(LockTable table) {
@@ -40,23 +40,23 @@ final class WakeUpEncryption {
     /** Creates an instance and registers it with {@code wakeUps}, which then also accepts encrypted wake-ups. */
     static WakeUpEncryption of(LockTable table, SharedWakeUps wakeUps) {
         WakeUpEncryption encryption = new WakeUpEncryption(table);
-        wakeUps.addDecryption(encryption::decrypt);
+        wakeUps.addDecryptor(encryption::decrypt);
         return encryption;
     }
 
     void readKeyIfNeeded(JdbcOperations jdbc) {
         if (cipher == null) {
             cipher = new WakeUpCipher(readOrCreateKey(jdbc));
-        } else if (mayBeOutdated && System.nanoTime() - nextRereadAt >= 0) {
-            mayBeOutdated = false;
-            nextRereadAt = System.nanoTime() + REREAD_INTERVAL;
+        } else if (keyMayBeOutdated && System.nanoTime() - nextRereadAt >= 0) {
+            keyMayBeOutdated = false;
+            nextRereadAt = System.nanoTime() + REREAD_INTERVAL_NANOS;
             cipher = new WakeUpCipher(readOrCreateKey(jdbc));
         }
     }
 
     /** Returns the notification payload for a wake-up. The key must already have been read. */
     String text(WakeUp wakeUp) {
-        return wakeUp.isForEarlierRelease()
+        return wakeUp.isForOlderVersion()
                 ? wakeUp.text()
                 : Objects.requireNonNull(cipher).encrypt(wakeUp.text());
     }
@@ -69,7 +69,7 @@ final class WakeUpEncryption {
         }
         Optional<String> text = currentCipher.decrypt(encrypted);
         if (text.isEmpty()) {
-            mayBeOutdated = true;
+            keyMayBeOutdated = true;
         }
         return text;
     }
@@ -81,20 +81,20 @@ final class WakeUpEncryption {
             jdbc.update(
                     "insert into " + table + " (" + TakeRules.COLUMNS + ") values (?, ?, ?, '', 0, '', ?, 0, '', 0, 0)"
                             + Dialect.of(jdbc).ignoreDuplicateClause(),
-                    ROW,
-                    ROW,
+                    KEY_ROW_ID,
+                    KEY_ROW_ID,
                     WakeUpCipher.newKey(),
                     Long.MAX_VALUE);
             keys = readKey(jdbc);
         }
         if (keys.isEmpty()) {
             throw new ConcurrencyFailureException(
-                    "The row " + ROW + " of " + table + " was deleted while it was being read.");
+                    "The row " + KEY_ROW_ID + " of " + table + " was deleted while it was being read.");
         }
         return keys.get(0);
     }
 
     private List<String> readKey(JdbcOperations jdbc) {
-        return jdbc.query("select lock_key from " + table + " where id = ?", (row, number) -> row.getString(1), ROW);
+        return jdbc.query("select lock_key from " + table + " where id = ?", (row, number) -> row.getString(1), KEY_ROW_ID);
     }
 }

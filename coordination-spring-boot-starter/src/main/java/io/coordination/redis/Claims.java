@@ -15,7 +15,7 @@ final class Claims {
     private Claims() {}
 
     static List<String> acquireArguments(LeaseRequest request) {
-        return List.of(request.ticket().toString(), request.holder().thread(), micros(request.lease()));
+        return List.of(request.ticket().toString(), request.holder().thread(), toMicros(request.lease()));
     }
 
     static List<String> searchArguments(LeaseRequest request) {
@@ -36,25 +36,25 @@ final class Claims {
     }
 
     static AcquireAnswer answer(LeaseRequest request, Object answer) {
-        if (answer instanceof Long base) {
-            return granted(request, base);
+        if (answer instanceof Long tokenBase) {
+            return toGranted(request, tokenBase);
         }
         List<?> values = (List<?>) answer;
         Permit first = request.permit();
         if (first == null) {
-            return busy(values);
+            return parseBusy(values);
         }
         return values.isEmpty()
                 ? new AcquireAnswer.NoFreePermit()
                 : new AcquireAnswer.PermitGranted(
-                        first.plus(((Long) values.get(0)).intValue()), granted(request, (Long) values.get(1)));
+                        first.plus(((Long) values.get(0)).intValue()), toGranted(request, (Long) values.get(1)));
     }
 
-    private static AcquireAnswer.Granted granted(LeaseRequest request, long base) {
-        return new AcquireAnswer.Granted(Math.abs(base), request.sentAt(), base < 0);
+    private static AcquireAnswer.Granted toGranted(LeaseRequest request, long tokenBase) {
+        return new AcquireAnswer.Granted(Math.abs(tokenBase), request.sentAt(), tokenBase < 0);
     }
 
-    private static AcquireAnswer.Busy busy(List<?> values) {
+    private static AcquireAnswer.Busy parseBusy(List<?> values) {
         Duration retryAfter = Duration.of((Long) values.get(0), ChronoUnit.MICROS);
         if (values.size() == 1) {
             return new AcquireAnswer.Busy(retryAfter, null);
@@ -65,7 +65,7 @@ final class Claims {
                         values.get(3)));
     }
 
-    static String micros(Duration duration) {
+    static String toMicros(Duration duration) {
         return Long.toString(duration.toNanos() / 1_000);
     }
 }

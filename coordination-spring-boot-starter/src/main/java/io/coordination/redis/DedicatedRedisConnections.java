@@ -33,9 +33,9 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     private final @Nullable DisposableBean ownFactory;
 
     private final boolean isImplicit;
-    private final RedisDriver calls;
-    private final RedisDriver renewals;
-    private final FactoryRestart restart;
+    private final RedisDriver mainDriver;
+    private final RedisDriver renewalDriver;
+    private final FactoryRestart factoryRestart;
 
     /** Creates connections with the settings of the application's factory. */
     public DedicatedRedisConnections(RedisConnectionFactory applicationFactory) {
@@ -47,9 +47,9 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
         this.isImplicit = isImplicit;
         this.factory = copy == null ? applicationFactory : copy;
         this.ownFactory = (DisposableBean) copy;
-        this.restart = new FactoryRestart(factory);
-        this.calls = newDriver();
-        this.renewals = newDriver();
+        this.factoryRestart = new FactoryRestart(factory);
+        this.mainDriver = newDriver();
+        this.renewalDriver = newDriver();
     }
 
     /**
@@ -58,7 +58,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
      * until {@link #close}, the factory is restarted whenever it is needed and has been stopped.
      */
     public void keepAvailable() {
-        restart.allow();
+        factoryRestart.allowRestart();
     }
 
     /**
@@ -79,18 +79,18 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
         return isImplicit;
     }
 
-    RedisDriver calls() {
-        return calls;
+    RedisDriver mainDriver() {
+        return mainDriver;
     }
 
-    RedisDriver renewals() {
-        return renewals;
+    RedisDriver renewalDriver() {
+        return renewalDriver;
     }
 
     /** Creates a driver, which the caller must close. */
     RedisDriver newDriver() {
         return HAS_LETTUCE && factory instanceof LettuceConnectionFactory lettuce && usesDefaultGetConnection(lettuce)
-                ? new LettuceDriver(lettuce, restart)
+                ? new LettuceDriver(lettuce, factoryRestart)
                 : new TemplateDriver(this);
     }
 
@@ -103,9 +103,9 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
 
     @Override
     public void close() {
-        calls.close();
-        renewals.close();
-        restart.close();
+        mainDriver.close();
+        renewalDriver.close();
+        factoryRestart.close();
         if (ownFactory != null) {
             try {
                 ownFactory.destroy();
@@ -117,7 +117,7 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
 
     @Override
     public RedisConnection getConnection() {
-        restart.startIfStopped();
+        factoryRestart.startIfStopped();
         return factory.getConnection();
     }
 

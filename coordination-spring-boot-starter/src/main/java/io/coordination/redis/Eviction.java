@@ -7,11 +7,11 @@ import org.springframework.dao.DataAccessException;
  * Describes which keys Redis evicts when its memory is full.
  *
  * @param policy the {@code maxmemory-policy}, or {@code noeviction} if there is no memory limit
- * @param keys the number of keys evicted since Redis started
+ * @param evictedKeys the number of keys evicted since Redis started
  */
-record Eviction(String policy, long keys) {
+record Eviction(String policy, long evictedKeys) {
 
-    private static final String NONE = "noeviction";
+    private static final String NO_EVICTION = "noeviction";
 
     /**
      * Returns the most aggressive policy of all servers. Reports no eviction if the Redis user has no permission to
@@ -21,19 +21,19 @@ record Eviction(String policy, long keys) {
         try {
             String policy = redis.info("memory").stream()
                     .filter(server -> !server.getProperty("maxmemory", "0").equals("0"))
-                    .map(server -> server.getProperty("maxmemory_policy", NONE))
-                    .filter(serverPolicy -> !serverPolicy.equals(NONE))
+                    .map(server -> server.getProperty("maxmemory_policy", NO_EVICTION))
+                    .filter(serverPolicy -> !serverPolicy.equals(NO_EVICTION))
                     // The allkeys-* policies evict more than the volatile-* policies
                     .min(Comparator.naturalOrder())
-                    .orElse(NONE);
-            long keys = policy.equals(NONE)
+                    .orElse(NO_EVICTION);
+            long evictedKeys = policy.equals(NO_EVICTION)
                     ? 0
                     : redis.info("stats").stream()
                             .mapToLong(server -> Long.parseLong(server.getProperty("evicted_keys", "0")))
                             .sum();
-            return new Eviction(policy, keys);
-        } catch (DataAccessException notAllowed) {
-            return new Eviction(NONE, 0);
+            return new Eviction(policy, evictedKeys);
+        } catch (DataAccessException accessDenied) {
+            return new Eviction(NO_EVICTION, 0);
         }
     }
 
@@ -41,12 +41,12 @@ record Eviction(String policy, long keys) {
      * Whether Redis can evict leases. Unlike states, leases are keys with an expiration, so every policy except
      * {@code noeviction} can evict them.
      */
-    boolean evictsLeases() {
-        return !policy.equals(NONE);
+    boolean canEvictLeases() {
+        return !policy.equals(NO_EVICTION);
     }
 
     /** Whether a missing state may have been evicted. */
     boolean mayHaveEvictedStates() {
-        return policy.startsWith("allkeys") && keys > 0;
+        return policy.startsWith("allkeys") && evictedKeys > 0;
     }
 }

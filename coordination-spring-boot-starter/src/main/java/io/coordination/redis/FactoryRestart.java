@@ -16,8 +16,8 @@ final class FactoryRestart implements AutoCloseable {
 
     private final RedisConnectionFactory factory;
     private final ReentrantLock startLock = new ReentrantLock();
-    private volatile boolean isAllowed;
-    private volatile boolean hasStarted;
+    private volatile boolean isRestartAllowed;
+    private volatile boolean hasRestarted;
 
     FactoryRestart(RedisConnectionFactory factory) {
         this.factory = factory;
@@ -27,20 +27,20 @@ final class FactoryRestart implements AutoCloseable {
      * Allows restarts. Until this method is called, a stopped factory stays stopped, because the application is only
      * paused.
      */
-    void allow() {
-        isAllowed = true;
+    void allowRestart() {
+        isRestartAllowed = true;
     }
 
     /** Restarts the factory if necessary. May block while connecting. */
     void startIfStopped() {
-        if (!isAllowed || !(factory instanceof Lifecycle lifecycle)) {
+        if (!isRestartAllowed || !(factory instanceof Lifecycle lifecycle)) {
             return;
         }
         startLock.lock();
         try {
-            if (isAllowed && !lifecycle.isRunning()) {
+            if (isRestartAllowed && !lifecycle.isRunning()) {
                 log.debug("Restarting the Redis connection factory because locks need it during shutdown");
-                hasStarted = true;
+                hasRestarted = true;
                 lifecycle.start();
             }
         } finally {
@@ -51,8 +51,8 @@ final class FactoryRestart implements AutoCloseable {
     /** Stops the factory if it was restarted, because Spring destroys only the factories that it created. */
     @Override
     public void close() {
-        isAllowed = false;
-        if (hasStarted && factory instanceof Lifecycle lifecycle && lifecycle.isRunning()) {
+        isRestartAllowed = false;
+        if (hasRestarted && factory instanceof Lifecycle lifecycle && lifecycle.isRunning()) {
             lifecycle.stop();
         }
     }

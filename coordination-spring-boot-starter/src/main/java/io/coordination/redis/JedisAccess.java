@@ -38,24 +38,24 @@ final class JedisAccess {
      * factory.
      */
     static @Nullable RedisConnectionFactory copy(RedisConnectionFactory factory) {
-        return JEDIS_PRESENT ? Native.copy(factory) : null;
+        return JEDIS_PRESENT ? JedisDelegate.copy(factory) : null;
     }
 
     /** Runs the invocations in one cluster pipeline and returns the replies of those that succeeded. */
     static Map<Invocation, List<?>> pipeline(
             RedisConnectionFactory factory, Script script, List<Invocation> invocations) {
-        return JEDIS_PRESENT ? Native.pipeline(factory, script, invocations) : Map.of();
+        return JEDIS_PRESENT ? JedisDelegate.pipeline(factory, script, invocations) : Map.of();
     }
 
     /** Closes the socket to abort a blocked read. */
     static void disconnect(RedisConnection connection) {
         if (JEDIS_PRESENT) {
-            Native.disconnect(connection);
+            JedisDelegate.disconnect(connection);
         }
     }
 
     /** Isolated in a nested class because Jedis is an optional dependency. */
-    private static final class Native {
+    private static final class JedisDelegate {
 
         static @Nullable RedisConnectionFactory copy(RedisConnectionFactory factory) {
             // A subclass may connect differently
@@ -95,10 +95,10 @@ final class JedisAccess {
             Map<Invocation, Response<Object>> responses = new HashMap<>();
             try (RedisConnection connection = factory.getConnection()) {
                 if (connection.getNativeConnection() instanceof UnifiedJedis cluster) {
-                    try (AbstractPipeline pipeline = pipelineOf(cluster)) {
+                    try (AbstractPipeline pipeline = openPipeline(cluster)) {
                         invocations.forEach(invocation -> responses.put(
                                 invocation,
-                                pipeline.evalsha(script.text().getSha1(), invocation.keys(), invocation.arguments())));
+                                pipeline.evalsha(script.redisScript().getSha1(), invocation.keys(), invocation.arguments())));
                     }
                 }
             } catch (RuntimeException failure) {
@@ -116,7 +116,7 @@ final class JedisAccess {
         }
 
         /** Uses reflection because the declared return type changed in Jedis 7. */
-        private static AbstractPipeline pipelineOf(UnifiedJedis cluster) {
+        private static AbstractPipeline openPipeline(UnifiedJedis cluster) {
             return (AbstractPipeline) Objects.requireNonNull(
                     ReflectionUtils.invokeMethod(ClassUtils.getMethod(UnifiedJedis.class, "pipelined"), cluster));
         }

@@ -29,10 +29,10 @@ final class LeaseScripts implements LeaseBatches {
     private static final int MAX_LOCKS_PER_SCRIPT = 250;
 
     private static final Script ACQUIRE = Script.read("batch", "take", "acquire");
-    private static final Script SEARCH = Script.read("batch", "take", "permit");
+    private static final Script SEARCH_PERMITS = Script.read("batch", "take", "permit");
     private static final Script RENEW = Script.read("batch", "renew");
     private static final Script RELEASE = Script.read("batch", "release");
-    private static final Script FREE = Script.read("batch", "free");
+    private static final Script CHECK_FREE = Script.read("batch", "free");
     private static final Script REACQUIRE = Script.read("reacquire");
 
     private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
@@ -58,32 +58,32 @@ final class LeaseScripts implements LeaseBatches {
     public boolean isAsynchronous() {
         return !connections.isImplicit()
                 && replicationDriver == null
-                && connections.calls().isAsynchronous();
+                && connections.mainDriver().isAsynchronous();
     }
 
     @Override
     public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) {
         if (requests.stream().allMatch(request -> request.permit() == null)) {
-            return take(ACQUIRE, requests, Claims::acquireArguments);
+            return runAcquireScript(ACQUIRE, requests, Claims::acquireArguments);
         }
-        if (!connections.calls().isCluster()) {
-            return take(SEARCH, requests, Claims::searchArguments);
+        if (!connections.mainDriver().isCluster()) {
+            return runAcquireScript(SEARCH_PERMITS, requests, Claims::searchArguments);
         }
-        List<CompletableFuture<AcquireAnswer>> answers = take(SEARCH, requests, Claims::singleKeySearchArguments);
+        List<CompletableFuture<AcquireAnswer>> answers = runAcquireScript(SEARCH_PERMITS, requests, Claims::singleKeySearchArguments);
         return IntStream.range(0, requests.size())
                 .mapToObj(i -> answers.get(i).thenCompose(answer -> tryOtherPermits(requests.get(i), answer)))
                 .toList();
     }
 
-    private List<CompletableFuture<AcquireAnswer>> take(
+    private List<CompletableFuture<AcquireAnswer>> runAcquireScript(
             Script script, List<LeaseRequest> requests, Function<LeaseRequest, List<String>> arguments) {
         List<Invocation> invocations = invocations(requests, LeaseRequest::resource, arguments);
         if (replicationDriver == null) {
-            return answers(requests, invocations, run(connections.calls(), script, invocations), Claims::answer);
+            return answers(requests, invocations, run(connections.mainDriver(), script, invocations), Claims::answer);
         }
-        RedisDriver.Replicated result = replicationDriver.runAndAwaitReplicas(script, invocations, replicas);
+        RedisDriver.ReplicatedReplies result = replicationDriver.runAndAwaitReplicas(script, invocations, replicas);
         List<CompletableFuture<AcquireAnswer>> answers =
-                answers(requests, invocations, result.answers(), Claims::answer);
+                answers(requests, invocations, result.replies(), Claims::answer);
         return result.replicas() >= replicas ? answers : revokeGrants(requests, answers, result.replicas());
     }
 
@@ -96,25 +96,25 @@ final class LeaseScripts implements LeaseBatches {
         if (first == null || !(answer instanceof AcquireAnswer.NoFreePermit)) {
             return CompletableFuture.completedFuture(answer);
         }
-        List<Permit> others =
+        List<Permit> otherPermits =
                 IntStream.range(1, first.limit()).mapToObj(first::plus).toList();
-        List<CompletableFuture<Boolean>> areFree =
-                areFree(others.stream().map(Permit::resource).toList());
+        List<CompletableFuture<Boolean>> availabilityChecks =
+                availabilityChecks(otherPermits.stream().map(Permit::resource).toList());
         CompletableFuture<AcquireAnswer> result = CompletableFuture.completedFuture(answer);
-        for (int i = 0; i < others.size(); i++) {
-            Permit other = others.get(i);
-            CompletableFuture<Boolean> isFree = areFree.get(i);
+        for (int i = 0; i < otherPermits.size(); i++) {
+            Permit otherPermit = otherPermits.get(i);
+            CompletableFuture<Boolean> isFree = availabilityChecks.get(i);
             result = result.thenCompose(previous -> previous instanceof AcquireAnswer.PermitGranted
                     ? CompletableFuture.completedFuture(previous)
-                    : isFree.thenCompose(free -> free
-                            ? take(SEARCH, List.of(startingAt(other, request)), Claims::singleKeySearchArguments)
+                    : isFree.thenCompose(available -> available
+                            ? runAcquireScript(SEARCH_PERMITS, List.of(withFirstPermit(otherPermit, request)), Claims::singleKeySearchArguments)
                                     .get(0)
                             : CompletableFuture.completedFuture(previous)));
         }
         return result;
     }
 
-    private static LeaseRequest startingAt(Permit permit, LeaseRequest request) {
+    private static LeaseRequest withFirstPermit(Permit permit, LeaseRequest request) {
         return new LeaseRequest(
                 permit.resource(), request.ticket(), request.lease(), request.holder(), request.sentAt(), permit);
     }
@@ -126,23 +126,23 @@ final class LeaseScripts implements LeaseBatches {
         List<LeaseRelease> releases = new ArrayList<>();
         for (int i = 0; i < requests.size(); i++) {
             LeaseRequest request = requests.get(i);
-            Resource granted = answers.get(i)
-                    .handle((answer, failure) -> granted(request, answer))
+            Resource grantedResource = answers.get(i)
+                    .handle((answer, failure) -> grantedResource(request, answer))
                     .join();
-            if (granted != null) {
-                releases.add(new LeaseRelease(granted, request.ticket()));
+            if (grantedResource != null) {
+                releases.add(new LeaseRelease(grantedResource, request.ticket()));
                 results.set(
                         i,
                         CompletableFuture.failedFuture(new IllegalStateException(
                                 "Only " + acknowledged + " of " + replicas + " replicas acknowledged the lease on "
-                                        + granted + ", so it was released. See coordination.redis.wait-replicas.")));
+                                        + grantedResource + ", so it was released. See coordination.redis.wait-replicas.")));
             }
         }
         release(releases).forEach(RedisDriver::await);
         return results;
     }
 
-    private static @Nullable Resource granted(LeaseRequest request, @Nullable AcquireAnswer answer) {
+    private static @Nullable Resource grantedResource(LeaseRequest request, @Nullable AcquireAnswer answer) {
         if (answer instanceof AcquireAnswer.PermitGranted found) {
             return found.permit().resource();
         }
@@ -153,17 +153,17 @@ final class LeaseScripts implements LeaseBatches {
         if (replicationDriver != null) {
             return null;
         }
-        long base = (Long) connections
-                .calls()
+        long tokenBase = (Long) connections
+                .mainDriver()
                 .call(
                         REACQUIRE,
                         List.of(key(request.resource())),
                         released.toString(),
                         request.ticket().toString(),
                         request.holder().thread(),
-                        Claims.micros(request.lease()))
+                        Claims.toMicros(request.lease()))
                 .get(0);
-        return base == 0 ? null : new AcquireAnswer.Granted(base, request.sentAt(), false);
+        return tokenBase == 0 ? null : new AcquireAnswer.Granted(tokenBase, request.sentAt(), false);
     }
 
     @Override
@@ -171,11 +171,11 @@ final class LeaseScripts implements LeaseBatches {
         List<Invocation> invocations = invocations(
                 requests,
                 LeaseRequest::resource,
-                request -> List.of(request.ticket().toString(), Claims.micros(request.lease())));
+                request -> List.of(request.ticket().toString(), Claims.toMicros(request.lease())));
         return answers(
                 requests,
                 invocations,
-                run(connections.renewals(), RENEW, invocations),
+                run(connections.renewalDriver(), RENEW, invocations),
                 (request, answer) -> answer.equals(0L)
                         ? new RenewAnswer.NotHeld()
                         : new RenewAnswer.Renewed(request.sentAt(), answer.equals(2L)));
@@ -188,37 +188,37 @@ final class LeaseScripts implements LeaseBatches {
                 LeaseRelease::resource,
                 release -> List.of(release.ticket().toString()));
         return answers(
-                releases, invocations, run(connections.calls(), RELEASE, invocations), (release, answer) -> RELEASED);
+                releases, invocations, run(connections.mainDriver(), RELEASE, invocations), (release, answer) -> RELEASED);
     }
 
     /**
      * Returns the locks that are free. A lock that cannot be read counts as held, but the call fails if none can be
      * read.
      */
-    List<Resource> free(List<Resource> awaited) {
-        List<CompletableFuture<Boolean>> answers = areFree(awaited);
-        List<Resource> free = IntStream.range(0, awaited.size())
+    List<Resource> available(List<Resource> awaitedLocks) {
+        List<CompletableFuture<Boolean>> answers = availabilityChecks(awaitedLocks);
+        List<Resource> available = IntStream.range(0, awaitedLocks.size())
                 .filter(i -> answers.get(i).exceptionally(failure -> false).join())
-                .mapToObj(awaited::get)
+                .mapToObj(awaitedLocks::get)
                 .toList();
         if (answers.stream().allMatch(CompletableFuture::isCompletedExceptionally)) {
             answers.forEach(RedisDriver::await);
         }
-        return free;
+        return available;
     }
 
-    private List<CompletableFuture<Boolean>> areFree(List<Resource> locks) {
+    private List<CompletableFuture<Boolean>> availabilityChecks(List<Resource> locks) {
         List<Invocation> invocations = invocations(locks, Function.identity(), resource -> List.of());
         return answers(
                 locks,
                 invocations,
-                run(connections.calls(), FREE, invocations),
+                run(connections.mainDriver(), CHECK_FREE, invocations),
                 (resource, answer) -> answer.equals(1L));
     }
 
     /** Fails if Redis does not respond. Requires only the permissions needed for locking. */
     void ping() {
-        Object unused = connections.calls().call(FREE, List.of());
+        Object unused = connections.mainDriver().call(CHECK_FREE, List.of());
     }
 
     void close() {
@@ -240,7 +240,7 @@ final class LeaseScripts implements LeaseBatches {
 
     private <R> List<Invocation> invocations(
             List<R> requests, Function<R, Resource> resource, Function<R, List<String>> arguments) {
-        int size = connections.calls().isCluster() ? 1 : MAX_LOCKS_PER_SCRIPT;
+        int size = connections.mainDriver().isCluster() ? 1 : MAX_LOCKS_PER_SCRIPT;
         List<Invocation> invocations = new ArrayList<>();
         for (int from = 0; from < requests.size(); from += size) {
             Invocation invocation = new Invocation(new ArrayList<>(), new ArrayList<>(List.of(channel)));
@@ -258,7 +258,7 @@ final class LeaseScripts implements LeaseBatches {
             List<R> requests,
             List<Invocation> invocations,
             List<CompletableFuture<List<?>>> results,
-            BiFunction<R, Object, A> read) {
+            BiFunction<R, Object, A> replyParser) {
         List<CompletableFuture<A>> answers = new ArrayList<>(requests.size());
         for (int i = 0; i < invocations.size(); i++) {
             List<String> keys = invocations.get(i).keys();
@@ -270,7 +270,7 @@ final class LeaseScripts implements LeaseBatches {
                         throw new InvalidDataAccessApiUsageException(
                                 "Redis rejected a command on " + keys.get(index) + ": " + error);
                     }
-                    return read.apply(request, replies.get(index));
+                    return replyParser.apply(request, replies.get(index));
                 }));
             }
         }

@@ -43,7 +43,7 @@ final class LettuceConnector {
     }
 
     private final LettuceConnectionFactory factory;
-    private final FactoryRestart restart;
+    private final FactoryRestart factoryRestart;
 
     /**
      * Connects in the background, because Lettuce waits for an unresponsive server for the full command timeout, one
@@ -54,8 +54,8 @@ final class LettuceConnector {
     private final Executor delayedExecutor = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, connectExecutor);
     private final AtomicBoolean isRefreshing = new AtomicBoolean();
 
-    LettuceConnector(LettuceConnectionFactory factory, FactoryRestart restart) {
-        this.restart = restart;
+    LettuceConnector(LettuceConnectionFactory factory, FactoryRestart factoryRestart) {
+        this.factoryRestart = factoryRestart;
         this.factory = factory;
     }
 
@@ -78,7 +78,7 @@ final class LettuceConnector {
     }
 
     /** Opens a connection for subscriptions. The returned future completes within {@link RedisDriver#TIMEOUT}. */
-    CompletableFuture<StatefulRedisPubSubConnection<byte[], byte[]>> connectToSubscribe() {
+    CompletableFuture<StatefulRedisPubSubConnection<byte[], byte[]>> connectPubSub() {
         return openWithTimeout(
                 () -> factory.getRequiredNativeClient() instanceof RedisClusterClient cluster
                         ? cluster.connectPubSub(ByteArrayCodec.INSTANCE)
@@ -97,7 +97,7 @@ final class LettuceConnector {
     }
 
     private OpenConnection open() {
-        restart.startIfStopped();
+        factoryRestart.startIfStopped();
         AbstractRedisClient client = factory.getRequiredNativeClient();
         if (client instanceof RedisClusterClient cluster) {
             StatefulRedisClusterConnection<byte[], byte[]> connection = cluster.connect(ByteArrayCodec.INSTANCE);
@@ -107,7 +107,7 @@ final class LettuceConnector {
             StatefulRedisConnection<byte[], byte[]> connection =
                     ((RedisClient) client).connect(ByteArrayCodec.INSTANCE);
             return new OpenConnection(connection, connection.async(), () -> {});
-        } catch (IllegalStateException withoutAddress) {
+        } catch (IllegalStateException missingAddress) {
             return openThroughFactory();
         }
     }

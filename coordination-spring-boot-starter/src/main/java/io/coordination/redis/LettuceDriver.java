@@ -45,7 +45,7 @@ final class LettuceDriver implements RedisDriver {
     private final LettuceConnector connector;
 
     /** The current connection attempt, or null before the first call and after a failure. */
-    private final AtomicReference<@Nullable CompletableFuture<OpenConnection>> current = new AtomicReference<>();
+    private final AtomicReference<@Nullable CompletableFuture<OpenConnection>> currentAttempt = new AtomicReference<>();
 
     private final ReentrantLock connectLock = new ReentrantLock();
 
@@ -66,20 +66,20 @@ final class LettuceDriver implements RedisDriver {
 
     @Override
     public List<CompletableFuture<List<?>>> run(Script script, List<Invocation> invocations) {
-        CompletableFuture<List<CompletableFuture<List<?>>>> sent = open().handle((open, failure) -> {
+        CompletableFuture<List<CompletableFuture<List<?>>>> sent = activeConnection().handle((activeConnection, failure) -> {
             if (failure != null) {
                 throw translate(cause(failure));
             }
-            return run(open, script, invocations);
+            return run(activeConnection, script, invocations);
         });
         return IntStream.range(0, invocations.size())
                 .mapToObj(i -> sent.thenCompose(replies -> replies.get(i)))
                 .toList();
     }
 
-    private List<CompletableFuture<List<?>>> run(OpenConnection open, Script script, List<Invocation> invocations) {
+    private List<CompletableFuture<List<?>>> run(OpenConnection activeConnection, Script script, List<Invocation> invocations) {
         List<CompletableFuture<List<Object>>> sent =
-                invocations.stream().map(element -> send(open, script, element)).toList();
+                invocations.stream().map(element -> send(activeConnection, script, element)).toList();
         Object unused = withTimeout(CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)))
                 .whenComplete((ignored, failure) -> {
                     if (failure instanceof TimeoutException) {
@@ -87,49 +87,49 @@ final class LettuceDriver implements RedisDriver {
                     }
                 });
         return sent.stream()
-                .map(reply -> handleFailure(open, reply).<List<?>>thenApply(LettuceDriver::decode))
+                .map(reply -> handleFailure(activeConnection, reply).<List<?>>thenApply(LettuceDriver::decode))
                 .toList();
     }
 
-    private static CompletableFuture<List<Object>> send(OpenConnection open, Script script, Invocation invocation) {
+    private static CompletableFuture<List<Object>> send(OpenConnection activeConnection, Script script, Invocation invocation) {
         byte[][] keys = encode(invocation.keys());
         byte[][] arguments = encode(invocation.arguments());
-        return open.commands()
-                .<List<Object>>evalsha(script.text().getSha1(), ScriptOutputType.MULTI, keys, arguments)
+        return activeConnection.commands()
+                .<List<Object>>evalsha(script.redisScript().getSha1(), ScriptOutputType.MULTI, keys, arguments)
                 .toCompletableFuture()
                 .exceptionallyCompose(failure -> failure instanceof RedisNoScriptException
-                        ? open.commands()
-                                .eval(script.text().getScriptAsString(), ScriptOutputType.MULTI, keys, arguments)
+                        ? activeConnection.commands()
+                                .eval(script.redisScript().getScriptAsString(), ScriptOutputType.MULTI, keys, arguments)
                         : CompletableFuture.failedFuture(failure));
     }
 
     @Override
     public List<Properties> info(String section) {
-        OpenConnection open = translate(open());
+        OpenConnection activeConnection = translate(activeConnection());
         Stream<? extends CompletionStage<String>> replies =
-                open.commands() instanceof RedisAdvancedClusterAsyncCommands<byte[], byte[]> cluster
+                activeConnection.commands() instanceof RedisAdvancedClusterAsyncCommands<byte[], byte[]> cluster
                         ? cluster.upstream().commands().info(section).stream()
-                        : Stream.of(open.commands().info(section));
-        return replies.map(reply -> Converters.toProperties(await(open, reply))).toList();
+                        : Stream.of(activeConnection.commands().info(section));
+        return replies.map(reply -> Converters.toProperties(await(activeConnection, reply))).toList();
     }
 
     @Override
-    public Replicated runAndAwaitReplicas(Script script, List<Invocation> invocations, int replicas) {
+    public ReplicatedReplies runAndAwaitReplicas(Script script, List<Invocation> invocations, int replicas) {
         if (isCluster()) {
-            throw RedisDriver.replicaWaitUnsupported();
+            throw RedisDriver.replicaWaitUnsupportedException();
         }
         // WAIT counts the replicas that acknowledged the writes of the same connection
-        OpenConnection open = translate(open());
-        List<CompletableFuture<List<?>>> replies = run(open, script, invocations);
+        OpenConnection activeConnection = translate(activeConnection());
+        List<CompletableFuture<List<?>>> replies = run(activeConnection, script, invocations);
         // A script that Redis has not cached yet is resent, and would otherwise arrive after the WAIT
         replies.forEach(reply -> reply.handle((result, failure) -> true).join());
-        return new Replicated(
-                replies, await(open, open.commands().waitForReplication(replicas, REPLICATION_TIMEOUT.toMillis())));
+        return new ReplicatedReplies(
+                replies, await(activeConnection, activeConnection.commands().waitForReplication(replicas, REPLICATION_TIMEOUT.toMillis())));
     }
 
     @Override
     public ChannelSubscription listen(String channel, Consumer<String> receiver) {
-        StatefulRedisPubSubConnection<byte[], byte[]> connection = translate(connector.connectToSubscribe());
+        StatefulRedisPubSubConnection<byte[], byte[]> connection = translate(connector.connectPubSub());
         ChannelSubscription subscription = new ChannelSubscription() {
             private final AtomicBoolean isClosing = new AtomicBoolean();
             private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
@@ -152,7 +152,7 @@ final class LettuceDriver implements RedisDriver {
         };
         connection.addListener(new RedisPubSubAdapter<>() {
             @Override
-            public void message(byte[] from, byte[] message) {
+            public void message(byte[] sourceChannel, byte[] message) {
                 receiver.accept(new String(message, StandardCharsets.UTF_8));
             }
         });
@@ -160,31 +160,31 @@ final class LettuceDriver implements RedisDriver {
             Object unused = translate(withTimeout(connection.async().subscribe(encode(List.of(channel))))
                     .thenApply(done -> true));
             return subscription;
-        } catch (RuntimeException refused) {
+        } catch (RuntimeException subscribeFailure) {
             subscription.close();
-            throw refused;
+            throw subscribeFailure;
         }
     }
 
     @Override
     public void close() {
-        CompletableFuture<OpenConnection> last = current.getAndSet(null);
-        if (last != null) {
-            Object unused = last.thenAccept(OpenConnection::close);
+        CompletableFuture<OpenConnection> lastAttempt = currentAttempt.getAndSet(null);
+        if (lastAttempt != null) {
+            Object unused = lastAttempt.thenAccept(OpenConnection::close);
         }
     }
 
     /** Returns the current connection, opening one if necessary. Concurrent callers share one connection attempt. */
-    private CompletableFuture<OpenConnection> open() {
+    private CompletableFuture<OpenConnection> activeConnection() {
         connectLock.lock();
         try {
-            CompletableFuture<OpenConnection> attempt = current.get();
+            CompletableFuture<OpenConnection> attempt = currentAttempt.get();
             if (attempt == null
                     || attempt.isCompletedExceptionally()
                     || (attempt.isDone() && !attempt.join().connection().isOpen())) {
                 close();
                 attempt = connector.connect();
-                current.set(attempt);
+                currentAttempt.set(attempt);
             }
             return attempt;
         } finally {
@@ -192,21 +192,21 @@ final class LettuceDriver implements RedisDriver {
         }
     }
 
-    private <T> T await(OpenConnection open, CompletionStage<T> reply) {
-        return RedisDriver.await(handleFailure(open, withTimeout(reply)));
+    private <T> T await(OpenConnection activeConnection, CompletionStage<T> reply) {
+        return RedisDriver.await(handleFailure(activeConnection, withTimeout(reply)));
     }
 
     /**
      * Discards the connection if it times out or points to a replica. In a cluster, one server that refuses connections
      * must not fail the calls to the other servers.
      */
-    private <T> CompletableFuture<T> handleFailure(OpenConnection open, CompletableFuture<T> reply) {
+    private <T> CompletableFuture<T> handleFailure(OpenConnection activeConnection, CompletableFuture<T> reply) {
         return reply.exceptionally(wrapped -> {
             Throwable failure = cause(wrapped);
             if (failure instanceof TimeoutException
                     || failure instanceof RedisCommandTimeoutException
                     || String.valueOf(failure.getMessage()).contains("READONLY")) {
-                discard(open);
+                discard(activeConnection);
             }
             if (!(failure instanceof RedisCommandExecutionException)) {
                 connector.refreshTopology();
@@ -215,13 +215,13 @@ final class LettuceDriver implements RedisDriver {
         });
     }
 
-    private void discard(OpenConnection failed) {
-        CompletableFuture<OpenConnection> attempt = current.get();
+    private void discard(OpenConnection failedConnection) {
+        CompletableFuture<OpenConnection> attempt = currentAttempt.get();
         if (attempt != null
                 && !attempt.isCompletedExceptionally()
-                && failed.equals(attempt.getNow(null))
-                && current.compareAndSet(attempt, null)) {
-            failed.close();
+                && failedConnection.equals(attempt.getNow(null))
+                && currentAttempt.compareAndSet(attempt, null)) {
+            failedConnection.close();
         }
     }
 
@@ -254,9 +254,9 @@ final class LettuceDriver implements RedisDriver {
                 .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static byte[][] encode(List<String> texts) {
-        byte[][] bytes = new byte[texts.size()][];
-        Arrays.setAll(bytes, i -> texts.get(i).getBytes(StandardCharsets.UTF_8));
+    private static byte[][] encode(List<String> strings) {
+        byte[][] bytes = new byte[strings.size()][];
+        Arrays.setAll(bytes, i -> strings.get(i).getBytes(StandardCharsets.UTF_8));
         return bytes;
     }
 

@@ -24,7 +24,7 @@ interface RedisDriver extends AutoCloseable {
      *
      * @param replicas the number of replicas that acknowledged the writes
      */
-    record Replicated(List<CompletableFuture<List<?>>> answers, long replicas) {}
+    record ReplicatedReplies(List<CompletableFuture<List<?>>> replies, long replicas) {}
 
     /** A subscription on a dedicated connection. */
     interface ChannelSubscription extends AutoCloseable {
@@ -40,12 +40,12 @@ interface RedisDriver extends AutoCloseable {
     static <T> T await(CompletableFuture<T> reply) {
         try {
             return reply.join();
-        } catch (CompletionException failed) {
-            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+        } catch (CompletionException failure) {
+            throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
         }
     }
 
-    static IllegalStateException replicaWaitUnsupported() {
+    static IllegalStateException replicaWaitUnsupportedException() {
         return new IllegalStateException(
                 "coordination.redis.wait-replicas requires Lettuce, which Spring Boot uses by default,"
                         + " and is not supported with Redis Cluster.");
@@ -78,8 +78,8 @@ interface RedisDriver extends AutoCloseable {
      * Like {@link #run}, but also waits up to a second for the given number of replicas to acknowledge the writes. The
      * driver serves no other calls in the meantime.
      */
-    default Replicated runAndAwaitReplicas(Script script, List<Invocation> invocations, int replicas) {
-        throw replicaWaitUnsupported();
+    default ReplicatedReplies runAndAwaitReplicas(Script script, List<Invocation> invocations, int replicas) {
+        throw replicaWaitUnsupportedException();
     }
 
     /** Subscribes to the channel and blocks until Redis has confirmed the subscription. The receiver must not block. */

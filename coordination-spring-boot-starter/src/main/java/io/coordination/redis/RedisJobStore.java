@@ -23,17 +23,17 @@ public final class RedisJobStore implements JobStore {
     private static final Pattern ROW = Pattern.compile("(\\d{1,18})\n(.*)", Pattern.DOTALL);
 
     private final RedisDriver redis;
-    private final List<String> key;
+    private final List<String> keys;
 
     /** Creates a store. Instances with the same prefix share their jobs. */
     public RedisJobStore(RedisConnectionFactory connections, String prefix) {
-        this.redis = DedicatedRedisConnections.of(connections).calls();
-        this.key = List.of(prefix + ":jobs");
+        this.redis = DedicatedRedisConnections.of(connections).mainDriver();
+        this.keys = List.of(prefix + ":jobs");
     }
 
     @Override
     public Rows read(List<String> jobs) {
-        List<String> reply = fields("row:", jobs);
+        List<String> reply = readFields("row:", jobs);
         Map<String, Row> rows = new HashMap<>();
         for (int i = 0; i < jobs.size(); i++) {
             Matcher row = ROW.matcher(reply.get(i + 2));
@@ -52,7 +52,7 @@ public final class RedisJobStore implements JobStore {
             String row = change.next().version() + "\n" + change.next().state();
             arguments.addAll(List.of(change.job(), Long.toString(change.expected()), row, change.history()));
         }
-        List<?> reply = redis.call(REPLACE, key, arguments.toArray(String[]::new));
+        List<?> reply = redis.call(REPLACE, keys, arguments.toArray(String[]::new));
         return IntStream.range(0, changes.size())
                 .filter(i -> String.valueOf(reply.get(i)).equals("1"))
                 .mapToObj(i -> changes.get(i).job())
@@ -61,15 +61,15 @@ public final class RedisJobStore implements JobStore {
 
     @Override
     public Map<String, String> histories(List<String> jobs) {
-        List<String> reply = fields("history:", jobs);
+        List<String> reply = readFields("history:", jobs);
         return IntStream.range(0, jobs.size())
                 .filter(i -> !reply.get(i + 2).isEmpty())
                 .boxed()
                 .collect(Collectors.toMap(jobs::get, i -> reply.get(i + 2)));
     }
 
-    private List<String> fields(String kind, List<String> jobs) {
-        return redis.call(READ, key, jobs.stream().map(job -> kind + job).toArray(String[]::new)).stream()
+    private List<String> readFields(String fieldPrefix, List<String> jobs) {
+        return redis.call(READ, keys, jobs.stream().map(job -> fieldPrefix + job).toArray(String[]::new)).stream()
                 .map(String::valueOf)
                 .toList();
     }

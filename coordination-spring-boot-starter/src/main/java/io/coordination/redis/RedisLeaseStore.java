@@ -73,14 +73,14 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
 
     /** {@return those of the given locks that are currently free} */
     public List<Resource> free(List<Resource> awaited) {
-        return scripts.free(awaited);
+        return scripts.available(awaited);
     }
 
     @Override
     public @Nullable String warning() {
         scripts.ping();
-        Eviction eviction = Eviction.of(connections.calls());
-        return eviction.evictsLeases()
+        Eviction eviction = Eviction.of(connections.mainDriver());
+        return eviction.canEvictLeases()
                 ? "Redis evicts leases when its memory is full, because its maxmemory-policy is " + eviction.policy()
                         + ". Two instances can then hold the same lock."
                         + " Set the policy to noeviction, or use a dedicated Redis for locks with"

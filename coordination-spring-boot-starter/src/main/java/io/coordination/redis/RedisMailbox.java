@@ -26,7 +26,7 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
 
     /** Creates a mailbox that uses the same prefix as the store. */
     public RedisMailbox(RedisConnectionFactory connections, String prefix) {
-        this.redis = DedicatedRedisConnections.of(connections).calls();
+        this.redis = DedicatedRedisConnections.of(connections).mainDriver();
         this.prefix = prefix + ":mailbox:";
     }
 
@@ -36,8 +36,8 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
     }
 
     @Override
-    public void open(Consumer<String> value) {
-        receiver = value;
+    public void open(Consumer<String> packetReceiver) {
+        receiver = packetReceiver;
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.discovery.NodeIdReservations;
 import io.coordination.discovery.NodeIdReservations.Reservation;
 import io.coordination.discovery.RegistrationReader;
-import io.coordination.discovery.RegistrationReader.Stored;
+import io.coordination.discovery.RegistrationReader.StoredRegistration;
 import io.coordination.discovery.Registry;
 import io.coordination.discovery.Registry.Entry;
 import java.time.Duration;
@@ -28,14 +28,14 @@ public final class RedisRegistry implements Registry, NodeIdReservations {
 
     private final RedisDriver redis;
     private final String key;
-    private final String reservations;
+    private final String reservationKeyPrefix;
     private final RegistrationReader reader;
 
     /** Creates a registry. Instances discover each other if they use the same prefix and cluster. */
     public RedisRegistry(RedisConnectionFactory connections, String prefix, String cluster) {
-        this.redis = DedicatedRedisConnections.of(connections).calls();
+        this.redis = DedicatedRedisConnections.of(connections).mainDriver();
         this.key = prefix + ":instances:" + cluster;
-        this.reservations = prefix + ":node-id:" + cluster + ":";
+        this.reservationKeyPrefix = prefix + ":node-id:" + cluster + ":";
         this.reader = new RegistrationReader("the hash " + key);
     }
 
@@ -52,16 +52,16 @@ public final class RedisRegistry implements Registry, NodeIdReservations {
 
     @Override
     public List<Entry> list() {
-        List<?> texts = redis.call(
+        List<?> reply = redis.call(
                 INSTANCES,
                 List.of(key),
                 Integer.toString(RegistrationReader.MAXIMUM_COUNT),
                 Integer.toString(MAXIMUM_BYTES));
-        List<Stored> registrations = new ArrayList<>();
-        for (int i = 0; i + 1 < texts.size(); i += 2) {
+        List<StoredRegistration> registrations = new ArrayList<>();
+        for (int i = 0; i + 1 < reply.size(); i += 2) {
             // A later version may add lines
-            String[] lines = Arrays.copyOf(String.valueOf(texts.get(i + 1)).split("\n"), 4);
-            registrations.add(new Stored(String.valueOf(texts.get(i)), lines[2], lines[3], lines[0], lines[1]));
+            String[] lines = Arrays.copyOf(String.valueOf(reply.get(i + 1)).split("\n"), 4);
+            registrations.add(new StoredRegistration(String.valueOf(reply.get(i)), lines[2], lines[3], lines[0], lines[1]));
         }
         return reader.read(registrations);
     }
@@ -69,12 +69,12 @@ public final class RedisRegistry implements Registry, NodeIdReservations {
     @Override
     public Reservation reserve(String nodeId, String claimant, Duration lifetime) {
         List<?> lines =
-                redis.call(RESERVE, List.of(reservations + nodeId), claimant, Long.toString(lifetime.toMillis()));
+                redis.call(RESERVE, List.of(reservationKeyPrefix + nodeId), claimant, Long.toString(lifetime.toMillis()));
         return new Reservation(String.valueOf(lines.get(0)), Long.parseLong(String.valueOf(lines.get(1))));
     }
 
     @Override
     public void release(String nodeId, String claimant) {
-        Object unused = redis.call(RELEASE, List.of(reservations + nodeId), claimant);
+        Object unused = redis.call(RELEASE, List.of(reservationKeyPrefix + nodeId), claimant);
     }
 }

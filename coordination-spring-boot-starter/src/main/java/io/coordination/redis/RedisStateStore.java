@@ -36,7 +36,7 @@ public final class RedisStateStore implements SharedStateStore {
      * Creates a store that prepends the given prefix to all keys. Instances with the same prefix share their states.
      */
     public RedisStateStore(RedisConnectionFactory connections, String prefix) {
-        this.redis = DedicatedRedisConnections.of(connections).calls();
+        this.redis = DedicatedRedisConnections.of(connections).mainDriver();
         this.connections = connections;
         this.prefix = prefix;
     }
@@ -48,21 +48,21 @@ public final class RedisStateStore implements SharedStateStore {
             failIfPossiblyEvicted(machine, key);
             return null;
         }
-        String to = text(row, 6);
+        String targetState = columnText(row, 6);
         return new StoredState(
-                text(row, 0),
-                Long.parseLong(text(row, 1)),
-                Long.parseLong(text(row, 2)),
-                text(row, 3),
-                text(row, 4),
-                text(row, 5),
-                to.isEmpty() ? null : new Pending(to, Duration.of(Long.parseLong(text(row, 7)), ChronoUnit.MICROS)));
+                columnText(row, 0),
+                Long.parseLong(columnText(row, 1)),
+                Long.parseLong(columnText(row, 2)),
+                columnText(row, 3),
+                columnText(row, 4),
+                columnText(row, 5),
+                targetState.isEmpty() ? null : new Pending(targetState, Duration.of(Long.parseLong(columnText(row, 7)), ChronoUnit.MICROS)));
     }
 
     @Override
     public boolean replace(String machine, String key, String expected, StoredState next) {
         Pending pending = next.pending();
-        List<?> written = run(
+        List<?> reply = run(
                 REPLACE,
                 machine,
                 key,
@@ -75,7 +75,7 @@ public final class RedisStateStore implements SharedStateStore {
                 next.definition(),
                 pending == null ? "" : pending.to(),
                 pending == null ? "0" : Long.toString(pending.left().toNanos() / 1_000));
-        return text(written, 0).equals("1");
+        return columnText(reply, 0).equals("1");
     }
 
     /**
@@ -83,7 +83,7 @@ public final class RedisStateStore implements SharedStateStore {
      * keys until the first match.
      */
     public boolean hasStates() {
-        ScanOptions states = ScanOptions.scanOptions()
+        ScanOptions scanOptions = ScanOptions.scanOptions()
                 .match(prefix.replaceAll("[\\\\*?\\[\\]]", "\\\\$0") + ":state:*")
                 .count(SCAN_COUNT)
                 .build();
@@ -92,8 +92,8 @@ public final class RedisStateStore implements SharedStateStore {
                     ? StreamSupport.stream(cluster.clusterGetNodes().spliterator(), false)
                             .filter(node -> node.isMaster()
                                     && !node.getSlotRange().getSlots().isEmpty())
-                            .anyMatch(node -> hasKey(cluster.scan(node, states)))
-                    : hasKey(connection.keyCommands().scan(states));
+                            .anyMatch(node -> hasKey(cluster.scan(node, scanOptions)))
+                    : hasKey(connection.keyCommands().scan(scanOptions));
         } catch (DataAccessException failure) {
             String message = String.valueOf(failure.getMostSpecificCause().getMessage());
             if (message.startsWith("NOPERM") || message.startsWith("ERR unknown command")) {
@@ -118,7 +118,7 @@ public final class RedisStateStore implements SharedStateStore {
         if (eviction.mayHaveEvictedStates()) {
             throw new IllegalStateException("Redis has no state for " + machine + " [" + key
                     + "] and may have evicted it: its maxmemory-policy is " + eviction.policy() + ", and "
-                    + eviction.keys() + " keys have been evicted. Set the policy to noeviction and restore the missing"
+                    + eviction.evictedKeys() + " keys have been evicted. Set the policy to noeviction and restore the missing"
                     + " states. Then run CONFIG RESETSTAT to allow new states.");
         }
     }
@@ -128,7 +128,7 @@ public final class RedisStateStore implements SharedStateStore {
         return redis.call(script, List.of(redisKey), arguments);
     }
 
-    private static String text(List<?> row, int column) {
+    private static String columnText(List<?> row, int column) {
         return String.valueOf(row.get(column));
     }
 }

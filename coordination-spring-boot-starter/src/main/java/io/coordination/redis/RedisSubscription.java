@@ -13,7 +13,7 @@ final class RedisSubscription {
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
     /** The delay between two pings, and after a failed attempt to subscribe. */
-    private static final long PAUSE_SECONDS = 5;
+    private static final long DELAY_SECONDS = 5;
 
     /** Completes when the first attempt has succeeded or failed. */
     final CompletableFuture<@Nullable Void> firstAttempt = new CompletableFuture<>();
@@ -34,9 +34,9 @@ final class RedisSubscription {
     }
 
     RedisSubscription start(String threadName) {
-        Thread listener = new Thread(this::listen, threadName);
-        listener.setDaemon(true);
-        listener.start();
+        Thread listenerThread = new Thread(this::listen, threadName);
+        listenerThread.setDaemon(true);
+        listenerThread.start();
         return this;
     }
 
@@ -79,7 +79,7 @@ final class RedisSubscription {
 
     private boolean awaitStop() {
         try {
-            return stopped.await(PAUSE_SECONDS, TimeUnit.SECONDS);
+            return stopped.await(DELAY_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {
             stopped.countDown();
             return true;

@@ -33,7 +33,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
      */
     public RedisWakeUps(RedisConnectionFactory connections, String prefix, ProcessId self) {
         this.wakeUps = new SharedWakeUps(self, text -> {});
-        this.redis = DedicatedRedisConnections.of(connections).calls();
+        this.redis = DedicatedRedisConnections.of(connections).mainDriver();
         this.channel = RedisLeaseStore.wakeUpChannel(prefix);
         start();
     }

@@ -11,7 +11,7 @@ import org.springframework.data.redis.core.script.RedisScript;
 
 /** One of the starter's Lua scripts, which Redis runs atomically. */
 @SuppressWarnings("rawtypes")
-record Script(RedisScript<List> text) {
+record Script(RedisScript<List> redisScript) {
 
     /** Concatenates the given files into one script. */
     static Script read(String... names) {

@@ -67,12 +67,12 @@ final class TemplateDriver implements RedisDriver {
             if (reply == null && failure == null) {
                 try {
                     reply = redis.execute(
-                            script.text(),
+                            script.redisScript(),
                             invocation.keys(),
                             invocation.arguments().toArray());
-                } catch (RuntimeException failed) {
+                } catch (RuntimeException e) {
                     // Each further attempt could block for a full timeout
-                    failure = failed;
+                    failure = e;
                 }
             }
             replies.add(

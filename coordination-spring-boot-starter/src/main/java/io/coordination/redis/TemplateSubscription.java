@@ -82,7 +82,7 @@ final class TemplateSubscription implements RedisDriver.ChannelSubscription, Mes
      * it on its own thread, where unsubscribing would deadlock.
      */
     @Override
-    public void onChannelSubscribed(byte[] subscribed, long count) {
+    public void onChannelSubscribed(byte[] subscribedChannel, long count) {
         confirmed.complete(true);
         if (closed.isDone() && Thread.currentThread() == thread) {
             unsubscribe();

@@ -19,40 +19,40 @@ import java.util.regex.Pattern;
  */
 final class Acknowledgements {
 
-    private static final Pattern ID = Pattern.compile("[0-9]{1,18}/([0-9]{1,18})");
+    private static final Pattern ACK_ID_PATTERN = Pattern.compile("[0-9]{1,18}/([0-9]{1,18})");
 
     /** The highest acknowledged message number that has been passed to the link. */
-    private long highest;
+    private long highestAcknowledged;
 
     /**
      * The highest number acknowledged implicitly through an {@link #id}. The client may still acknowledge that data
      * message explicitly.
      */
-    private long implied;
+    private long highestImplied;
 
     /** {@return the {@code ack} header for a message other than a data message} */
-    static String id(long messageId, long lastData) {
-        return messageId + "/" + lastData;
+    static String id(long messageId, long lastDataNumber) {
+        return messageId + "/" + lastDataNumber;
     }
 
     /** {@return the acknowledgement for the link, or empty if the frame acknowledges no new data} */
     Optional<Frame> read(StompFrame ack) throws BadInputException {
-        Matcher id = ID.matcher(ack.name("id"));
+        Matcher id = ACK_ID_PATTERN.matcher(ack.name("id"));
         if (!id.matches()) {
-            long number = ack.positiveNumber("id");
+            long number = ack.positiveNumberHeader("id");
             return accept(number) ? Optional.of(new Frame.Acknowledged(number)) : Optional.empty();
         }
         long number = Long.parseLong(id.group(1));
-        if (number <= highest) {
+        if (number <= highestAcknowledged) {
             return Optional.empty();
         }
-        highest = number;
-        implied = number;
+        highestAcknowledged = number;
+        highestImplied = number;
         return Optional.of(new Frame.Acknowledged(number));
     }
 
     /** {@return the frames of a bundle, without the acknowledgements already implied by an {@code ACK}} */
-    List<Frame> withoutDuplicates(List<Frame> frames) {
+    List<Frame> filterDuplicates(List<Frame> frames) {
         List<Frame> kept = new ArrayList<>(frames.size());
         for (Frame frame : frames) {
             if (!(frame instanceof Frame.Acknowledged acknowledged) || accept(acknowledged.number())) {
@@ -63,7 +63,7 @@ final class Acknowledgements {
     }
 
     private boolean accept(long number) {
-        highest = Math.max(highest, number);
-        return implied == 0 || number > implied;
+        highestAcknowledged = Math.max(highestAcknowledged, number);
+        return highestImplied == 0 || number > highestImplied;
     }
 }

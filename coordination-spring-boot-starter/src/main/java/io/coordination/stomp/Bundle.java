@@ -87,7 +87,7 @@ final class Bundle extends WireReader {
         try {
             List<Frame> frames = new ArrayList<>();
             while (bundle.hasMore()) {
-                frames.add(bundle.next());
+                frames.add(bundle.readFrame());
             }
             return frames;
         } catch (MalformedMessageException | IllegalArgumentException e) {
@@ -95,7 +95,7 @@ final class Bundle extends WireReader {
         }
     }
 
-    private Frame next() throws MalformedMessageException {
+    private Frame readFrame() throws MalformedMessageException {
         int kind = choice(ACKNOWLEDGED);
         long number = kind == CONTROL ? 0 : number(Long.MAX_VALUE);
         if (kind == ACKNOWLEDGED) {

@@ -34,7 +34,7 @@ import tlschannel.NeedsWriteException;
  * <p>Thread-safe and non-blocking. This class does not limit pending writes: callers wait for their previous write to
  * complete before they write more.
  */
-final class Connection implements SocketLoop.Socket {
+final class Connection implements SocketLoop.SocketHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
@@ -48,10 +48,10 @@ final class Connection implements SocketLoop.Socket {
          * Reports that the connection has failed and is closed. Called at most once, as the last callback, and not
          * after {@link Connection#close}.
          */
-        void failed(IOException failure);
+        void onFailure(IOException failure);
     }
 
-    private record Write(List<ByteBuffer> parts, Consumer<@Nullable IOException> done) {
+    private record Write(List<ByteBuffer> parts, Consumer<@Nullable IOException> callback) {
         boolean hasRemaining() {
             for (ByteBuffer part : parts) {
                 if (part.hasRemaining()) {
@@ -62,7 +62,7 @@ final class Connection implements SocketLoop.Socket {
         }
     }
 
-    final String remote;
+    final String remoteName;
     final boolean isMutuallyAuthenticated;
 
     /** Completes when the link on this connection is accepted, or when the connection is closed. */
@@ -93,7 +93,7 @@ final class Connection implements SocketLoop.Socket {
             SocketLoop loop,
             SocketChannel socket,
             C channel,
-            String remote,
+            String remoteName,
             boolean isMutuallyAuthenticated,
             Function<Connection, Reader> reader)
             throws IOException {
@@ -101,14 +101,14 @@ final class Connection implements SocketLoop.Socket {
         this.socket = socket;
         this.in = channel;
         this.out = channel;
-        this.remote = remote;
+        this.remoteName = remoteName;
         this.isMutuallyAuthenticated = isMutuallyAuthenticated;
         this.key = loop.register(socket, SelectionKey.OP_READ, this);
         this.reader = reader.apply(this);
     }
 
-    void setReader(Reader next) {
-        reader = next;
+    void setReader(Reader newReader) {
+        reader = newReader;
     }
 
     boolean isClosed() {
@@ -117,7 +117,7 @@ final class Connection implements SocketLoop.Socket {
 
     /** Schedules a task that is cancelled when the connection closes. */
     void schedule(Duration delay, Runnable task) {
-        loop.after(delay, this, task);
+        loop.schedule(delay, this, task);
         if (closed.get()) {
             loop.cancel(this);
         }
@@ -135,11 +135,11 @@ final class Connection implements SocketLoop.Socket {
     /**
      * Writes the given buffers after all earlier ones. The caller must not modify them until the write has completed.
      *
-     * @param done called once with null or the failure, possibly before this method returns. Not called if the
+     * @param callback called once with null or the failure, possibly before this method returns. Not called if the
      *     connection is closed in the meantime
      */
-    void write(List<ByteBuffer> parts, Consumer<@Nullable IOException> done) {
-        Write write = new Write(parts, done);
+    void write(List<ByteBuffer> parts, Consumer<@Nullable IOException> callback) {
+        Write write = new Write(parts, callback);
         IOException failure = null;
         writeLock.lock();
         try {
@@ -154,14 +154,14 @@ final class Connection implements SocketLoop.Socket {
         } finally {
             writeLock.unlock();
         }
-        done.accept(failure);
+        callback.accept(failure);
     }
 
     /** Fails the connection if the remote end does not accept the oldest pending write in time. */
-    private void scheduleWriteTimeout(Duration time) {
+    private void scheduleWriteTimeout(Duration delay) {
         if (!isTimeoutScheduled) {
             isTimeoutScheduled = true;
-            schedule(time, this::checkWriteTimeout);
+            schedule(delay, this::checkWriteTimeout);
         }
     }
 
@@ -216,7 +216,7 @@ final class Connection implements SocketLoop.Socket {
     }
 
     @Override
-    public void ready(SelectionKey ready) {
+    public void onReady(SelectionKey ready) {
         try {
             if (ready.isWritable()) {
                 ready.interestOpsAnd(~SelectionKey.OP_WRITE);
@@ -243,7 +243,7 @@ final class Connection implements SocketLoop.Socket {
         } finally {
             writeLock.unlock();
         }
-        written.forEach(write -> write.done.accept(null));
+        written.forEach(write -> write.callback.accept(null));
         if (failure != null) {
             fail(failure);
         }
@@ -253,7 +253,7 @@ final class Connection implements SocketLoop.Socket {
         if (closed.get()) {
             return;
         }
-        ByteBuffer bytes = loop.bytes();
+        ByteBuffer bytes = loop.readBuffer();
         try {
             int count = readInto(bytes);
             if (count < 0) {
@@ -284,7 +284,7 @@ final class Connection implements SocketLoop.Socket {
         try {
             return in.read(bytes);
         } catch (RuntimeException e) {
-            throw invalidTls(e);
+            throw toSslException(e);
         }
     }
 
@@ -292,7 +292,7 @@ final class Connection implements SocketLoop.Socket {
         try {
             return out.write(parts);
         } catch (RuntimeException e) {
-            throw invalidTls(e);
+            throw toSslException(e);
         }
     }
 
@@ -301,7 +301,7 @@ final class Connection implements SocketLoop.Socket {
      * unchecked exceptions for some input, such as an oversized record. This also affects writes, which read during the
      * handshake.
      */
-    private SSLException invalidTls(RuntimeException failure) {
+    private SSLException toSslException(RuntimeException failure) {
         if (in == socket) {
             throw failure;
         }
@@ -312,7 +312,7 @@ final class Connection implements SocketLoop.Socket {
     void fail(IOException failure) {
         if (!closed.get()) {
             close();
-            reader.failed(failure);
+            reader.onFailure(failure);
         }
     }
 

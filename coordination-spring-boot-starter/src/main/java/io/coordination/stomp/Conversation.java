@@ -34,7 +34,7 @@ interface Conversation {
      *
      * @param body the encoded bundle of the given frames
      */
-    StompFrame bundle(List<Frame> frames, Body body);
+    StompFrame toBundleFrame(List<Frame> frames, Body body);
 
     /** Whether the link has been accepted. After that, larger frames are allowed and their number is not limited. */
     boolean isAccepted();
@@ -49,24 +49,24 @@ interface Conversation {
         return Bundle.read(body);
     }
 
-    static BadInputException unsupportedVersion(String offered) {
+    static BadInputException unsupportedVersion(String remoteVersion) {
         return new BadInputException(
                 Cause.VERSION,
                 "This instance supports STOMP " + VERSION + ", but the remote end uses \""
-                        + Texts.truncate(offered, Limits.NAME_CHARACTERS) + "\".");
+                        + TextSanitizer.truncate(remoteVersion, Limits.MAX_NAME_LENGTH) + "\".");
     }
 
     interface Listener {
 
-        default void received(Frame frame) {
-            received(List.of(frame));
+        default void onReceived(Frame frame) {
+            onReceived(List.of(frame));
         }
 
         /** Called with frames that the remote end sent together. */
-        void received(List<Frame> frames);
+        void onReceived(List<Frame> frames);
 
         /** Called when the remote end has sent invalid input. */
-        void malformed(Cause cause, String reason);
+        void onMalformed(Cause cause, String reason);
 
         /** Sends a reply that exists only at the STOMP level. */
         void reply(StompFrame frame) throws BadInputException;
@@ -75,6 +75,6 @@ interface Conversation {
         void startHeartbeats(Duration interval);
 
         /** Called when the remote end has sent {@code DISCONNECT}. */
-        void disconnected();
+        void onDisconnected();
     }
 }

@@ -38,15 +38,15 @@ final class Dialer {
 
     private final Supplier<@Nullable Tls> tls;
     private final HostResolver resolver;
-    private final PendingConnections pending;
+    private final PendingConnections pendingConnections;
     private final SocketLoop loop;
     private final OpenPipes pipes = new OpenPipes();
-    private final Executor lookups = Workers.onDemand("coordination-lookup");
+    private final Executor dnsExecutor = Workers.onDemand("coordination-lookup");
 
-    Dialer(Supplier<@Nullable Tls> tls, HostResolver resolver, PendingConnections pending, SocketLoop loop) {
+    Dialer(Supplier<@Nullable Tls> tls, HostResolver resolver, PendingConnections pendingConnections, SocketLoop loop) {
         this.tls = tls;
         this.resolver = resolver;
-        this.pending = pending;
+        this.pendingConnections = pendingConnections;
         this.loop = loop;
     }
 
@@ -54,7 +54,7 @@ final class Dialer {
         try {
             URI target = target(address);
             // Resolve host names on a separate thread, so that a slow DNS server delays only this address
-            Executor lookupExecutor = IP_LITERAL.matcher(target.getHost()).matches() ? Runnable::run : lookups;
+            Executor lookupExecutor = IP_LITERAL.matcher(target.getHost()).matches() ? Runnable::run : dnsExecutor;
             lookupExecutor.execute(() -> {
                 try {
                     InetAddress resolved = resolver.resolve(target.getHost());
@@ -95,8 +95,8 @@ final class Dialer {
     }
 
     private static String describeFailure(URI address, Throwable failure) {
-        String detail = Texts.failure(failure);
-        boolean isCutOff =
+        String detail = TextSanitizer.failure(failure);
+        boolean isTlsClosedEarly =
                 failure instanceof EOFException && address.getScheme().equals("wss");
         if (failure instanceof UnknownHostException) {
             return "there is no host named " + address.getHost() + " (" + address
@@ -104,7 +104,7 @@ final class Dialer {
         } else if (failure instanceof SocketTimeoutException) {
             return address + " did not respond within " + Limits.CONNECT_TIMEOUT.toSeconds()
                     + " s: check that the instance is running and that no firewall blocks it.";
-        } else if (failure instanceof SSLException || isCutOff) {
+        } else if (failure instanceof SSLException || isTlsClosedEarly) {
             return "the TLS connection to " + address + " failed: " + detail
                     + ". Check that both instances use an SSL bundle that trusts the other's certificate, that"
                     + " the certificate contains this host name, and that the port uses TLS.";
@@ -162,36 +162,36 @@ final class Dialer {
                 return;
             }
             try {
-                SocketChannel opened = SocketChannel.open();
-                socket = opened;
-                opened.configureBlocking(false);
-                opened.setOption(StandardSocketOptions.TCP_NODELAY, true);
-                loop.register(opened, SelectionKey.OP_CONNECT, ready -> connected(opened));
-                loop.after(Limits.CONNECT_TIMEOUT, this, () -> failed(new SocketTimeoutException()));
-                if (opened.connect(new InetSocketAddress(address, port))) {
-                    connected(opened);
+                SocketChannel socketChannel = SocketChannel.open();
+                socket = socketChannel;
+                socketChannel.configureBlocking(false);
+                socketChannel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+                loop.register(socketChannel, SelectionKey.OP_CONNECT, ready -> onConnected(socketChannel));
+                loop.schedule(Limits.CONNECT_TIMEOUT, this, () -> onFailure(new SocketTimeoutException()));
+                if (socketChannel.connect(new InetSocketAddress(address, port))) {
+                    onConnected(socketChannel);
                 }
             } catch (IOException e) {
-                failed(e);
+                onFailure(e);
             }
         }
 
-        private void connected(SocketChannel opened) {
+        private void onConnected(SocketChannel socketChannel) {
             try {
-                opened.finishConnect();
-                Tls certificates = tls.get();
-                MeteredSocket metered = pending.meter(opened);
+                socketChannel.finishConnect();
+                Tls currentTls = tls.get();
+                MeteredSocket metered = pendingConnections.createMeteredSocket(socketChannel);
                 var channel = !isSecure
-                        ? opened
-                        : (certificates == null ? Tls.jvmDefault() : certificates)
-                                .client(metered, target.getHost(), port);
-                boolean isMutual = isSecure && certificates != null;
+                        ? socketChannel
+                        : (currentTls == null ? Tls.jvmDefault() : currentTls)
+                                .createClientChannel(metered, target.getHost(), port);
+                boolean isMutual = isSecure && currentTls != null;
                 String remote = LogText.of(target.toString());
-                connection = new Connection(loop, opened, channel, remote, isMutual, created -> this);
-                pending.add(connection, metered, Optional.empty());
+                connection = new Connection(loop, socketChannel, channel, remote, isMutual, created -> this);
+                pendingConnections.add(connection, metered, Optional.empty());
                 connection.write(HttpUpgrade.request(target, key));
             } catch (IOException e) {
-                failed(e);
+                onFailure(e);
             }
         }
 
@@ -207,7 +207,7 @@ final class Dialer {
             }
         }
 
-        private void handleResponse(HttpHead response, Connection established, ByteBuffer rest)
+        private void handleResponse(HttpHead response, Connection established, ByteBuffer remainingBytes)
                 throws BadInputException {
             int status = HttpUpgrade.status(response);
             if (status != SWITCHING_PROTOCOLS) {
@@ -222,12 +222,12 @@ final class Dialer {
                 isFinished = true;
                 loop.cancel(this);
                 Conversation conversation = new DialerConversation(target.getHost());
-                pipes.open(new StompPipe(established, true, conversation, listener, loop), rest);
+                pipes.open(new StompPipe(established, true, conversation, listener, loop), remainingBytes);
             }
         }
 
         @Override
-        public void failed(IOException failure) {
+        public void onFailure(IOException failure) {
             if (!isFinished) {
                 abort(describeFailure(target, failure));
             }

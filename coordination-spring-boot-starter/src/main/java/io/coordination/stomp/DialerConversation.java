@@ -9,7 +9,7 @@ final class DialerConversation implements Conversation {
 
     private static final String PROOF_RECEIPT = "proof";
 
-    private static final StompFrame BUNDLE = StompFrame.of(StompCommand.SEND).with("destination", Bundle.DESTINATION);
+    private static final StompFrame BUNDLE_FRAME = StompFrame.of(StompCommand.SEND).with("destination", Bundle.DESTINATION);
 
     private final String host;
     private volatile boolean isAccepted;
@@ -31,28 +31,28 @@ final class DialerConversation implements Conversation {
                 if (!frame.name("version").equals(VERSION)) {
                     throw Conversation.unsupportedVersion(frame.name("version"));
                 }
-                listener.received(new Frame.Welcome(FrameMapper.readGreeting(frame), FrameMapper.readProof(frame)));
+                listener.onReceived(new Frame.Welcome(FrameMapper.readGreeting(frame), FrameMapper.readProof(frame)));
             }
             case RECEIPT -> {
                 if (frame.name("receipt-id").equals(PROOF_RECEIPT)) {
                     isAccepted = true;
                     listener.reply(subscribe("1", Bundle.DESTINATION));
-                    listener.received(new Frame.Accepted());
+                    listener.onReceived(new Frame.Accepted());
                 } else {
-                    listener.received(new Frame.Acknowledged(frame.positiveNumber("receipt-id")));
+                    listener.onReceived(new Frame.Acknowledged(frame.positiveNumberHeader("receipt-id")));
                 }
             }
             case MESSAGE -> {
                 if (frame.name("destination").equals(Bundle.DESTINATION)) {
                     List<Frame> bundled = unbundle(frame.body());
                     supportsBundles = true;
-                    listener.received(bundled);
+                    listener.onReceived(bundled);
                 } else {
-                    listener.received(FrameMapper.read(frame));
+                    listener.onReceived(FrameMapper.read(frame));
                 }
             }
             case ERROR ->
-                listener.received(new Frame.Refused(Texts.reason(
+                listener.onReceived(new Frame.Refused(TextSanitizer.reason(
                         frame.body().length() > 0
                                 ? frame.text()
                                 : frame.header("message").orElse("no reason was given"))));
@@ -66,8 +66,8 @@ final class DialerConversation implements Conversation {
     }
 
     @Override
-    public StompFrame bundle(List<Frame> frames, Body body) {
-        return BUNDLE.with(body);
+    public StompFrame toBundleFrame(List<Frame> frames, Body body) {
+        return BUNDLE_FRAME.with(body);
     }
 
     @Override
@@ -83,12 +83,12 @@ final class DialerConversation implements Conversation {
                     .with("destination", FrameMapper.PROOF)
                     .with("receipt", PROOF_RECEIPT);
             // Subscribe first, so that no message sent right after the link is accepted is missed
-            return List.of(subscribe("0", FrameMapper.ALL), FrameMapper.withProof(send, proof.proof()));
+            return List.of(subscribe("0", FrameMapper.ALL_DESTINATIONS), FrameMapper.withProof(send, proof.proof()));
         } else if (frame instanceof Frame.Acknowledged acknowledged) {
             return List.of(StompFrame.of(StompCommand.ACK).with("id", acknowledged.number()));
         }
         StompFrame send = FrameMapper.write(StompCommand.SEND, frame);
-        String number = send.headers().get(FrameMapper.NUMBER);
+        String number = send.headers().get(FrameMapper.NUMBER_HEADER);
         return List.of(number == null ? send : send.with("receipt", number));
     }
 

@@ -18,7 +18,7 @@ public final class DirectLinks implements DirectTransport {
 
     private final @Nullable StompTransport transport;
     private final @Nullable String advertised;
-    private final MachineAddresses machine = MachineAddresses.find();
+    private final MachineAddresses machineAddresses = MachineAddresses.detect();
     private volatile List<URI> addresses = List.of();
 
     /**
@@ -59,7 +59,7 @@ public final class DirectLinks implements DirectTransport {
         }
         URI uri = advertised == null ? null : parse(advertised);
         int port = uri != null && uri.getPort() > 0 ? uri.getPort() : transport.port();
-        addresses = hosts(uri, transport.settings.address()).stream()
+        addresses = resolveHosts(uri, transport.settings.address()).stream()
                 .map(host -> address(transport, host, port))
                 .toList();
         log.info("Other instances discover this instance through the store and link at {}", addresses);
@@ -69,13 +69,13 @@ public final class DirectLinks implements DirectTransport {
         return URI.create((transport.settings.tls() == null ? "ws://" : "wss://") + host + ":" + port);
     }
 
-    private List<String> hosts(@Nullable URI uri, @Nullable InetAddress bound) {
+    private List<String> resolveHosts(@Nullable URI uri, @Nullable InetAddress bindAddress) {
         if (uri != null) {
             return List.of(uri.getHost());
         }
-        return bound == null || bound.isAnyLocalAddress()
-                ? machine.toRegister()
-                : List.of(MachineAddresses.host(bound));
+        return bindAddress == null || bindAddress.isAnyLocalAddress()
+                ? machineAddresses.hostsToRegister()
+                : List.of(MachineAddresses.toUriHost(bindAddress));
     }
 
     @Override
@@ -93,7 +93,7 @@ public final class DirectLinks implements DirectTransport {
         if (currentTransport == null) {
             return List.of();
         }
-        return machine.toDial(registered.stream()
+        return machineAddresses.addressesToDial(registered.stream()
                 .filter(uri -> uri.getHost() != null && uri.getPort() > 0 && uri.getPort() <= MAX_PORT)
                 .map(uri -> address(currentTransport, uri.getHost(), uri.getPort()))
                 .toList());

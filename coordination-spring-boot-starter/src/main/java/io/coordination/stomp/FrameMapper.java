@@ -20,23 +20,23 @@ import java.util.regex.Pattern;
 final class FrameMapper {
 
     static final String ROOT = "/coordination/";
-    static final String ALL = ROOT + "*";
+    static final String ALL_DESTINATIONS = ROOT + "*";
     static final String PROOF = ROOT + "proof";
-    static final String NUMBER = "coordination-number";
+    static final String NUMBER_HEADER = "coordination-number";
 
-    private static final String HEADER = "coordination-";
-    private static final String PROOF_HEADER = HEADER + "proof";
+    private static final String HEADER_PREFIX = "coordination-";
+    private static final String PROOF_HEADER = HEADER_PREFIX + "proof";
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/=]{0,512}");
 
     private static final String PING = ROOT + "ping";
     private static final String PONG = ROOT + "pong";
     private static final String REFUSED = ROOT + "refused";
-    private static final String STAMP = "coordination-stamp";
-    private static final String ECHO = "coordination-echo";
-    private static final String WALL = "coordination-wall-micros";
+    private static final String STAMP_HEADER = "coordination-stamp";
+    private static final String ECHO_HEADER = "coordination-echo";
+    private static final String WALL_CLOCK_HEADER = "coordination-wall-micros";
 
     /** Destinations used by the link itself, which must not be used as receiver names. */
-    private static final Set<String> RESERVED = Set.of(PROOF, PING, PONG, REFUSED);
+    private static final Set<String> RESERVED_DESTINATIONS = Set.of(PROOF, PING, PONG, REFUSED);
 
     private FrameMapper() {}
 
@@ -48,11 +48,11 @@ final class FrameMapper {
         if (frame instanceof Frame.Message message) {
             return message(command, message);
         } else if (frame instanceof Frame.Ping ping) {
-            return frameTo(command, PING).with(STAMP, ping.stamp());
+            return createFrame(command, PING).with(STAMP_HEADER, ping.stamp());
         } else if (frame instanceof Frame.Pong pong) {
-            return frameTo(command, PONG).with(ECHO, pong.echo()).with(WALL, pong.wallMicros());
+            return createFrame(command, PONG).with(ECHO_HEADER, pong.echo()).with(WALL_CLOCK_HEADER, pong.wallMicros());
         } else if (frame instanceof Frame.Refused refused) {
-            return frameTo(command, REFUSED).withText(Texts.truncate(refused.reason(), Limits.REASON_CHARACTERS));
+            return createFrame(command, REFUSED).withText(TextSanitizer.truncate(refused.reason(), Limits.MAX_REASON_LENGTH));
         }
         throw new IllegalArgumentException(
                 "This end of a link must not send " + frame.getClass().getSimpleName() + ".");
@@ -60,34 +60,34 @@ final class FrameMapper {
 
     private static StompFrame message(StompCommand command, Frame.Message message) {
         String destination = ROOT + message.destination();
-        if (RESERVED.contains(destination)) {
+        if (RESERVED_DESTINATIONS.contains(destination)) {
             throw new IllegalArgumentException(
                     "A receiver must not be named \"" + message.destination() + "\": the name is reserved.");
         }
-        StompFrame addressed = frameTo(command, destination).with(message.body());
-        return message.number() == 0 ? addressed : addressed.with(NUMBER, message.number());
+        StompFrame stompFrame = createFrame(command, destination).with(message.body());
+        return message.number() == 0 ? stompFrame : stompFrame.with(NUMBER_HEADER, message.number());
     }
 
-    private static StompFrame frameTo(StompCommand command, String destination) {
+    private static StompFrame createFrame(StompCommand command, String destination) {
         return StompFrame.of(command).with("destination", destination);
     }
 
     static Frame read(StompFrame frame) throws BadInputException {
         String destination = frame.name("destination");
         return switch (destination) {
-            case PING -> new Frame.Ping(frame.number(STAMP));
-            case PONG -> new Frame.Pong(frame.number(ECHO), frame.number(WALL));
-            case REFUSED -> new Frame.Refused(Texts.reason(frame.text()));
+            case PING -> new Frame.Ping(frame.number(STAMP_HEADER));
+            case PONG -> new Frame.Pong(frame.number(ECHO_HEADER), frame.number(WALL_CLOCK_HEADER));
+            case REFUSED -> new Frame.Refused(TextSanitizer.reason(frame.text()));
             case PROOF -> throw BadInputException.malformed("The destination " + PROOF + " is not allowed here.");
             default ->
                 new Frame.Message(
-                        frame.header(NUMBER).isPresent() ? frame.positiveNumber(NUMBER) : 0,
-                        receiver(destination),
+                        frame.header(NUMBER_HEADER).isPresent() ? frame.positiveNumberHeader(NUMBER_HEADER) : 0,
+                        parseDestination(destination),
                         frame.body());
         };
     }
 
-    private static Destination receiver(String destination) throws BadInputException {
+    private static Destination parseDestination(String destination) throws BadInputException {
         try {
             return new Destination(destination.startsWith(ROOT) ? destination.substring(ROOT.length()) : "");
         } catch (IllegalArgumentException e) {
@@ -108,7 +108,7 @@ final class FrameMapper {
     static StompFrame withGreeting(StompFrame frame, Greeting greeting) {
         StompFrame result = frame;
         for (Map.Entry<String, String> field : greeting.fields().entrySet()) {
-            String name = HEADER + URLEncoder.encode(field.getKey(), StandardCharsets.UTF_8);
+            String name = HEADER_PREFIX + URLEncoder.encode(field.getKey(), StandardCharsets.UTF_8);
             if (name.equals(PROOF_HEADER)) {
                 throw new IllegalArgumentException(
                         "A greeting must not have a field named \"proof\": the proof is sent" + " separately.");
@@ -122,8 +122,8 @@ final class FrameMapper {
         Map<String, String> fields = new TreeMap<>();
         try {
             frame.headers().forEach((name, value) -> {
-                if (name.startsWith(HEADER) && !name.equals(PROOF_HEADER)) {
-                    fields.put(urlDecode(name.substring(HEADER.length())), urlDecode(value));
+                if (name.startsWith(HEADER_PREFIX) && !name.equals(PROOF_HEADER)) {
+                    fields.put(urlDecode(name.substring(HEADER_PREFIX.length())), urlDecode(value));
                 }
             });
             return Greeting.of(fields);

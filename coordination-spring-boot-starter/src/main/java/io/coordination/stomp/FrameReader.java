@@ -41,8 +41,8 @@ final class FrameReader {
     private int lineStart;
     private byte[] body = {};
     private ParserState state = ParserState.BETWEEN_FRAMES;
-    private int lines;
-    private int length;
+    private int lineCount;
+    private int bodyLength;
     private int remaining;
 
     FrameReader(Conversation conversation, Conversation.Listener listener) {
@@ -55,14 +55,14 @@ final class FrameReader {
         try {
             while (bytes.hasRemaining() && !isStopped) {
                 isAccepted = isAccepted || conversation.isAccepted();
-                StompFrame frame = next(bytes);
+                StompFrame frame = nextFrame(bytes);
                 if (frame != null) {
                     receive(frame);
                 }
             }
         } catch (BadInputException e) {
             isStopped = true;
-            listener.malformed(e.kind, e.reason);
+            listener.onMalformed(e.kind, e.reason);
         }
         bytes.position(bytes.limit());
     }
@@ -79,14 +79,14 @@ final class FrameReader {
             if (e.kind != Cause.DESTINATION) {
                 throw e;
             }
-            listener.malformed(e.kind, e.reason);
+            listener.onMalformed(e.kind, e.reason);
         }
     }
 
     /**
      * Returns the next complete frame, or null if more bytes are needed. Consumes no bytes beyond the end of the frame.
      */
-    private @Nullable StompFrame next(ByteBuffer bytes) throws BadInputException {
+    private @Nullable StompFrame nextFrame(ByteBuffer bytes) throws BadInputException {
         while (bytes.hasRemaining()) {
             if (state == ParserState.BODY_OF_KNOWN_LENGTH) {
                 consumeBody(bytes);
@@ -100,8 +100,8 @@ final class FrameReader {
     private StompFrame completeFrame() throws BadInputException {
         // The head ends with an empty line
         String head = new String(buffer, 0, lineStart, StandardCharsets.UTF_8);
-        int begin = lineStart + (buffer[lineStart] == '\r' ? 2 : 1);
-        byte[] content = state == ParserState.BODY_UP_TO_NUL ? Arrays.copyOfRange(buffer, begin, size - 1) : body;
+        int bodyStart = lineStart + (buffer[lineStart] == '\r' ? 2 : 1);
+        byte[] content = state == ParserState.BODY_UP_TO_NUL ? Arrays.copyOfRange(buffer, bodyStart, size - 1) : body;
         size = 0;
         body = new byte[0];
         state = ParserState.BETWEEN_FRAMES;
@@ -115,17 +115,17 @@ final class FrameReader {
                 return false;
             }
             state = ParserState.HEAD;
-            lines = 0;
-            length = -1;
+            lineCount = 0;
+            bodyLength = -1;
             lineStart = 0;
         }
         append(octet);
         if (state == ParserState.HEAD) {
             if (octet == 0) {
                 throw BadInputException.malformed("A frame ends within its headers.");
-            } else if (size > Limits.HEAD_BYTES) {
+            } else if (size > Limits.MAX_HEAD_BYTES) {
                 throw new BadInputException(
-                        Cause.TOO_LARGE, "The headers of a frame have more than " + Limits.HEAD_BYTES + " bytes.");
+                        Cause.TOO_LARGE, "The headers of a frame have more than " + Limits.MAX_HEAD_BYTES + " bytes.");
             } else if (octet == '\n') {
                 endLine();
             }
@@ -134,14 +134,14 @@ final class FrameReader {
             return true;
         } else if (state == ParserState.AFTER_BODY) {
             throw BadInputException.malformed("A frame is longer than its content-length.");
-        } else if (++length > bodyLimit()) {
-            throw bodyTooLarge(length);
+        } else if (++bodyLength > bodyLimit()) {
+            throw bodyTooLarge(bodyLength);
         }
         return false;
     }
 
     private void append(byte octet) throws BadInputException {
-        int limit = isAccepted ? Limits.HEAD_BYTES + Limits.BODY_BYTES + 1 : Limits.BYTES_BEFORE_ACCEPTANCE;
+        int limit = isAccepted ? Limits.MAX_HEAD_BYTES + Limits.MAX_BODY_BYTES + 1 : Limits.BYTES_BEFORE_ACCEPTANCE;
         if (size >= limit) {
             throw new BadInputException(
                     Cause.TOO_LARGE, "A frame has more than " + limit + " bytes" + acceptanceSuffix());
@@ -157,37 +157,37 @@ final class FrameReader {
         if (end == lineStart || end == lineStart + 1 && buffer[lineStart] == '\r') {
             beginBody();
             return;
-        } else if (lines++ > Limits.HEADERS) {
-            throw new BadInputException(Cause.TOO_MANY, "A frame has more than " + Limits.HEADERS + " headers.");
-        } else if (length < 0
+        } else if (lineCount++ > Limits.MAX_HEADERS) {
+            throw new BadInputException(Cause.TOO_MANY, "A frame has more than " + Limits.MAX_HEADERS + " headers.");
+        } else if (bodyLength < 0
                 && value <= end
                 && Arrays.equals(buffer, lineStart, value, CONTENT_LENGTH, 0, CONTENT_LENGTH.length)) {
-            length = parseContentLength(new String(buffer, value, end - value, StandardCharsets.ISO_8859_1).strip());
+            bodyLength = parseContentLength(new String(buffer, value, end - value, StandardCharsets.ISO_8859_1).strip());
         }
         lineStart = size;
     }
 
     private void beginBody() {
-        if (length < 0) {
+        if (bodyLength < 0) {
             state = ParserState.BODY_UP_TO_NUL;
-            length = 0;
+            bodyLength = 0;
         } else {
-            remaining = length;
-            body = new byte[length];
-            state = length == 0 ? ParserState.AFTER_BODY : ParserState.BODY_OF_KNOWN_LENGTH;
+            remaining = bodyLength;
+            body = new byte[bodyLength];
+            state = bodyLength == 0 ? ParserState.AFTER_BODY : ParserState.BODY_OF_KNOWN_LENGTH;
         }
     }
 
     private void consumeBody(ByteBuffer bytes) {
         int count = Math.min(remaining, bytes.remaining());
-        bytes.get(body, length - remaining, count);
+        bytes.get(body, bodyLength - remaining, count);
         remaining -= count;
         state = remaining == 0 ? ParserState.AFTER_BODY : state;
     }
 
     private int parseContentLength(String value) throws BadInputException {
         if (value.isEmpty() || value.length() > 9 || !isDigits(value)) {
-            byte[] excerpt = Texts.truncate(value, 20).getBytes(StandardCharsets.ISO_8859_1);
+            byte[] excerpt = TextSanitizer.truncate(value, 20).getBytes(StandardCharsets.ISO_8859_1);
             throw BadInputException.malformed("A content-length is not a number: \""
                     + new String(excerpt, StandardCharsets.US_ASCII).toLowerCase(Locale.ROOT) + "\".");
         }
@@ -208,7 +208,7 @@ final class FrameReader {
     }
 
     private int bodyLimit() {
-        return isAccepted ? Limits.BODY_BYTES : Limits.BYTES_BEFORE_ACCEPTANCE;
+        return isAccepted ? Limits.MAX_BODY_BYTES : Limits.BYTES_BEFORE_ACCEPTANCE;
     }
 
     private BadInputException bodyTooLarge(int bytes) {

@@ -17,7 +17,7 @@ record HttpHead(String firstLine, List<String> headers) {
 
     static final String TOKEN = "[-!#$%&'*+.^_`|~0-9A-Za-z]+";
 
-    private static final Pattern NAME = Pattern.compile(TOKEN + ":");
+    private static final Pattern HEADER_NAME = Pattern.compile(TOKEN + ":");
 
     /** {@return the value of each header with this name} */
     List<String> values(String name) {
@@ -29,7 +29,7 @@ record HttpHead(String firstLine, List<String> headers) {
     }
 
     /** {@return the value of this header; empty if it is missing or repeated} */
-    String single(String name) {
+    String singleValue(String name) {
         List<String> values = values(name);
         return values.size() == 1 ? values.get(0) : "";
     }
@@ -59,25 +59,25 @@ record HttpHead(String firstLine, List<String> headers) {
         @Nullable
         HttpHead read(ByteBuffer bytes) throws BadInputException {
             while (bytes.hasRemaining()) {
-                char next = (char) (bytes.get() & 0xff);
-                check(next);
-                isAfterCarriageReturn = next == '\r';
-                if (isAfterCarriageReturn || (next == '\n' && text.isEmpty())) {
+                char character = (char) (bytes.get() & 0xff);
+                validateCharacter(character);
+                isAfterCarriageReturn = character == '\r';
+                if (isAfterCarriageReturn || (character == '\n' && text.isEmpty())) {
                     continue;
-                } else if (next == '\n' && text.charAt(text.length() - 1) == '\n') {
+                } else if (character == '\n' && text.charAt(text.length() - 1) == '\n') {
                     return parse();
                 }
-                text.append(next);
+                text.append(character);
             }
             return null;
         }
 
-        private void check(char next) throws BadInputException {
-            boolean isControl = (next < ' ' && next != '\t' && next != '\r' && next != '\n') || next == 0x7f;
-            if (++size > Limits.HEAD_BYTES) {
+        private void validateCharacter(char character) throws BadInputException {
+            boolean isControl = (character < ' ' && character != '\t' && character != '\r' && character != '\n') || character == 0x7f;
+            if (++size > Limits.MAX_HEAD_BYTES) {
                 throw new BadInputException(
-                        Cause.TOO_LARGE, "its headers have more than " + Limits.HEAD_BYTES + " bytes");
-            } else if (isControl || (isAfterCarriageReturn && next != '\n')) {
+                        Cause.TOO_LARGE, "its headers have more than " + Limits.MAX_HEAD_BYTES + " bytes");
+            } else if (isControl || (isAfterCarriageReturn && character != '\n')) {
                 throw BadInputException.malformed("it does not speak HTTP");
             }
         }
@@ -85,7 +85,7 @@ record HttpHead(String firstLine, List<String> headers) {
         private HttpHead parse() throws BadInputException {
             List<String> lines = text.toString().lines().toList();
             List<String> headers = lines.subList(1, lines.size());
-            if (!headers.stream().allMatch(header -> NAME.matcher(header).lookingAt())) {
+            if (!headers.stream().allMatch(header -> HEADER_NAME.matcher(header).lookingAt())) {
                 throw BadInputException.malformed("each header must begin with a name and a colon, without whitespace");
             }
             return new HttpHead(lines.get(0), headers);

@@ -26,7 +26,7 @@ final class HttpUpgrade {
             + ") (?i:https?://[^/\\s]++)?(?<path>[^\\s?#]+)(\\?[^\\s#]*)? HTTP/(?<version>1\\.[0-9])");
     private static final Pattern HOST = Pattern.compile("[!-~&&[^,/?#]]+");
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{22}==");
-    private static final Pattern NAME = Pattern.compile(HttpHead.TOKEN);
+    private static final Pattern TOKEN = Pattern.compile(HttpHead.TOKEN);
     private static final Pattern PARAMETER =
             Pattern.compile(HttpHead.TOKEN + "(\\s*=\\s*(" + HttpHead.TOKEN + "|\"[^\"\\s]+\"))?");
 
@@ -50,10 +50,10 @@ final class HttpUpgrade {
         return firstLine(request, REQUEST_LINE).group("path");
     }
 
-    static boolean isForWebSocket(HttpHead request) {
+    static boolean isWebSocketUpgrade(HttpHead request) {
         return containsToken(request, "Upgrade", "websocket")
                 && containsToken(request, "Connection", "upgrade")
-                && request.single("Sec-WebSocket-Version").equals(VERSION);
+                && request.singleValue("Sec-WebSocket-Version").equals(VERSION);
     }
 
     /**
@@ -63,11 +63,11 @@ final class HttpUpgrade {
      */
     static String response(HttpHead request) throws BadInputException {
         Matcher line = firstLine(request, REQUEST_LINE);
-        String key = request.single("Sec-WebSocket-Key");
+        String key = request.singleValue("Sec-WebSocket-Key");
         List<String> protocols = request.elements("Sec-WebSocket-Protocol");
         require(line.group("method").equals("GET"), "the method must be GET");
         requireHttp11(line);
-        require(HOST.matcher(request.single("Host")).matches(), "there must be one valid Host");
+        require(HOST.matcher(request.singleValue("Host")).matches(), "there must be one valid Host");
         require(KEY.matcher(key).matches(), "there must be one Sec-WebSocket-Key of 16 bytes in base64");
         // The JDK 17 client, which release 0.1 uses for outgoing connections, sends a content length of 0
         require(
@@ -75,20 +75,20 @@ final class HttpUpgrade {
                         && request.values("Content-Length").stream().allMatch("0"::equals),
                 "there must be no body");
         require(
-                protocols.stream().allMatch(NAME.asMatchPredicate())
+                protocols.stream().allMatch(TOKEN.asMatchPredicate())
                         && Set.copyOf(protocols).size() == protocols.size(),
                 "Sec-WebSocket-Protocol must list distinct names");
         require(
-                request.elements("Sec-WebSocket-Extensions").stream().allMatch(HttpUpgrade::isExtension),
+                request.elements("Sec-WebSocket-Extensions").stream().allMatch(HttpUpgrade::isValidExtension),
                 "Sec-WebSocket-Extensions must list names with parameters");
         return "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Accept: "
-                + accept(key) + "\r\n"
+                + computeAcceptKey(key) + "\r\n"
                 + (protocols.contains(SUB_PROTOCOL) ? "Sec-WebSocket-Protocol: " + SUB_PROTOCOL + "\r\n" : "") + "\r\n";
     }
 
-    private static boolean isExtension(String offer) {
+    private static boolean isValidExtension(String offer) {
         String[] parts = offer.split(";", -1);
-        return NAME.matcher(parts[0].strip()).matches()
+        return TOKEN.matcher(parts[0].strip()).matches()
                 && Arrays.stream(parts).skip(1).map(String::strip).allMatch(PARAMETER.asMatchPredicate());
     }
 
@@ -99,19 +99,19 @@ final class HttpUpgrade {
     /** Validates a response with status 101 against the key of its request. */
     static void validateResponse(HttpHead response, String key) throws BadInputException {
         requireHttp11(firstLine(response, STATUS_LINE));
-        require(response.single("Upgrade").equalsIgnoreCase("websocket"), "Upgrade must be websocket");
+        require(response.singleValue("Upgrade").equalsIgnoreCase("websocket"), "Upgrade must be websocket");
         require(containsToken(response, "Connection", "upgrade"), "Connection must list Upgrade");
-        require(response.single("Sec-WebSocket-Accept").equals(accept(key)), "Sec-WebSocket-Accept must match the key");
+        require(response.singleValue("Sec-WebSocket-Accept").equals(computeAcceptKey(key)), "Sec-WebSocket-Accept must match the key");
         require(
                 response.elements("Sec-WebSocket-Extensions").isEmpty(),
                 "there must be no extension, as none was requested");
     }
 
     static boolean isStomp(HttpHead response) {
-        return response.single("Sec-WebSocket-Protocol").equals(SUB_PROTOCOL);
+        return response.singleValue("Sec-WebSocket-Protocol").equals(SUB_PROTOCOL);
     }
 
-    private static String accept(String key) {
+    private static String computeAcceptKey(String key) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-1").digest((key + GUID).getBytes(StandardCharsets.US_ASCII));
             return Base64.getEncoder().encodeToString(hash);
@@ -134,8 +134,8 @@ final class HttpUpgrade {
         return head.elements(header).stream().anyMatch(token::equalsIgnoreCase);
     }
 
-    private static void require(boolean isAllowed, String message) throws BadInputException {
-        if (!isAllowed) {
+    private static void require(boolean condition, String message) throws BadInputException {
+        if (!condition) {
             throw BadInputException.malformed(message);
         }
     }

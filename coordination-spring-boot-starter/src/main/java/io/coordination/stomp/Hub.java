@@ -33,27 +33,27 @@ final class Hub {
 
     final int port;
     private final ServerSocketChannel server;
-    private final Supplier<@Nullable Tls> tls;
+    private final Supplier<@Nullable Tls> tlsSupplier;
     private final Transport.Acceptor acceptor;
-    private final RefusalListener refusals;
-    private final PendingConnections pending;
+    private final RefusalListener refusalListener;
+    private final PendingConnections pendingConnections;
     private final SocketLoop loop;
     private final OpenPipes pipes = new OpenPipes();
 
     /** Starts listening immediately. */
     Hub(
             InetSocketAddress address,
-            Supplier<@Nullable Tls> tls,
+            Supplier<@Nullable Tls> tlsSupplier,
             Transport.Acceptor acceptor,
-            RefusalListener refusals,
-            PendingConnections pending,
+            RefusalListener refusalListener,
+            PendingConnections pendingConnections,
             SocketLoop loop) {
         this.server = bind(address);
         this.port = server.socket().getLocalPort();
-        this.tls = tls;
+        this.tlsSupplier = tlsSupplier;
         this.acceptor = acceptor;
-        this.refusals = refusals;
-        this.pending = pending;
+        this.refusalListener = refusalListener;
+        this.pendingConnections = pendingConnections;
         this.loop = loop;
         loop.execute(this::startAccepting);
     }
@@ -71,7 +71,7 @@ final class Hub {
             }
         } catch (IOException e) {
             throw new LinkException(
-                    "Cannot listen for other instances on port " + address.getPort() + ": " + Texts.failure(e)
+                    "Cannot listen for other instances on port " + address.getPort() + ": " + TextSanitizer.failure(e)
                             + ". If another program or instance uses the port, set coordination.peers.port to a"
                             + " free one.",
                     e);
@@ -89,41 +89,41 @@ final class Hub {
     }
 
     private void accept(SelectionKey key) {
-        Duration wait = pending.timeUntilCapacity();
+        Duration wait = pendingConnections.timeUntilCapacity();
         if (!wait.isZero()) {
-            pause(key, wait);
+            pauseAccepting(key, wait);
             return;
         }
         try {
             SocketChannel socket = server.accept();
             if (socket != null) {
-                connect(socket);
+                setUpConnection(socket);
             }
         } catch (IOException e) {
             if (server.isOpen()) {
-                LOG.warn("An incoming connection could not be accepted: {}. Retrying in one second.", Texts.failure(e));
-                pause(key, ACCEPT_RETRY_DELAY);
+                LOG.warn("An incoming connection could not be accepted: {}. Retrying in one second.", TextSanitizer.failure(e));
+                pauseAccepting(key, ACCEPT_RETRY_DELAY);
             }
         }
     }
 
-    private void pause(SelectionKey key, Duration time) {
+    private void pauseAccepting(SelectionKey key, Duration delay) {
         key.interestOps(0);
-        loop.after(time, this, this::startAccepting);
+        loop.schedule(delay, this, this::startAccepting);
     }
 
-    private void connect(SocketChannel socket) {
+    private void setUpConnection(SocketChannel socket) {
         try {
             socket.configureBlocking(false);
             socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            InetSocketAddress from = (InetSocketAddress) socket.getRemoteAddress();
-            String remote = from.getAddress().getHostAddress() + ":" + from.getPort();
-            Tls certificates = tls.get();
-            MeteredSocket metered = pending.meter(socket);
-            var channel = certificates == null ? socket : certificates.server(metered);
+            InetSocketAddress remoteAddress = (InetSocketAddress) socket.getRemoteAddress();
+            String remote = remoteAddress.getAddress().getHostAddress() + ":" + remoteAddress.getPort();
+            Tls tlsConfig = tlsSupplier.get();
+            MeteredSocket metered = pendingConnections.createMeteredSocket(socket);
+            var channel = tlsConfig == null ? socket : tlsConfig.createServerChannel(metered);
             Connection connection =
-                    new Connection(loop, socket, channel, remote, certificates != null, IncomingRequest::new);
-            pending.add(connection, metered, Optional.of(from.getAddress()));
+                    new Connection(loop, socket, channel, remote, tlsConfig != null, IncomingRequest::new);
+            pendingConnections.add(connection, metered, Optional.of(remoteAddress.getAddress()));
         } catch (IOException ex) {
             LOG.debug("An incoming connection was closed before it could be set up.", ex);
             close(socket);
@@ -148,13 +148,13 @@ final class Hub {
     private final class IncomingRequest implements Connection.Reader {
 
         private final Connection connection;
-        private final HttpHead.Reader head = new HttpHead.Reader();
+        private final HttpHead.Reader headReader = new HttpHead.Reader();
         private boolean hasResponded;
 
         IncomingRequest(Connection connection) {
             this.connection = connection;
             connection.schedule(Limits.CONNECT_TIMEOUT, () -> {
-                report(Cause.TOO_LATE, "it sent no request within " + Limits.CONNECT_TIMEOUT.toSeconds() + " s.");
+                reportRefusal(Cause.TOO_LATE, "it sent no request within " + Limits.CONNECT_TIMEOUT.toSeconds() + " s.");
                 connection.close();
             });
         }
@@ -162,38 +162,38 @@ final class Hub {
         @Override
         public void read(ByteBuffer bytes) {
             try {
-                HttpHead request = hasResponded ? null : head.read(bytes);
+                HttpHead request = hasResponded ? null : headReader.read(bytes);
                 if (request != null) {
                     handleRequest(request, bytes);
                 }
             } catch (BadInputException e) {
-                report(e.kind, "its request for a WebSocket is not valid: " + e.reason + ".");
+                reportRefusal(e.kind, "its request for a WebSocket is not valid: " + e.reason + ".");
                 refuse("400 Bad Request");
             }
         }
 
-        private void handleRequest(HttpHead request, ByteBuffer rest) throws BadInputException {
+        private void handleRequest(HttpHead request, ByteBuffer remainingBytes) throws BadInputException {
             if (!HttpUpgrade.path(request).equals(PATH)) {
                 refuse("404 Not Found");
             } else if (!request.values("Origin").isEmpty()) {
-                report(Cause.ORIGIN, "Browsers are not allowed: the request has an Origin header.");
+                reportRefusal(Cause.ORIGIN, "Browsers are not allowed: the request has an Origin header.");
                 refuse("403 Forbidden");
-            } else if (!HttpUpgrade.isForWebSocket(request)) {
+            } else if (!HttpUpgrade.isWebSocketUpgrade(request)) {
                 refuse("426 Upgrade Required\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13");
             } else if (pipes.isFull()) {
-                report(Cause.TOO_MANY, "The hub has reached its maximum number of links.");
+                reportRefusal(Cause.TOO_MANY, "The hub has reached its maximum number of links.");
                 refuse("503 Service Unavailable");
             } else {
                 respond(HttpUpgrade.response(request));
                 // If the write failed, a pipe opened now would never be notified of the failure
                 if (!connection.isClosed()) {
-                    pipes.open(new StompPipe(connection, false, new HubConversation(), acceptor.accept(), loop), rest);
+                    pipes.open(new StompPipe(connection, false, new HubConversation(), acceptor.accept(), loop), remainingBytes);
                 }
             }
         }
 
-        private void report(Cause cause, String reason) {
-            refusals.refused(cause, reason, connection.remote);
+        private void reportRefusal(Cause cause, String reason) {
+            refusalListener.onRefused(cause, reason, connection.remoteName);
         }
 
         /** Delays closing the connection, so that the remote end can read the response. */
@@ -210,7 +210,7 @@ final class Hub {
         }
 
         @Override
-        public void failed(IOException failure) {
+        public void onFailure(IOException failure) {
             // There is no pipe yet, so there is no listener to notify
         }
     }

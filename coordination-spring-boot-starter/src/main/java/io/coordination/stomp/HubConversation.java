@@ -29,7 +29,7 @@ final class HubConversation implements Conversation {
     private final Map<String, Subscription> subscriptions = new ConcurrentHashMap<>();
 
     private final Acknowledgements acknowledgements = new Acknowledgements();
-    private final AtomicLong messages = new AtomicLong();
+    private final AtomicLong messageIdCounter = new AtomicLong();
     private boolean isConnected;
     private volatile Duration heartBeatInterval = Duration.ZERO;
     private volatile @Nullable String proofReceipt;
@@ -44,18 +44,18 @@ final class HubConversation implements Conversation {
     @Override
     public void receive(StompFrame frame, Listener listener) throws BadInputException {
         currentReceipt = frame.header("receipt")
-                .filter(receipt -> receipt.length() <= Limits.NAME_CHARACTERS)
+                .filter(receipt -> receipt.length() <= Limits.MAX_NAME_LENGTH)
                 .orElse(null);
         switch (frame.command()) {
-            case CONNECT, STOMP -> connect(frame, listener);
-            case SEND -> send(requireConnected(frame), listener);
+            case CONNECT, STOMP -> handshake(frame, listener);
+            case SEND -> handleSend(requireConnected(frame), listener);
             case SUBSCRIBE -> {
                 subscribe(requireConnected(frame));
                 sendReceipt(frame, listener);
                 if (frame.name("destination").equals(Bundle.DESTINATION)) {
                     // An empty bundle signals to the client that this server supports bundles (several frames in one
                     // STOMP frame)
-                    listener.reply(bundle(List.of(), StompFrame.EMPTY));
+                    listener.reply(toBundleFrame(List.of(), StompFrame.EMPTY_BODY));
                 }
             }
             case UNSUBSCRIBE -> {
@@ -63,12 +63,12 @@ final class HubConversation implements Conversation {
                 sendReceipt(frame, listener);
             }
             case ACK -> {
-                acknowledgements.read(requireConnected(frame)).ifPresent(listener::received);
+                acknowledgements.read(requireConnected(frame)).ifPresent(listener::onReceived);
                 sendReceipt(frame, listener);
             }
             case DISCONNECT -> {
                 sendReceipt(frame, listener);
-                listener.disconnected();
+                listener.onDisconnected();
             }
             case BEGIN, COMMIT, ABORT ->
                 throw BadInputException.malformed(
@@ -81,7 +81,7 @@ final class HubConversation implements Conversation {
         currentReceipt = null;
     }
 
-    private void connect(StompFrame frame, Listener listener) throws BadInputException {
+    private void handshake(StompFrame frame, Listener listener) throws BadInputException {
         if (isConnected) {
             throw BadInputException.malformed("The client is already connected.");
         }
@@ -89,25 +89,25 @@ final class HubConversation implements Conversation {
         if (Arrays.stream(versions.split(",", -1)).map(String::strip).noneMatch(VERSION::equals)) {
             throw Conversation.unsupportedVersion(versions);
         }
-        heartBeatInterval = heartBeat(frame);
+        heartBeatInterval = negotiateHeartBeat(frame);
         isConnected = true;
-        listener.received(new Frame.Hello(FrameMapper.readGreeting(frame)));
+        listener.onReceived(new Frame.Hello(FrameMapper.readGreeting(frame)));
         if (!heartBeatInterval.isZero()) {
             listener.startHeartbeats(heartBeatInterval);
         }
     }
 
     /** Returns the interval at which this server sends heartbeats to this client, or zero for none. */
-    static Duration heartBeat(StompFrame connect) throws BadInputException {
-        String value = connect.header("heart-beat").orElse("0,0");
+    static Duration negotiateHeartBeat(StompFrame handshake) throws BadInputException {
+        String value = handshake.header("heart-beat").orElse("0,0");
         if (!HEART_BEAT.matcher(value).matches()) {
             throw BadInputException.malformed(
                     "The header heart-beat must be two numbers of milliseconds, such as 0,10000.");
         }
-        long requested = Long.parseLong(value.substring(value.indexOf(',') + 1));
-        long minimum = Limits.MIN_HEART_BEAT.toMillis();
-        long maximum = Limits.MAX_HEART_BEAT.toMillis();
-        return Duration.ofMillis(requested == 0 ? 0 : Math.min(maximum, Math.max(minimum, requested)));
+        long requestedMillis = Long.parseLong(value.substring(value.indexOf(',') + 1));
+        long minMillis = Limits.MIN_HEART_BEAT.toMillis();
+        long maxMillis = Limits.MAX_HEART_BEAT.toMillis();
+        return Duration.ofMillis(requestedMillis == 0 ? 0 : Math.min(maxMillis, Math.max(minMillis, requestedMillis)));
     }
 
     private StompFrame requireConnected(StompFrame frame) throws BadInputException {
@@ -117,29 +117,29 @@ final class HubConversation implements Conversation {
         return frame;
     }
 
-    private void send(StompFrame frame, Listener listener) throws BadInputException {
+    private void handleSend(StompFrame frame, Listener listener) throws BadInputException {
         String destination = frame.name("destination");
         if (destination.equals(FrameMapper.PROOF)) {
             if (proofReceipt != null) {
                 throw BadInputException.malformed("A proof has already been sent.");
             }
             proofReceipt = frame.name("receipt");
-            listener.received(new Frame.Proof(FrameMapper.readProof(frame)));
+            listener.onReceived(new Frame.Proof(FrameMapper.readProof(frame)));
             return;
         } else if (destination.equals(Bundle.DESTINATION)) {
-            listener.received(acknowledgements.withoutDuplicates(unbundle(frame.body())));
+            listener.onReceived(acknowledgements.filterDuplicates(unbundle(frame.body())));
             sendReceipt(frame, listener);
             return;
         }
-        Frame sent = FrameMapper.read(frame);
-        boolean isData = sent instanceof Frame.Message message && message.number() > 0;
+        Frame receivedFrame = FrameMapper.read(frame);
+        boolean isData = receivedFrame instanceof Frame.Message message && message.number() > 0;
         if (isData
                 && frame.header("receipt").isPresent()
-                && frame.number("receipt") != frame.number(FrameMapper.NUMBER)) {
+                && frame.number("receipt") != frame.number(FrameMapper.NUMBER_HEADER)) {
             throw BadInputException.malformed(
-                    "The receipt of a data message must be absent or equal to its " + FrameMapper.NUMBER + ".");
+                    "The receipt of a data message must be absent or equal to its " + FrameMapper.NUMBER_HEADER + ".");
         }
-        listener.received(sent);
+        listener.onReceived(receivedFrame);
         if (!isData) {
             sendReceipt(frame, listener);
         }
@@ -157,9 +157,9 @@ final class HubConversation implements Conversation {
                 || subscriptions.values().stream().anyMatch(other -> other.id.equals(id))) {
             throw BadInputException.malformed(
                     "A subscription to " + destination + " or with the id " + id + " already exists.");
-        } else if (subscriptions.size() >= Limits.SUBSCRIPTIONS) {
+        } else if (subscriptions.size() >= Limits.MAX_SUBSCRIPTIONS) {
             throw new BadInputException(
-                    Cause.TOO_MANY, "There are already " + Limits.SUBSCRIPTIONS + " subscriptions.");
+                    Cause.TOO_MANY, "There are already " + Limits.MAX_SUBSCRIPTIONS + " subscriptions.");
         }
         subscriptions.put(destination, new Subscription(id, new AtomicLong()));
     }
@@ -173,8 +173,8 @@ final class HubConversation implements Conversation {
 
     /** Returns the subscription that receives messages for this destination. */
     private @Nullable Subscription subscription(String destination) {
-        Subscription exact = subscriptions.get(destination);
-        return exact == null ? subscriptions.get(FrameMapper.ALL) : exact;
+        Subscription exactMatch = subscriptions.get(destination);
+        return exactMatch == null ? subscriptions.get(FrameMapper.ALL_DESTINATIONS) : exactMatch;
     }
 
     private static void sendReceipt(StompFrame frame, Listener listener) throws BadInputException {
@@ -203,7 +203,7 @@ final class HubConversation implements Conversation {
             isAccepted = true;
             return List.of(receipt(id));
         } else if (frame instanceof Frame.Refused refused) {
-            return List.of(error(refused));
+            return List.of(errorFrame(refused));
         } else if (frame instanceof Frame.Acknowledged acknowledged) {
             return List.of(receipt(Long.toString(acknowledged.number())));
         }
@@ -216,7 +216,7 @@ final class HubConversation implements Conversation {
     }
 
     @Override
-    public StompFrame bundle(List<Frame> frames, Body body) {
+    public StompFrame toBundleFrame(List<Frame> frames, Body body) {
         // The client may have unsubscribed since supportsBundles()
         Subscription subscription =
                 subscriptions.getOrDefault(Bundle.DESTINATION, new Subscription("", new AtomicLong()));
@@ -226,7 +226,7 @@ final class HubConversation implements Conversation {
                 break;
             }
         }
-        long messageId = messages.incrementAndGet();
+        long messageId = messageIdCounter.incrementAndGet();
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("destination", Bundle.DESTINATION);
         headers.put("subscription", subscription.id);
@@ -235,30 +235,30 @@ final class HubConversation implements Conversation {
         return new StompFrame(StompCommand.MESSAGE, headers, body);
     }
 
-    private StompFrame error(Frame.Refused refused) {
-        String reason = Texts.truncate(refused.reason(), Limits.REASON_CHARACTERS);
-        StompFrame error = StompFrame.of(StompCommand.ERROR)
+    private StompFrame errorFrame(Frame.Refused refused) {
+        String reason = TextSanitizer.truncate(refused.reason(), Limits.MAX_REASON_LENGTH);
+        StompFrame errorFrame = StompFrame.of(StompCommand.ERROR)
                 .with("version", VERSION)
                 .with("message", LogText.of(reason))
                 .with("content-type", "text/plain;charset=utf-8")
                 .withText(reason);
         String receipt = currentReceipt;
-        return receipt == null ? error : error.with("receipt-id", receipt);
+        return receipt == null ? errorFrame : errorFrame.with("receipt-id", receipt);
     }
 
     private List<StompFrame> message(StompFrame message) {
         String destination = message.headers().getOrDefault("destination", "");
-        String number = message.headers().get(FrameMapper.NUMBER);
+        String number = message.headers().get(FrameMapper.NUMBER_HEADER);
         Subscription subscription = subscription(destination);
         if (subscription == null && number != null) {
             throw new IllegalArgumentException("There is data for " + destination
-                    + ", to which the other end has not subscribed. Subscribe to " + FrameMapper.ALL + ".");
+                    + ", to which the other end has not subscribed. Subscribe to " + FrameMapper.ALL_DESTINATIONS + ".");
         } else if (subscription == null) {
             return List.of();
         } else if (number != null) {
             subscription.lastDataNumber.set(Long.parseLong(number));
         }
-        long messageId = messages.incrementAndGet();
+        long messageId = messageIdCounter.incrementAndGet();
         return List.of(message.with("subscription", subscription.id)
                 .with("message-id", messageId)
                 .with(

@@ -19,31 +19,31 @@ final class Limits {
      */
     static final int TOTAL_BYTES_BEFORE_ACCEPTANCE = FRAMES_BEFORE_ACCEPTANCE * BYTES_BEFORE_ACCEPTANCE;
 
-    static final int HEAD_BYTES = 8 * 1024;
-    static final int HEADERS = 40;
-    static final int BODY_BYTES = Body.LONGEST;
+    static final int MAX_HEAD_BYTES = 8 * 1024;
+    static final int MAX_HEADERS = 40;
+    static final int MAX_BODY_BYTES = Body.LONGEST;
 
     /** Frames are combined into one WebSocket message up to this size. A larger frame is sent on its own. */
-    static final int MESSAGE_BYTES = 64 * 1024;
+    static final int MAX_MESSAGE_BYTES = 64 * 1024;
 
     /** Longer reasons are truncated, so that they also fit the limit that applies before acceptance. */
-    static final int REASON_CHARACTERS = 1_024;
+    static final int MAX_REASON_LENGTH = 1_024;
 
-    static final int SUBSCRIPTIONS = 16;
-    static final int NAME_CHARACTERS = 128;
-    static final int PENDING_REPLIES = 256;
+    static final int MAX_SUBSCRIPTIONS = 16;
+    static final int MAX_NAME_LENGTH = 128;
+    static final int MAX_PENDING_REPLIES = 256;
 
     /**
      * The maximum number of accepted links. At this limit, the server rejects new requests, although handshakes in
      * progress may still result in a link.
      */
-    static final int LINKS = 128;
+    static final int MAX_LINKS = 128;
 
     /** The maximum number of incoming and outgoing connections whose links are not yet accepted. */
-    static final int PENDING_CONNECTIONS = 64;
+    static final int MAX_PENDING_CONNECTIONS = 64;
 
     /** The maximum total number of bytes received by all unfinished TLS handshakes. */
-    static final int TLS_HANDSHAKE_BYTES = 256 * 1024;
+    static final int MAX_TLS_HANDSHAKE_BYTES = 256 * 1024;
 
     /** The number of connections that the operating system queues until the server accepts them. */
     static final int BACKLOG = 512;
@@ -53,7 +53,7 @@ final class Limits {
      * delays an instance by {@code EVICTION_GRACE_PERIOD * BACKLOG / MAX_PENDING_CONNECTIONS}, which must stay well
      * below {@link #CONNECT_TIMEOUT}.
      */
-    static final Duration GRACE = Duration.ofMillis(250);
+    static final Duration EVICTION_GRACE_PERIOD = Duration.ofMillis(250);
 
     static final Duration MIN_HEART_BEAT = Duration.ofSeconds(5);
     static final Duration MAX_HEART_BEAT = Duration.ofMinutes(1);

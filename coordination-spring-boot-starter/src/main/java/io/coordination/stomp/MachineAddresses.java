@@ -19,17 +19,17 @@ import org.slf4j.LoggerFactory;
  */
 record MachineAddresses(List<String> hosts) {
     private static final int MAX_REGISTERED_HOSTS = 6;
-    private static final String LOOPBACK = host(InetAddress.getLoopbackAddress());
+    private static final String LOOPBACK = toUriHost(InetAddress.getLoopbackAddress());
 
-    static MachineAddresses find() {
+    static MachineAddresses detect() {
         List<InetAddress> found = new ArrayList<>();
         try {
             // Sort by index, so that container bridges come after the machine's own network
-            for (NetworkInterface network : NetworkInterface.networkInterfaces()
+            for (NetworkInterface networkInterface : NetworkInterface.networkInterfaces()
                     .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
                     .toList()) {
-                if (network.isUp()) {
-                    network.inetAddresses().forEach(found::add);
+                if (networkInterface.isUp()) {
+                    networkInterface.inetAddresses().forEach(found::add);
                 }
             }
         } catch (SocketException ex) {
@@ -45,18 +45,18 @@ record MachineAddresses(List<String> hosts) {
         return new MachineAddresses(addresses.stream()
                 .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
                 .sorted(Comparator.comparing(Inet6Address.class::isInstance))
-                .map(MachineAddresses::host)
+                .map(MachineAddresses::toUriHost)
                 .toList());
     }
 
-    static String host(InetAddress address) {
+    static String toUriHost(InetAddress address) {
         return address instanceof Inet6Address
                 ? "[" + address.getHostAddress().replaceFirst("%.*", "") + "]"
                 : address.getHostAddress();
     }
 
     /** Returns the hosts to register for a port bound to all addresses. The loopback address comes last. */
-    List<String> toRegister() {
+    List<String> hostsToRegister() {
         return Stream.concat(hosts.stream().limit(MAX_REGISTERED_HOSTS), Stream.of(LOOPBACK))
                 .toList();
     }
@@ -66,14 +66,14 @@ record MachineAddresses(List<String> hosts) {
      * machine also has, such as that of a Docker bridge. If none remain, both instances run on this machine, and the
      * loopback address is returned.
      */
-    List<URI> toDial(List<URI> registered) {
+    List<URI> addressesToDial(List<URI> registered) {
         if (registered.size() <= 1) {
             return registered;
         }
-        int last = registered.size() - 1;
-        List<URI> remoteAddresses = registered.subList(0, last).stream()
+        int lastIndex = registered.size() - 1;
+        List<URI> remoteAddresses = registered.subList(0, lastIndex).stream()
                 .filter(address -> !hosts.contains(String.valueOf(address.getHost())))
                 .toList();
-        return remoteAddresses.isEmpty() ? List.of(registered.get(last)) : remoteAddresses;
+        return remoteAddresses.isEmpty() ? List.of(registered.get(lastIndex)) : remoteAddresses;
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 /** Packs frames into as few WebSocket messages as possible. */
 final class MessagePacker {
 
-    record Packed(ByteBuffer bytes, boolean text) {}
+    record PackedMessage(ByteBuffer bytes, boolean isText) {}
 
     private final Conversation conversation;
 
@@ -26,18 +26,18 @@ final class MessagePacker {
      *
      * @throws IllegalArgumentException if this side of the connection never sends such a frame
      */
-    List<Packed> pack(List<Frame> frames, boolean asText) {
-        List<Packed> messages = new ArrayList<>(1);
+    List<PackedMessage> pack(List<Frame> frames, boolean asText) {
+        List<PackedMessage> messages = new ArrayList<>(1);
         out.clear();
-        int next = 0;
-        while (next < frames.size()) {
-            int end = conversation.supportsBundles() ? Bundle.endIndex(frames, next) : next;
-            if (end == next) {
-                conversation.toStomp(frames.get(next++)).forEach(frame -> append(frame, asText, messages));
+        int index = 0;
+        while (index < frames.size()) {
+            int end = conversation.supportsBundles() ? Bundle.endIndex(frames, index) : index;
+            if (end == index) {
+                conversation.toStomp(frames.get(index++)).forEach(frame -> append(frame, asText, messages));
             } else {
-                List<Frame> bundled = frames.subList(next, end);
-                append(conversation.bundle(bundled, Bundle.write(bundled, bundle)), asText, messages);
-                next = end;
+                List<Frame> bundled = frames.subList(index, end);
+                append(conversation.toBundleFrame(bundled, Bundle.write(bundled, bundle)), asText, messages);
+                index = end;
             }
         }
         if (!out.isDirect()) {
@@ -47,27 +47,27 @@ final class MessagePacker {
     }
 
     /** Appends a frame to the last message if it fits, and otherwise starts a new message. */
-    private void append(StompFrame frame, boolean asText, List<Packed> messages) {
+    private void append(StompFrame frame, boolean asText, List<PackedMessage> messages) {
         byte[] head = StompCodec.head(frame);
         int size = head.length + frame.body().length() + 1;
         if (out.remaining() < size) {
             int capacity = 2 * Integer.highestOneBit(out.position() + size);
             // Direct memory is freed only by garbage collection, so it is not allocated for unauthenticated clients
-            ByteBuffer larger =
+            ByteBuffer largerBuffer =
                     conversation.isAccepted() ? ByteBuffer.allocateDirect(capacity) : ByteBuffer.allocate(capacity);
-            out = larger.put(out.flip());
+            out = largerBuffer.put(out.flip());
         }
         StompCodec.write(head, frame.body(), out);
-        boolean text = asText && isText(frame);
-        Packed last = messages.isEmpty() ? null : messages.get(messages.size() - 1);
-        if (last != null && last.text() == text && last.bytes().remaining() + size <= Limits.MESSAGE_BYTES) {
+        boolean isText = asText && isText(frame);
+        PackedMessage last = messages.isEmpty() ? null : messages.get(messages.size() - 1);
+        if (last != null && last.isText() == isText && last.bytes().remaining() + size <= Limits.MAX_MESSAGE_BYTES) {
             size += messages.remove(messages.size() - 1).bytes().remaining();
         }
-        messages.add(new Packed(out.slice(out.position() - size, size), text));
+        messages.add(new PackedMessage(out.slice(out.position() - size, size), isText));
     }
 
-    Packed pack(StompFrame frame, boolean asText) {
-        return new Packed(StompCodec.write(frame), asText && isText(frame));
+    PackedMessage pack(StompFrame frame, boolean asText) {
+        return new PackedMessage(StompCodec.write(frame), asText && isText(frame));
     }
 
     /** Whether the frame has no application payload, which may be binary. */

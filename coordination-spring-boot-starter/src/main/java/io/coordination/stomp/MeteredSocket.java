@@ -11,13 +11,13 @@ final class MeteredSocket implements ByteChannel {
     interface ReadListener {
 
         /** Called on the loop thread before TLS parses the new bytes. Throwing an exception fails the read. */
-        void received(MeteredSocket socket) throws IOException;
+        void bytesReceived(MeteredSocket socket) throws IOException;
     }
 
     private final ByteChannel socket;
     private final ReadListener readListener;
     private volatile boolean isInHandshake = true;
-    private int received;
+    private int bytesReceived;
 
     MeteredSocket(ByteChannel socket, ReadListener readListener) {
         this.socket = socket;
@@ -26,7 +26,7 @@ final class MeteredSocket implements ByteChannel {
 
     /** {@return the bytes received so far; 0 after the handshake} */
     int handshakeBytes() {
-        return isInHandshake ? received : 0;
+        return isInHandshake ? bytesReceived : 0;
     }
 
     void endHandshake() {
@@ -37,8 +37,8 @@ final class MeteredSocket implements ByteChannel {
     public int read(ByteBuffer bytes) throws IOException {
         int count = socket.read(bytes);
         if (count > 0 && isInHandshake) {
-            received += count;
-            readListener.received(this);
+            bytesReceived += count;
+            readListener.bytesReceived(this);
         }
         return count;
     }

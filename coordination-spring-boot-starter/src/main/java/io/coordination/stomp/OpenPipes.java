@@ -22,7 +22,7 @@ final class OpenPipes {
 
     /** Whether the maximum number of accepted links has been reached, so that new connections must be rejected. */
     boolean isFull() {
-        return pipes.stream().filter(pipe -> pipe.conversation.isAccepted()).count() >= Limits.LINKS;
+        return pipes.stream().filter(pipe -> pipe.conversation.isAccepted()).count() >= Limits.MAX_LINKS;
     }
 
     /**

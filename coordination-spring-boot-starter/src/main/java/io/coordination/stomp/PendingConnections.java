@@ -26,31 +26,31 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class PendingConnections {
 
-    private static final String TOO_MANY =
-            "more than " + Limits.PENDING_CONNECTIONS + " connections are waiting for authentication";
-    private static final String TOO_LARGE =
-            "unfinished TLS handshakes have sent more than " + Limits.TLS_HANDSHAKE_BYTES + " bytes";
+    private static final String TOO_MANY_MESSAGE =
+            "more than " + Limits.MAX_PENDING_CONNECTIONS + " connections are waiting for authentication";
+    private static final String TOO_LARGE_MESSAGE =
+            "unfinished TLS handshakes have sent more than " + Limits.MAX_TLS_HANDSHAKE_BYTES + " bytes";
     private static final String ADVICE =
             ". If this continues, restrict access to coordination.peers.port to the instances.";
 
     /** @param source the remote address, or empty for an outgoing connection */
-    private record Pending(Connection connection, MeteredSocket socket, Optional<InetAddress> source, long since) {}
+    private record PendingConnection(Connection connection, MeteredSocket socket, Optional<InetAddress> source, long createdAt) {}
 
     /**
      * The pending connections, oldest first. An entry is removed by the thread that closes its connection or accepts
      * its link.
      */
-    private final List<Pending> connections = new CopyOnWriteArrayList<>();
+    private final List<PendingConnection> connections = new CopyOnWriteArrayList<>();
 
-    private final RefusalListener refusals;
+    private final RefusalListener refusalListener;
 
-    PendingConnections(RefusalListener refusals) {
-        this.refusals = refusals;
+    PendingConnections(RefusalListener refusalListener) {
+        this.refusalListener = refusalListener;
     }
 
     /** {@return the socket that TLS should use and that must be passed to {@link #add}} */
-    MeteredSocket meter(SocketChannel socket) {
-        return new MeteredSocket(socket, this::limitHandshakes);
+    MeteredSocket createMeteredSocket(SocketChannel socket) {
+        return new MeteredSocket(socket, this::enforceHandshakeByteLimit);
     }
 
     /**
@@ -58,17 +58,17 @@ final class PendingConnections {
      * refusal.
      */
     Duration timeUntilCapacity() {
-        List<Pending> snapshot = List.copyOf(connections);
-        if (snapshot.size() < Limits.PENDING_CONNECTIONS) {
+        List<PendingConnection> snapshot = List.copyOf(connections);
+        if (snapshot.size() < Limits.MAX_PENDING_CONNECTIONS) {
             return Duration.ZERO;
         }
-        Pending next = nextToClose(snapshot);
+        PendingConnection next = nextToEvict(snapshot);
         Duration remaining =
-                next.source.isEmpty() ? Limits.GRACE : Limits.GRACE.minusNanos(System.nanoTime() - next.since);
+                next.source.isEmpty() ? Limits.EVICTION_GRACE_PERIOD : Limits.EVICTION_GRACE_PERIOD.minusNanos(System.nanoTime() - next.createdAt);
         if (remaining.compareTo(Duration.ZERO) <= 0) {
             return Duration.ZERO;
         }
-        refusals.refused(Cause.TOO_MANY, TOO_MANY + ADVICE, "new connections temporarily");
+        refusalListener.onRefused(Cause.TOO_MANY, TOO_MANY_MESSAGE + ADVICE, "new connections temporarily");
         return remaining;
     }
 
@@ -78,19 +78,19 @@ final class PendingConnections {
      * @param source the remote address, or empty for an outgoing connection
      */
     void add(Connection connection, MeteredSocket socket, Optional<InetAddress> source) {
-        List<Pending> snapshot = List.copyOf(connections);
-        if (snapshot.size() >= Limits.PENDING_CONNECTIONS) {
-            Connection evicted = nextToClose(snapshot).connection;
-            evicted.fail(refuse(evicted, Cause.TOO_MANY, TOO_MANY));
+        List<PendingConnection> snapshot = List.copyOf(connections);
+        if (snapshot.size() >= Limits.MAX_PENDING_CONNECTIONS) {
+            Connection evicted = nextToEvict(snapshot).connection;
+            evicted.fail(reportEviction(evicted, Cause.TOO_MANY, TOO_MANY_MESSAGE));
         }
-        Pending pending = new Pending(connection, socket, source, System.nanoTime());
+        PendingConnection pending = new PendingConnection(connection, socket, source, System.nanoTime());
         connections.add(pending);
         var unused = connection.acceptedOrClosed.thenRun(() -> connections.remove(pending));
     }
 
-    private static Pending nextToClose(List<Pending> candidates) {
+    private static PendingConnection nextToEvict(List<PendingConnection> candidates) {
         return candidates.get(
-                indexToClose(candidates.stream().map(Pending::source).toList()));
+                indexToEvict(candidates.stream().map(PendingConnection::source).toList()));
     }
 
     /**
@@ -98,7 +98,7 @@ final class PendingConnections {
      *
      * @param sources the remote addresses of the connections, oldest first
      */
-    static int indexToClose(List<Optional<InetAddress>> sources) {
+    static int indexToEvict(List<Optional<InetAddress>> sources) {
         Map<InetAddress, Integer> counts = new HashMap<>();
         sources.forEach(source -> source.ifPresent(address -> counts.merge(address, 1, Integer::sum)));
         List<Integer> countsBySource = sources.stream()
@@ -111,16 +111,16 @@ final class PendingConnections {
      * Closes the connections with the largest TLS handshakes until the total is within the limit. The JDK parses the
      * lists in a handshake into many small objects, so limiting the number of handshakes is not enough to bound memory.
      */
-    private void limitHandshakes(MeteredSocket currentSocket) throws IOException {
-        List<Pending> largestFirst = new ArrayList<>(connections);
+    private void enforceHandshakeByteLimit(MeteredSocket currentSocket) throws IOException {
+        List<PendingConnection> largestFirst = new ArrayList<>(connections);
         largestFirst.sort(Comparator.comparingInt(pending -> -pending.socket.handshakeBytes()));
         int total = largestFirst.stream()
                 .mapToInt(pending -> pending.socket.handshakeBytes())
                 .sum();
-        for (int i = 0; total > Limits.TLS_HANDSHAKE_BYTES; i++) {
-            Pending largest = largestFirst.get(i);
+        for (int i = 0; total > Limits.MAX_TLS_HANDSHAKE_BYTES; i++) {
+            PendingConnection largest = largestFirst.get(i);
             total -= largest.socket.handshakeBytes();
-            IOException failure = refuse(largest.connection, Cause.TOO_LARGE, TOO_LARGE);
+            IOException failure = reportEviction(largest.connection, Cause.TOO_LARGE, TOO_LARGE_MESSAGE);
             if (largest.socket.equals(currentSocket)) {
                 // A TLS channel cannot be closed from within its own read
                 throw failure;
@@ -129,8 +129,8 @@ final class PendingConnections {
         }
     }
 
-    private IOException refuse(Connection connection, Cause cause, String reason) {
-        refusals.refused(cause, reason + ADVICE, connection.remote);
+    private IOException reportEviction(Connection connection, Cause cause, String reason) {
+        refusalListener.onRefused(cause, reason + ADVICE, connection.remoteName);
         return new IOException("this instance closed the connection because " + reason);
     }
 }

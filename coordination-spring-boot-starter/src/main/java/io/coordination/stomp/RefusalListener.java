@@ -9,5 +9,5 @@ import io.coordination.channel.Cause;
 @FunctionalInterface
 interface RefusalListener {
 
-    void refused(Cause cause, String reason, String remote);
+    void onRefused(Cause cause, String reason, String remoteAddress);
 }

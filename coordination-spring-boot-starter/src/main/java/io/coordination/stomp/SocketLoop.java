@@ -28,14 +28,14 @@ final class SocketLoop implements Executor, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SocketLoop.class);
 
-    private static final int READ_BYTES = 256 * 1024;
+    private static final int READ_BUFFER_SIZE = 256 * 1024;
     private static final int MAX_TASKS_PER_ITERATION = 256;
 
     @FunctionalInterface
-    interface Socket {
+    interface SocketHandler {
 
         /** Called on the loop thread when the socket is readable or writable. */
-        void ready(SelectionKey key);
+        void onReady(SelectionKey key);
     }
 
     private record Timer(long dueAt, Object owner, Runnable task) {}
@@ -45,14 +45,14 @@ final class SocketLoop implements Executor, AutoCloseable {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile boolean closed;
-    private volatile boolean ended;
+    private volatile boolean terminated;
 
     // Guarded by its own monitor
     private final PriorityQueue<Timer> timers =
             new PriorityQueue<>((first, second) -> Long.signum(first.dueAt - second.dueAt));
 
     // Confined to the loop thread
-    private final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
+    private final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BUFFER_SIZE);
 
     SocketLoop() {
         try {
@@ -69,7 +69,7 @@ final class SocketLoop implements Executor, AutoCloseable {
     @Override
     public void execute(Runnable task) {
         tasks.add(task);
-        if (ended) {
+        if (terminated) {
             runTasks(Integer.MAX_VALUE);
         } else if (started.compareAndSet(false, true)) {
             thread.start();
@@ -82,7 +82,7 @@ final class SocketLoop implements Executor, AutoCloseable {
      * Sets a timer, which is dropped if the loop terminates first. The timer retains its owner until it runs or is
      * canceled.
      */
-    void after(Duration delay, Object owner, Runnable task) {
+    void schedule(Duration delay, Object owner, Runnable task) {
         Timer timer = new Timer(System.nanoTime() + delay.toNanos(), owner, task);
         synchronized (timers) {
             timers.add(timer);
@@ -100,8 +100,8 @@ final class SocketLoop implements Executor, AutoCloseable {
     }
 
     /** Registers a channel with the selector. Must be called on the loop thread. */
-    SelectionKey register(SelectableChannel channel, int interest, Socket socket) throws ClosedChannelException {
-        return channel.register(selector, interest, socket);
+    SelectionKey register(SelectableChannel channel, int interestOps, SocketHandler handler) throws ClosedChannelException {
+        return channel.register(selector, interestOps, handler);
     }
 
     /** Call this after another thread has changed the interest set of a key. */
@@ -110,7 +110,7 @@ final class SocketLoop implements Executor, AutoCloseable {
     }
 
     /** Returns an empty buffer for one read. Must be called on the loop thread. */
-    ByteBuffer bytes() {
+    ByteBuffer readBuffer() {
         return bytes.clear();
     }
 
@@ -148,25 +148,25 @@ final class SocketLoop implements Executor, AutoCloseable {
         } catch (IOException e) {
             LOG.error("The link thread has stopped, so links no longer work. Please report this.", e);
         } finally {
-            ended = true;
+            terminated = true;
             runTasks(Integer.MAX_VALUE);
         }
     }
 
     private void waitForSockets() throws IOException {
-        Consumer<SelectionKey> serve = key -> runGuarded(() -> ((Socket) key.attachment()).ready(key));
-        OptionalLong next = nextTimer();
+        Consumer<SelectionKey> dispatcher = key -> runGuarded(() -> ((SocketHandler) key.attachment()).onReady(key));
+        OptionalLong next = nextTimerDueAt();
         if (!tasks.isEmpty()) {
-            selector.selectNow(serve);
+            selector.selectNow(dispatcher);
         } else if (next.isEmpty()) {
-            selector.select(serve);
+            selector.select(dispatcher);
         } else {
-            selector.select(serve, Math.max(0, next.getAsLong() - System.nanoTime()) / 1_000_000 + 1);
+            selector.select(dispatcher, Math.max(0, next.getAsLong() - System.nanoTime()) / 1_000_000 + 1);
         }
     }
 
     /** Returns only the due time, so that a waiting loop does not retain a timer that is canceled in the meantime. */
-    private OptionalLong nextTimer() {
+    private OptionalLong nextTimerDueAt() {
         synchronized (timers) {
             Timer next = timers.peek();
             return next == null ? OptionalLong.empty() : OptionalLong.of(next.dueAt);
@@ -182,12 +182,12 @@ final class SocketLoop implements Executor, AutoCloseable {
 
     private void runDueTimers() {
         long now = System.nanoTime();
-        for (Timer next = takeDue(now); next != null; next = takeDue(now)) {
+        for (Timer next = pollDueTimer(now); next != null; next = pollDueTimer(now)) {
             runGuarded(next.task);
         }
     }
 
-    private @Nullable Timer takeDue(long now) {
+    private @Nullable Timer pollDueTimer(long now) {
         synchronized (timers) {
             Timer next = timers.peek();
             return next != null && next.dueAt - now <= 0 ? timers.remove() : null;

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Encodes STOMP 1.2 frames and parses their command and headers (the head). */
 final class StompCodec {
 
-    private static final String ESCAPED = "\\\r\n:";
-    private static final String ESCAPES = "\\rnc";
+    private static final String SPECIAL_CHARACTERS = "\\\r\n:";
+    private static final String ESCAPE_CODES = "\\rnc";
 
     /** Spring's parser is not used, because its static cache would retain parameters sent by arbitrary clients. */
     private static final Pattern MIME_TYPE =
@@ -50,19 +50,19 @@ final class StompCodec {
             text.append("content-length:").append(frame.body().length()).append('\n');
         }
         byte[] head = text.append('\n').toString().getBytes(StandardCharsets.UTF_8);
-        if (head.length > Limits.HEAD_BYTES) {
+        if (head.length > Limits.MAX_HEAD_BYTES) {
             throw new IllegalArgumentException("The headers of a " + frame.command() + " frame have more than "
-                    + Limits.HEAD_BYTES + " bytes. Use shorter names.");
+                    + Limits.MAX_HEAD_BYTES + " bytes. Use shorter names.");
         }
         return head;
     }
 
     private static void escape(StringBuilder target, String text, StompCommand command) {
         int unescaped = 0;
-        for (int i = 0; command.escapes() && i < text.length(); i++) {
+        for (int i = 0; command.hasEscapedHeaders() && i < text.length(); i++) {
             char next = text.charAt(i);
             if (next == '\\' || next == ':' || next == '\r' || next == '\n') {
-                target.append(text, unescaped, i).append('\\').append(ESCAPES.charAt(ESCAPED.indexOf(next)));
+                target.append(text, unescaped, i).append('\\').append(ESCAPE_CODES.charAt(SPECIAL_CHARACTERS.indexOf(next)));
                 unescaped = i + 1;
             }
         }
@@ -92,7 +92,7 @@ final class StompCodec {
         if (body.length() > 0 && !command.hasBody()) {
             throw BadInputException.malformed("A " + command + " frame must not have a body.");
         }
-        requireMimeType(headers.get("content-type"));
+        requireValidMimeType(headers.get("content-type"));
         return new StompFrame(command, headers, body);
     }
 
@@ -101,7 +101,7 @@ final class StompCodec {
             return StompCommand.valueOf(name);
         } catch (IllegalArgumentException ex) {
             throw BadInputException.malformed(
-                    "A frame begins with an unknown STOMP command: \"" + Texts.truncate(name, 20) + "\".");
+                    "A frame begins with an unknown STOMP command: \"" + TextSanitizer.truncate(name, 20) + "\".");
         }
     }
 
@@ -115,7 +115,7 @@ final class StompCodec {
 
     private static String unescape(String text, StompCommand command) throws BadInputException {
         int next = text.indexOf('\\');
-        if (next < 0 || !command.escapes()) {
+        if (next < 0 || !command.hasEscapedHeaders()) {
             return text;
         }
         StringBuilder unescaped = new StringBuilder(text.length());
@@ -124,19 +124,19 @@ final class StompCodec {
                 unescaped.append(text.charAt(i));
                 continue;
             }
-            int escape = ++i < text.length() ? ESCAPES.indexOf(text.charAt(i)) : -1;
+            int escape = ++i < text.length() ? ESCAPE_CODES.indexOf(text.charAt(i)) : -1;
             if (escape < 0) {
                 throw BadInputException.malformed("A header contains an escape sequence that STOMP does not define.");
             }
-            unescaped.append(ESCAPED.charAt(escape));
+            unescaped.append(SPECIAL_CHARACTERS.charAt(escape));
         }
         return unescaped.toString();
     }
 
-    private static void requireMimeType(@Nullable String type) throws BadInputException {
+    private static void requireValidMimeType(@Nullable String type) throws BadInputException {
         if (type != null && !MIME_TYPE.matcher(type).matches()) {
             throw BadInputException.malformed(
-                    "The content-type is not a valid MIME type: " + Texts.truncate(type, 100));
+                    "The content-type is not a valid MIME type: " + TextSanitizer.truncate(type, 100));
         }
     }
 }

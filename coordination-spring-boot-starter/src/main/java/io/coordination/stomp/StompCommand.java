@@ -23,7 +23,7 @@ enum StompCommand {
     }
 
     /** Whether headers are escaped. Frames that open a connection are not escaped, as in STOMP 1.0. */
-    boolean escapes() {
+    boolean hasEscapedHeaders() {
         return this != CONNECT && this != STOMP && this != CONNECTED;
     }
 }

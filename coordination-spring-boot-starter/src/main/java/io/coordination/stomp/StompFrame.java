@@ -13,10 +13,10 @@ import java.util.Optional;
  */
 record StompFrame(StompCommand command, Map<String, String> headers, Body body) {
 
-    static final Body EMPTY = Body.of(new byte[0]);
+    static final Body EMPTY_BODY = Body.of(new byte[0]);
 
     static StompFrame of(StompCommand command) {
-        return new StompFrame(command, Map.of(), EMPTY);
+        return new StompFrame(command, Map.of(), EMPTY_BODY);
     }
 
     StompFrame with(String name, String value) {
@@ -49,9 +49,9 @@ record StompFrame(StompCommand command, Map<String, String> headers, Body body) 
         String value = header(header)
                 .orElseThrow(() ->
                         BadInputException.malformed("A " + command + " frame must have the header " + header + "."));
-        if (value.isEmpty() || value.length() > Limits.NAME_CHARACTERS) {
+        if (value.isEmpty() || value.length() > Limits.MAX_NAME_LENGTH) {
             throw BadInputException.malformed("The header " + header + " of a " + command + " frame must have 1 to "
-                    + Limits.NAME_CHARACTERS + " characters, but had " + value.length() + ".");
+                    + Limits.MAX_NAME_LENGTH + " characters, but had " + value.length() + ".");
         }
         return value;
     }
@@ -65,7 +65,7 @@ record StompFrame(StompCommand command, Map<String, String> headers, Body body) 
         }
     }
 
-    long positiveNumber(String header) throws BadInputException {
+    long positiveNumberHeader(String header) throws BadInputException {
         long number = number(header);
         if (number < 1) {
             throw BadInputException.malformed(

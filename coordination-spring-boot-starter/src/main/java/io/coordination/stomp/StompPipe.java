@@ -32,7 +32,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
      * If two writes are closer together than this, the next write is requested from the loop thread, so that frames
      * arriving in the meantime are batched.
      */
-    private static final long BUSY_NANOS = 100_000;
+    private static final long BATCHING_THRESHOLD_NANOS = 100_000;
 
     final Conversation conversation;
 
@@ -43,16 +43,16 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     private final boolean isClient;
     private final Pipe.Listener listener;
     private final SocketLoop loop;
-    private final WebSocketCodec webSocket;
-    private final FrameReader frames;
+    private final WebSocketCodec webSocketCodec;
+    private final FrameReader frameReader;
     private final MessagePacker packer;
     private final AtomicBoolean pongPending = new AtomicBoolean();
     private final AtomicInteger pendingReplies = new AtomicInteger();
     private final AtomicBoolean closing = new AtomicBoolean();
     private final AtomicBoolean closeSent = new AtomicBoolean();
-    private final AtomicBoolean ended = new AtomicBoolean();
-    private volatile boolean text;
-    private volatile long lastWrite;
+    private final AtomicBoolean aborted = new AtomicBoolean();
+    private volatile boolean usesTextMessages;
+    private volatile long lastWriteAt;
     private volatile @Nullable String closeReason;
 
     // Confined to the loop thread
@@ -74,8 +74,8 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         this.conversation = conversation;
         this.listener = listener;
         this.loop = loop;
-        this.webSocket = new WebSocketCodec(!isClient, this);
-        this.frames = new FrameReader(conversation, this);
+        this.webSocketCodec = new WebSocketCodec(!isClient, this);
+        this.frameReader = new FrameReader(conversation, this);
         this.packer = new MessagePacker(conversation);
     }
 
@@ -88,7 +88,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
 
     @Override
     public String remote() {
-        return connection.remote;
+        return connection.remoteName;
     }
 
     @Override
@@ -97,22 +97,22 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     }
 
     @Override
-    public void write(List<Frame> batch, Runnable written) {
+    public void write(List<Frame> batch, Runnable onWritten) {
         if (closing.get()) {
             return;
         }
         try {
-            List<MessagePacker.Packed> messages = packer.pack(batch, text);
+            List<MessagePacker.PackedMessage> messages = packer.pack(batch, usesTextMessages);
             if (!isClient) {
                 recordAcceptance();
             }
-            boolean isBusy = System.nanoTime() - lastWrite < BUSY_NANOS;
-            send(messages, isBusy ? () -> loop.execute(written) : written);
-            lastWrite = System.nanoTime();
+            boolean isBusy = System.nanoTime() - lastWriteAt < BATCHING_THRESHOLD_NANOS;
+            send(messages, isBusy ? () -> loop.execute(onWritten) : onWritten);
+            lastWriteAt = System.nanoTime();
         } catch (IllegalArgumentException e) {
             String reason = String.valueOf(e.getMessage());
             if (closing.compareAndSet(false, true)) {
-                send(packer.pack(List.of(new Frame.Refused(reason)), text), () -> {});
+                send(packer.pack(List.of(new Frame.Refused(reason)), usesTextMessages), () -> {});
                 closeGracefully(reason, reason);
             }
         }
@@ -128,41 +128,41 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         }
     }
 
-    private void send(List<MessagePacker.Packed> messages, Runnable sent) {
+    private void send(List<MessagePacker.PackedMessage> messages, Runnable onSent) {
         List<ByteBuffer> parts = new ArrayList<>(2 * messages.size());
-        for (MessagePacker.Packed message : messages) {
-            int kind = message.text() ? WebSocketCodec.TEXT : WebSocketCodec.BINARY;
-            parts.add(WebSocketCodec.head(kind, message.bytes(), isClient));
+        for (MessagePacker.PackedMessage message : messages) {
+            int opcode = message.isText() ? WebSocketCodec.TEXT : WebSocketCodec.BINARY;
+            parts.add(WebSocketCodec.head(opcode, message.bytes(), isClient));
             parts.add(message.bytes());
         }
         if (parts.isEmpty()) {
-            sent.run();
-        } else if (!ended.get() && !closeSent.get()) {
+            onSent.run();
+        } else if (!aborted.get() && !closeSent.get()) {
             connection.write(parts, failure -> {
                 if (failure == null) {
-                    sent.run();
+                    onSent.run();
                 } else {
-                    abort("sending failed: " + Texts.failure(failure));
+                    abort("sending failed: " + TextSanitizer.failure(failure));
                 }
             });
         }
     }
 
-    private void send(int kind, ByteBuffer payload, Consumer<@Nullable IOException> done) {
-        connection.write(List.of(WebSocketCodec.head(kind, payload, isClient), payload), done);
+    private void send(int opcode, ByteBuffer payload, Consumer<@Nullable IOException> onComplete) {
+        connection.write(List.of(WebSocketCodec.head(opcode, payload, isClient), payload), onComplete);
     }
 
     @Override
     public void reply(StompFrame frame) throws BadInputException {
-        if (pendingReplies.get() >= Limits.PENDING_REPLIES) {
+        if (pendingReplies.get() >= Limits.MAX_PENDING_REPLIES) {
             throw new BadInputException(
                     Cause.TOO_MANY,
-                    "The client requests receipts but does not read them: " + Limits.PENDING_REPLIES + " are pending.");
+                    "The client requests receipts but does not read them: " + Limits.MAX_PENDING_REPLIES + " are pending.");
         }
-        reply(packer.pack(frame, text));
+        reply(packer.pack(frame, usesTextMessages));
     }
 
-    private void reply(MessagePacker.Packed message) {
+    private void reply(MessagePacker.PackedMessage message) {
         pendingReplies.incrementAndGet();
         send(List.of(message), pendingReplies::decrementAndGet);
     }
@@ -171,9 +171,9 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     public void startHeartbeats(Duration interval) {
         // Send slightly early to allow for network latency
         connection.schedule(interval.multipliedBy(4).dividedBy(5), () -> {
-            if (!ended.get()) {
+            if (!aborted.get()) {
                 if (pendingReplies.get() == 0) {
-                    reply(new MessagePacker.Packed(ByteBuffer.wrap(new byte[] {'\n'}), text));
+                    reply(new MessagePacker.PackedMessage(ByteBuffer.wrap(new byte[] {'\n'}), usesTextMessages));
                 }
                 startHeartbeats(interval);
             }
@@ -184,15 +184,15 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     public void read(ByteBuffer bytes) {
         int count = bytes.remaining();
         try {
-            webSocket.read(bytes);
+            webSocketCodec.read(bytes);
         } catch (WebSocketCodec.ProtocolViolationException e) {
-            refuse(e.code, Cause.MALFORMED, "the other end violated the WebSocket protocol: " + e.getMessage());
+            failConnection(e.code, Cause.MALFORMED, "the other end violated the WebSocket protocol: " + e.getMessage());
         }
         recordAcceptance();
         if (!connection.acceptedOrClosed.isDone()) {
             bytesBeforeAcceptance += count;
             if (bytesBeforeAcceptance > Limits.TOTAL_BYTES_BEFORE_ACCEPTANCE) {
-                refuse(
+                failConnection(
                         WebSocketCodec.TOO_LARGE,
                         Cause.TOO_LARGE,
                         "the other end sent more than " + Limits.TOTAL_BYTES_BEFORE_ACCEPTANCE
@@ -202,7 +202,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     }
 
     /** Fails the WebSocket: sends a close frame and drops the connection without waiting for a response. */
-    private void refuse(int code, Cause cause, String reason) {
+    private void failConnection(int code, Cause cause, String reason) {
         boolean isFirstReason = closing.compareAndSet(false, true);
         sendClose(code, reason);
         if (isFirstReason) {
@@ -213,41 +213,41 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
 
     /** A client that sends text messages also receives text messages. */
     @Override
-    public void data(ByteBuffer bytes, boolean asText) {
-        text |= asText;
+    public void onData(ByteBuffer bytes, boolean asText) {
+        usesTextMessages |= asText;
         runGuarded(() -> {
             if (!closing.get()) {
-                frames.read(bytes);
+                frameReader.read(bytes);
             }
         });
     }
 
     /** Ignores the ping while an earlier pong is still pending. */
     @Override
-    public void ping(byte[] payload) {
+    public void onPing(byte[] payload) {
         if (pongPending.compareAndSet(false, true)) {
             send(WebSocketCodec.PONG, ByteBuffer.wrap(payload), failure -> pongPending.set(false));
         }
     }
 
     @Override
-    public void received(List<Frame> received) {
+    public void onReceived(List<Frame> received) {
         listener.received(received);
     }
 
     @Override
-    public void malformed(Cause cause, String reason) {
+    public void onMalformed(Cause cause, String reason) {
         listener.malformed(cause, reason);
     }
 
-    private void runGuarded(Runnable call) {
+    private void runGuarded(Runnable callback) {
         try {
-            if (!ended.get()) {
-                call.run();
+            if (!aborted.get()) {
+                callback.run();
             }
         } catch (RuntimeException e) {
             LOG.error("The link to {} was closed because of a bug in this library. Please report this.", remote(), e);
-            abort("internal error: " + Texts.reason(e.toString()));
+            abort("internal error: " + TextSanitizer.reason(e.toString()));
         }
     }
 
@@ -264,7 +264,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     }
 
     @Override
-    public void disconnected() {
+    public void onDisconnected() {
         if (closing.compareAndSet(false, true)) {
             closeGracefully("the other end disconnected", "");
         }
@@ -278,30 +278,30 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
      */
     private void closeGracefully(String reason, String remoteReason) {
         closeReason = reason;
-        sendClose(WebSocketCodec.NORMAL, remoteReason);
+        sendClose(WebSocketCodec.NORMAL_CLOSURE, remoteReason);
         connection.schedule(Limits.CLOSE_TIMEOUT, () -> abort(reason));
     }
 
     private void sendClose(int code, String reason) {
         if (closeSent.compareAndSet(false, true)) {
-            send(WebSocketCodec.CLOSE, WebSocketCodec.close(code, reason), failure -> {});
+            send(WebSocketCodec.CLOSE, WebSocketCodec.closePayload(code, reason), failure -> {});
         }
     }
 
     @Override
-    public void closed(String reason) {
-        sendClose(WebSocketCodec.NORMAL, "");
+    public void onClosed(String reason) {
+        sendClose(WebSocketCodec.NORMAL_CLOSURE, "");
         abort(reason);
     }
 
     @Override
-    public void failed(IOException failure) {
-        abort("the connection broke: " + Texts.failure(failure));
+    public void onFailure(IOException failure) {
+        abort("the connection broke: " + TextSanitizer.failure(failure));
     }
 
     /** Drops the connection. Idempotent. */
     void abort(String reason) {
-        if (ended.compareAndSet(false, true)) {
+        if (aborted.compareAndSet(false, true)) {
             closing.set(true);
             connection.close();
             String localReason = closeReason;

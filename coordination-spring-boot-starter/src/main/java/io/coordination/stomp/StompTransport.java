@@ -60,9 +60,9 @@ public final class StompTransport implements Transport {
     }
 
     final Settings settings;
-    private final Refusals refusals;
+    private final Refusals refusalListener;
     private final SocketLoop loop;
-    private final PendingConnections pending;
+    private final PendingConnections pendingConnections;
     private final Dialer dialer;
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile @Nullable Tls tls;
@@ -73,13 +73,13 @@ public final class StompTransport implements Transport {
      *
      * @throws LinkException if the SSL bundle has no key store or no trust store
      */
-    public StompTransport(Settings settings, Refusals refusals) {
+    public StompTransport(Settings settings, Refusals refusalListener) {
         this.settings = settings;
-        this.refusals = refusals;
+        this.refusalListener = refusalListener;
         this.tls = settings.tls() == null ? null : Tls.of(settings.tls());
         this.loop = new SocketLoop();
-        this.pending = new PendingConnections(refusals::refused);
-        this.dialer = new Dialer(() -> tls, InetAddress::getByName, pending, loop);
+        this.pendingConnections = new PendingConnections(refusalListener::refused);
+        this.dialer = new Dialer(() -> tls, InetAddress::getByName, pendingConnections, loop);
     }
 
     /**
@@ -87,19 +87,19 @@ public final class StompTransport implements Transport {
      *
      * @throws LinkException if the SSL bundle has no key store or no trust store
      */
-    public void renew(SslBundle renewed) {
-        tls = Tls.of(renewed);
+    public void renew(SslBundle newBundle) {
+        tls = Tls.of(newBundle);
     }
 
     /**
      * {@return the port that this transport listens on} Throws {@link IllegalStateException} if it is not listening.
      */
     public int port() {
-        Hub listening = hub;
-        if (listening == null) {
+        Hub currentHub = hub;
+        if (currentHub == null) {
             throw new IllegalStateException("The transport is not listening. Call listen(...) first.");
         }
-        return listening.port;
+        return currentHub.port;
     }
 
     @Override
@@ -111,8 +111,8 @@ public final class StompTransport implements Transport {
                 new InetSocketAddress(settings.address(), settings.port()),
                 () -> tls,
                 acceptor,
-                refusals::refused,
-                pending,
+                refusalListener::refused,
+                pendingConnections,
                 loop);
     }
 
@@ -125,9 +125,9 @@ public final class StompTransport implements Transport {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             dialer.close();
-            Hub listening = hub;
-            if (listening != null) {
-                listening.close();
+            Hub currentHub = hub;
+            if (currentHub != null) {
+                currentHub.close();
             }
             loop.close();
         }

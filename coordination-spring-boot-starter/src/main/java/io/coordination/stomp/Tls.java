@@ -47,21 +47,21 @@ record Tls(SSLContext context, SslOptions options) {
         }
     }
 
-    TlsChannel client(MeteredSocket socket, String host, int port) {
+    TlsChannel createClientChannel(MeteredSocket socket, String host, int port) {
         SSLEngine engine = configure(context.createSSLEngine(host, port), true);
         return ClientTlsChannel.newBuilder(socket, engine)
                 .withSessionInitCallback(session -> socket.endHandshake())
                 .build();
     }
 
-    TlsChannel server(MeteredSocket socket) {
+    TlsChannel createServerChannel(MeteredSocket socket) {
         return ServerTlsChannel.newBuilder(socket, context)
-                .withEngineFactory(certificates -> configure(certificates.createSSLEngine(), false))
+                .withEngineFactory(sslContext -> configure(sslContext.createSSLEngine(), false))
                 .withSessionInitCallback(session -> socket.endHandshake())
                 .build();
     }
 
-    SSLEngine standaloneEngine() {
+    SSLEngine createStandaloneEngine() {
         return configure(context.createSSLEngine(), false);
     }
 

@@ -24,7 +24,7 @@ final class WebSocketCodec {
     static final int PONG = 10;
 
     // Close codes
-    static final int NORMAL = 1000;
+    static final int NORMAL_CLOSURE = 1000;
     private static final int PROTOCOL_ERROR = 1002;
     private static final int INVALID_TEXT = 1007;
     static final int TOO_LARGE = 1009;
@@ -41,7 +41,7 @@ final class WebSocketCodec {
     private static final int DECODE_BUFFER_SIZE = 512;
 
     /** Masking keys must be unpredictable, or an attacker could control the bytes on the wire. */
-    private static final SecureRandom KEYS = new SecureRandom();
+    private static final SecureRandom MASKING_KEY_RANDOM = new SecureRandom();
 
     /** Thrown when the remote end violates RFC 6455. */
     static final class ProtocolViolationException extends ProtocolException {
@@ -60,18 +60,18 @@ final class WebSocketCodec {
     interface Listener {
 
         /** Called when a chunk of a message has been received. */
-        void data(ByteBuffer bytes, boolean text);
+        void onData(ByteBuffer bytes, boolean text);
 
-        void ping(byte[] payload);
+        void onPing(byte[] payload);
 
         /** Called when the remote end has closed the WebSocket. */
-        void closed(String reason);
+        void onClosed(String reason);
     }
 
-    private final boolean isMasked;
+    private final boolean expectsMaskedFrames;
     private final Listener listener;
     private final ByteBuffer head = ByteBuffer.allocate(MAX_HEAD_BYTES);
-    private final ByteBuffer control = ByteBuffer.allocate(MAX_CONTROL_PAYLOAD);
+    private final ByteBuffer controlPayload = ByteBuffer.allocate(MAX_CONTROL_PAYLOAD);
     private final CharsetDecoder utf8Decoder = StandardCharsets.UTF_8.newDecoder();
     private final ByteBuffer partialCharacter = ByteBuffer.allocate(2 * Long.BYTES);
 
@@ -82,14 +82,14 @@ final class WebSocketCodec {
 
     // The frame that is being read
     private int opcode;
-    private boolean isLast;
-    private int key;
+    private boolean isFinalFragment;
+    private int maskingKey;
     private long remaining;
     private boolean isInPayload;
 
-    /** @param isMasked whether the remote end must mask its frames, as clients do */
-    WebSocketCodec(boolean isMasked, Listener listener) {
-        this.isMasked = isMasked;
+    /** @param expectsMaskedFrames whether the remote end must mask its frames, as clients do */
+    WebSocketCodec(boolean expectsMaskedFrames, Listener listener) {
+        this.expectsMaskedFrames = expectsMaskedFrames;
         this.listener = listener;
     }
 
@@ -101,7 +101,7 @@ final class WebSocketCodec {
             } else {
                 head.put(bytes.get());
                 if (head.position() == headLength()) {
-                    begin();
+                    startFrame();
                 }
             }
         }
@@ -118,23 +118,23 @@ final class WebSocketCodec {
         return 2 + extendedLengthBytes + ((head.get(1) & MASKED) == 0 ? 0 : Integer.BYTES);
     }
 
-    private void begin() throws ProtocolViolationException {
-        int first = head.get(0);
+    private void startFrame() throws ProtocolViolationException {
+        int firstByte = head.get(0);
         int length = head.get(1) & SHORT_LENGTH;
         boolean masked = (head.get(1) & MASKED) != 0;
-        opcode = first & OPCODE_MASK;
-        isLast = (first & FIN) != 0;
+        opcode = firstByte & OPCODE_MASK;
+        isFinalFragment = (firstByte & FIN) != 0;
         remaining = length == EXTENDED_LENGTH_16
                 ? head.getShort(2) & 0xffff
                 : length == EXTENDED_LENGTH_64 ? head.getLong(2) : length;
-        key = masked ? Integer.reverseBytes(head.getInt(head.position() - Integer.BYTES)) : 0;
+        maskingKey = masked ? Integer.reverseBytes(head.getInt(head.position() - Integer.BYTES)) : 0;
         head.clear();
-        require((first & RESERVED) == 0, "a frame sets the bits of an extension that was not negotiated");
-        require(masked == isMasked, isMasked ? "a client frame is not masked" : "a server frame is masked");
+        require((firstByte & RESERVED) == 0, "a frame sets the bits of an extension that was not negotiated");
+        require(masked == expectsMaskedFrames, expectsMaskedFrames ? "a client frame is not masked" : "a server frame is masked");
         require(remaining >= 0, "a frame has a negative length");
         if (opcode >= CLOSE) {
             require(opcode <= PONG, "a frame has the unknown opcode " + opcode);
-            require(isLast && remaining <= MAX_CONTROL_PAYLOAD, "a control frame is fragmented or too long");
+            require(isFinalFragment && remaining <= MAX_CONTROL_PAYLOAD, "a control frame is fragmented or too long");
         } else {
             require(opcode <= BINARY, "a frame has the unknown opcode " + opcode);
             require(
@@ -144,12 +144,12 @@ final class WebSocketCodec {
         }
         isInPayload = true;
         if (remaining == 0) {
-            end();
+            finish();
         }
     }
 
-    private static void require(boolean isAllowed, String problem) throws ProtocolViolationException {
-        if (!isAllowed) {
+    private static void require(boolean condition, String problem) throws ProtocolViolationException {
+        if (!condition) {
             throw new ProtocolViolationException(PROTOCOL_ERROR, problem);
         }
     }
@@ -164,36 +164,36 @@ final class WebSocketCodec {
         int size = (int) Math.min(remaining, bytes.remaining());
         ByteBuffer chunk = bytes.slice(bytes.position(), size);
         bytes.position(bytes.position() + size);
-        if (key != 0) {
-            mask(chunk, key);
-            key = Integer.rotateRight(key, Byte.SIZE * size);
+        if (maskingKey != 0) {
+            mask(chunk, maskingKey);
+            maskingKey = Integer.rotateRight(maskingKey, Byte.SIZE * size);
         }
         remaining -= size;
         if (opcode >= CLOSE) {
-            control.put(chunk);
+            controlPayload.put(chunk);
         } else {
             if (messageOpcode == TEXT) {
-                requireText(chunk.duplicate());
+                validateUtf8(chunk.duplicate());
             }
-            listener.data(chunk, messageOpcode == TEXT);
+            listener.onData(chunk, messageOpcode == TEXT);
         }
         if (remaining == 0) {
-            end();
+            finish();
         }
     }
 
-    private void end() throws ProtocolViolationException {
+    private void finish() throws ProtocolViolationException {
         isInPayload = false;
         if (opcode >= CLOSE) {
-            byte[] payload = new byte[control.flip().remaining()];
-            control.get(payload).clear();
+            byte[] payload = new byte[controlPayload.flip().remaining()];
+            controlPayload.get(payload).clear();
             if (opcode == PING) {
-                listener.ping(payload);
+                listener.onPing(payload);
             } else if (opcode == CLOSE) {
                 isClosed = true;
-                listener.closed(closeReason(payload));
+                listener.onClosed(closeReason(payload));
             }
-        } else if (isLast) {
+        } else if (isFinalFragment) {
             requireUtf8(
                     messageOpcode == BINARY || partialCharacter.position() == 0,
                     "a text message ends in the middle of a character");
@@ -209,24 +209,24 @@ final class WebSocketCodec {
     private static String closeReason(byte[] payload) throws ProtocolViolationException {
         require(payload.length != 1, "a close frame has an incomplete code");
         ByteBuffer bytes = ByteBuffer.wrap(payload);
-        int code = bytes.hasRemaining() ? bytes.getShort() & 0xffff : NORMAL;
-        require(isCloseCode(code), "a close frame must not have the code " + code);
+        int code = bytes.hasRemaining() ? bytes.getShort() & 0xffff : NORMAL_CLOSURE;
+        require(isValidCloseCode(code), "a close frame must not have the code " + code);
         CharBuffer decoded = CharBuffer.allocate(bytes.remaining());
         CoderResult result = StandardCharsets.UTF_8.newDecoder().decode(bytes, decoded, true);
         requireUtf8(!result.isError(), "the text of a close frame must be UTF-8");
         String text = decoded.flip().toString();
         return "the other end closed it"
-                + (code == NORMAL ? "" : ", with the WebSocket code " + code)
+                + (code == NORMAL_CLOSURE ? "" : ", with the WebSocket code " + code)
                 + (text.isBlank() ? "" : ": " + LogText.of(text));
     }
 
     /** Accepts the codes from section 7.4 that may be sent, and 1012 to 1014, which IANA registered later. */
-    private static boolean isCloseCode(int code) {
+    private static boolean isValidCloseCode(int code) {
         return (code >= 1000 && code <= 1003) || (code >= 1007 && code <= 1014) || (code >= 3000 && code <= 4999);
     }
 
     /** Validates a chunk of a text message. A character may span two chunks. */
-    private void requireText(ByteBuffer chunk) throws ProtocolViolationException {
+    private void validateUtf8(ByteBuffer chunk) throws ProtocolViolationException {
         CharBuffer scratch = CharBuffer.allocate(DECODE_BUFFER_SIZE);
         while (partialCharacter.position() > 0 && chunk.hasRemaining()) {
             decode(partialCharacter.put(chunk.get()).flip(), scratch);
@@ -258,15 +258,15 @@ final class WebSocketCodec {
             head.put((byte) (masked | EXTENDED_LENGTH_64)).putLong(length);
         }
         if (isClient) {
-            int key = KEYS.nextInt();
-            head.order(ByteOrder.LITTLE_ENDIAN).putInt(key);
-            mask(payload, key);
+            int maskingKey = MASKING_KEY_RANDOM.nextInt();
+            head.order(ByteOrder.LITTLE_ENDIAN).putInt(maskingKey);
+            mask(payload, maskingKey);
         }
         return head.flip();
     }
 
-    static ByteBuffer close(int code, String reason) {
-        byte[] text = Texts.closeReason(reason).getBytes(StandardCharsets.UTF_8);
+    static ByteBuffer closePayload(int code, String reason) {
+        byte[] text = TextSanitizer.closeReason(reason).getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(Short.BYTES + text.length)
                 .putShort((short) code)
                 .put(text)
@@ -274,16 +274,16 @@ final class WebSocketCodec {
     }
 
     /** Masks or unmasks the bytes between position and limit. */
-    private static void mask(ByteBuffer bytes, int key) {
+    private static void mask(ByteBuffer bytes, int maskingKey) {
         ByteBuffer view = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
         int next = 0;
-        int end = view.limit();
-        long wideKey = (long) key << Integer.SIZE | key & 0xffffffffL;
-        for (; next <= end - Long.BYTES; next += Long.BYTES) {
+        int finish = view.limit();
+        long wideKey = (long) maskingKey << Integer.SIZE | maskingKey & 0xffffffffL;
+        for (; next <= finish - Long.BYTES; next += Long.BYTES) {
             view.putLong(next, view.getLong(next) ^ wideKey);
         }
-        for (int rest = 0; next < end; next++, rest++) {
-            view.put(next, (byte) (view.get(next) ^ key >>> Byte.SIZE * rest));
+        for (int rest = 0; next < finish; next++, rest++) {
+            view.put(next, (byte) (view.get(next) ^ maskingKey >>> Byte.SIZE * rest));
         }
     }
 }

@@ -23,26 +23,26 @@ class CitedTestsTests {
      * Matches a test class, optionally with a method, or a bare method name, which is recognized by having at least
      * five words.
      */
-    private static final Pattern TEST =
+    private static final Pattern TEST_REFERENCE =
             Pattern.compile("`(?:(\\w+(?:Tests|Contract))(?:\\.(\\w+))?|([a-z]+(?:[A-Z][a-z]*){4,}))`");
 
     @Test
     void everyTestCitedInTheDocumentationExists() throws IOException {
-        Map<String, String> sources = testSources();
+        Map<String, String> sources = readTestSources();
         String allSources = String.join("\n", sources.values());
         List<String> missing = new ArrayList<>();
         int referenceCount = 0;
-        List<Path> pages = new ArrayList<>(files(PROJECT.resolve("docs"), ".md"));
+        List<Path> pages = new ArrayList<>(findFiles(PROJECT.resolve("docs"), ".md"));
         pages.add(PROJECT.resolve("CONTRIBUTING.md"));
         for (Path page : pages) {
-            Matcher test = TEST.matcher(Files.readString(page));
-            while (test.find()) {
+            Matcher reference = TEST_REFERENCE.matcher(Files.readString(page));
+            while (reference.find()) {
                 referenceCount++;
-                String type = test.group(1);
-                String method = type == null ? test.group(3) : test.group(2);
+                String type = reference.group(1);
+                String method = type == null ? reference.group(3) : reference.group(2);
                 String source = type == null ? allSources : sources.getOrDefault(type, "");
                 if (source.isEmpty() || (method != null && !source.contains("void " + method + "("))) {
-                    missing.add(page.getFileName() + ": " + test.group());
+                    missing.add(page.getFileName() + ": " + reference.group());
                 }
             }
         }
@@ -50,12 +50,12 @@ class CitedTestsTests {
         assertThat(referenceCount).isGreaterThan(100);
     }
 
-    private static Map<String, String> testSources() throws IOException {
+    private static Map<String, String> readTestSources() throws IOException {
         Map<String, String> sources = new HashMap<>();
         try (Stream<Path> modules = Files.walk(PROJECT, 3)) {
             for (Path module : modules.filter(directory -> Files.isDirectory(directory.resolve("src")))
                     .toList()) {
-                for (Path file : files(module.resolve("src"), "Tests.java", "Tests.kt", "Contract.java")) {
+                for (Path file : findFiles(module.resolve("src"), "Tests.java", "Tests.kt", "Contract.java")) {
                     sources.put(file.getFileName().toString().replaceFirst("\\.\\w+$", ""), Files.readString(file));
                 }
             }
@@ -63,7 +63,7 @@ class CitedTestsTests {
         return sources;
     }
 
-    private static List<Path> files(Path directory, String... suffixes) throws IOException {
+    private static List<Path> findFiles(Path directory, String... suffixes) throws IOException {
         try (Stream<Path> paths = Files.walk(directory)) {
             return paths.filter(file -> Stream.of(suffixes).anyMatch(file.toString()::endsWith))
                     .toList();

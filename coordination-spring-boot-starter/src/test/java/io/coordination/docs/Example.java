@@ -22,20 +22,20 @@ record Example(String page, long line, String language, String text) {
 
     private static final Path PROJECT = Path.of("..");
 
-    private static final Pattern FENCES =
+    private static final Pattern CODE_BLOCK =
             Pattern.compile("^(<!-- fragment -->\n)?```(\\w+)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
 
     static List<Example> findAll(String language) throws IOException {
         List<Example> examples = new ArrayList<>();
-        for (Path page : pages()) {
+        for (Path page : listPages()) {
             String text = Files.readString(page);
-            Matcher fences = FENCES.matcher(text);
-            while (fences.find()) {
-                if (fences.group(1) == null && fences.group(2).equals(language)) {
+            Matcher codeBlock = CODE_BLOCK.matcher(text);
+            while (codeBlock.find()) {
+                if (codeBlock.group(1) == null && codeBlock.group(2).equals(language)) {
                     long precedingLines =
-                            text.substring(0, fences.start(3)).lines().count();
+                            text.substring(0, codeBlock.start(3)).lines().count();
                     String path = PROJECT.relativize(page).toString();
-                    examples.add(new Example(path, precedingLines + 1, language, fences.group(3)));
+                    examples.add(new Example(path, precedingLines + 1, language, codeBlock.group(3)));
                 }
             }
         }
@@ -43,7 +43,7 @@ record Example(String page, long line, String language, String text) {
         return examples;
     }
 
-    private static List<Path> pages() throws IOException {
+    private static List<Path> listPages() throws IOException {
         try (Stream<Path> docs = Files.list(PROJECT.resolve("docs"))) {
             return Stream.concat(Stream.of(PROJECT.resolve("README.md")), docs)
                     .filter(page -> page.toString().endsWith(".md"))
@@ -57,7 +57,7 @@ record Example(String page, long line, String language, String text) {
         String file = page.substring(page.lastIndexOf('/') + 1, page.lastIndexOf('.'));
         return Pattern.compile("(?:^|-)(\\w)")
                 .matcher(file)
-                .replaceAll(first -> first.group(1).toUpperCase(Locale.ROOT));
+                .replaceAll(initial -> initial.group(1).toUpperCase(Locale.ROOT));
     }
 
     String location(long offset) {

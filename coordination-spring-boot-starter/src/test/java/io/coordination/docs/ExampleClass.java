@@ -53,7 +53,7 @@ final class ExampleClass extends SimpleJavaFileObject {
 
     private final Example example;
     private final String source;
-    private final long lines;
+    private final long lineCount;
 
     ExampleClass(Example example) {
         super(URI.create("string:///io/coordination/docs/" + nameOf(example) + ".java"), Kind.SOURCE);
@@ -69,7 +69,7 @@ final class ExampleClass extends SimpleJavaFileObject {
             members.append(isMember ? block : blankLines).append("\n\n");
             statements.append(isMember ? blankLines : block).append("\n\n");
         }
-        lines = members.chars().filter(c -> c == '\n').count();
+        lineCount = members.chars().filter(c -> c == '\n').count();
         source = "package io.coordination.docs; " + IMPORTS + exampleImports + "class " + nameOf(example)
                 + " extends ExampleFixture {\n" + members + "void example() throws Exception {" + statements + "}}";
     }
@@ -85,6 +85,6 @@ final class ExampleClass extends SimpleJavaFileObject {
 
     /** Maps a line of the generated source to its location on the page. */
     String locationOf(long sourceLine) {
-        return example.location((sourceLine - 2) % lines);
+        return example.location((sourceLine - 2) % lineCount);
     }
 }

@@ -80,7 +80,7 @@ class ExamplesTests {
                         await().until(() ->
                                 context.getBean(InstanceCoordinator.class).isLeader("expiry"));
                         for (Method method : type.getDeclaredMethods()) {
-                            call(method, context);
+                            invokeExampleMethod(method, context);
                         }
                         List<String> calls = context.getBean(ExampleFixture.Shop.class).done;
                         SHOP_CALL
@@ -96,7 +96,7 @@ class ExamplesTests {
      * Invokes an example method. An order listener is sent an order message; other listeners receive the messages that
      * their example publishes.
      */
-    private static void call(Method method, ApplicationContext context) throws Exception {
+    private static void invokeExampleMethod(Method method, ApplicationContext context) throws Exception {
         CausalListener listener = method.getAnnotation(CausalListener.class);
         if (listener != null && method.getParameterTypes()[0] == ExampleFixture.Order.class) {
             Object unused =
@@ -122,8 +122,8 @@ class ExamplesTests {
     }
 
     private static void bind(Example example) throws IOException {
-        var text = new ByteArrayResource(example.text().getBytes(StandardCharsets.UTF_8));
-        var sources = ConfigurationPropertySources.from(new YamlPropertySourceLoader().load(example.location(0), text));
+        var yaml = new ByteArrayResource(example.text().getBytes(StandardCharsets.UTF_8));
+        var sources = ConfigurationPropertySources.from(new YamlPropertySourceLoader().load(example.location(0), yaml));
         var failOnUnknown = new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
 
         Object unused =

@@ -20,24 +20,24 @@ class LinksTests {
     @ParameterizedTest
     @ValueSource(strings = {"..", "../docs", "../benchmarks", "../sample-app"})
     void everyLinkTargetExists(Path folder) throws IOException {
-        List<String> broken = new ArrayList<>();
-        int links = 0;
+        List<String> brokenLinks = new ArrayList<>();
+        int linkCount = 0;
         try (var pages = Files.newDirectoryStream(folder, "*.md")) {
             for (Path page : pages) {
-                for (Matcher link = LINK.matcher(Files.readString(page)); link.find(); links++) {
+                for (Matcher link = LINK.matcher(Files.readString(page)); link.find(); linkCount++) {
                     Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
                     if (!Files.exists(target)
-                            || link.group(2) != null && !anchors(target).contains(link.group(2))) {
-                        broken.add(page + link.group());
+                            || link.group(2) != null && !readAnchors(target).contains(link.group(2))) {
+                        brokenLinks.add(page + link.group());
                     }
                 }
             }
         }
-        assertThat(links).isPositive();
-        assertThat(broken).isEmpty();
+        assertThat(linkCount).isPositive();
+        assertThat(brokenLinks).isEmpty();
     }
 
-    private static List<String> anchors(Path page) throws IOException {
+    private static List<String> readAnchors(Path page) throws IOException {
         return Files.readAllLines(page).stream()
                 .filter(line -> line.startsWith("#"))
                 .map(line -> line.toLowerCase(Locale.ROOT)

@@ -43,7 +43,7 @@ class AbortedTransactionTests {
     private final JdbcTemplate jdbc;
     private final StateManagers managers = StateManagers.create();
     private final SharedStates states;
-    private final AtomicInteger charged = new AtomicInteger();
+    private final AtomicInteger chargeCount = new AtomicInteger();
     private final String runId = UUID.randomUUID().toString();
 
     private final StateDefinition<String, String> order = StateDefinition.<String, String>named("order")
@@ -56,21 +56,21 @@ class AbortedTransactionTests {
                     "paid",
                     transition -> transition
                             .on("pay")
-                            .then("charge", context -> charged.incrementAndGet(), context -> charged.decrementAndGet()))
+                            .then("charge", context -> chargeCount.incrementAndGet(), context -> chargeCount.decrementAndGet()))
             .transition(
                     "open",
                     "paid",
                     transition -> transition
                             .on("pay later")
                             .then("charge", context -> charge())
-                            .recover(Duration.ofHours(1), context -> charged.decrementAndGet()))
+                            .recover(Duration.ofHours(1), context -> chargeCount.decrementAndGet()))
             .build();
 
     AbortedTransactionTests(RealDatabase database) {
         this.database = database;
         dataSource = database.dataSource();
         jdbc = new JdbcTemplate(dataSource);
-        RealDatabase.run(dataSource, StateTable.SCRIPT, sql -> sql);
+        RealDatabase.runScript(dataSource, StateTable.SCRIPT, sql -> sql);
         states = new SharedStates(managers, new JdbcStateStore(dataSource));
     }
 
@@ -96,11 +96,11 @@ class AbortedTransactionTests {
         }
 
         assertThat(failures).singleElement().isInstanceOf(DataAccessException.class);
-        assertThat(charged).hasValue(1);
-        assertThat(sales()).isEqualTo(1);
+        assertThat(chargeCount).hasValue(1);
+        assertThat(countSales()).isEqualTo(1);
     }
 
-    private CompletableFuture<Void> reserveAndPay(String reserved, String paid, CyclicBarrier bothHoldOneRow) {
+    private CompletableFuture<Void> reserveAndPay(String keyToReserve, String keyToPay, CyclicBarrier bothHoldOneRow) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         new Thread(() -> {
                     try {
@@ -109,9 +109,9 @@ class AbortedTransactionTests {
                                 jdbc.execute("set local deadlock_timeout = 10");
                             }
                             sell();
-                            fire(reserved, "reserve");
+                            fire(keyToReserve, "reserve");
                             await(bothHoldOneRow);
-                            fire(paid, "pay");
+                            fire(keyToPay, "pay");
                         });
                         done.complete(null);
                     } catch (RuntimeException | Error e) {
@@ -125,16 +125,16 @@ class AbortedTransactionTests {
     @Test
     void lockTimeoutLeavesStateUnchangedAndUndoesActions() throws Exception {
         states.of(order, runId).fire("open").orThrow();
-        try (HikariDataSource shortTimeout = new HikariDataSource()) {
-            shortTimeout.setDataSource(database.unpooled());
-            shortTimeout.setMaximumPoolSize(1);
-            shortTimeout.setConnectionInitSql(
+        try (HikariDataSource shortTimeoutPool = new HikariDataSource()) {
+            shortTimeoutPool.setDataSource(database.unpooledDataSource());
+            shortTimeoutPool.setMaximumPoolSize(1);
+            shortTimeoutPool.setConnectionInitSql(
                     switch (database) {
                         case H2 -> "set lock_timeout 10";
                         case POSTGRESQL -> "set lock_timeout = 10";
                         default -> "set innodb_lock_wait_timeout = 0";
                     });
-            SharedStates otherStates = new SharedStates(managers, new JdbcStateStore(shortTimeout));
+            SharedStates otherStates = new SharedStates(managers, new JdbcStateStore(shortTimeoutPool));
 
             TransactionScenario.transaction(dataSource).executeWithoutResult(status -> {
                 fire("", "reserve");
@@ -142,7 +142,7 @@ class AbortedTransactionTests {
                         .isEqualTo(TransitionStatus.CONFLICT);
             });
         }
-        assertThat(charged).hasValue(0);
+        assertThat(chargeCount).hasValue(0);
         assertThat(states.of(order, runId).state()).isEqualTo("reserved");
     }
 
@@ -157,27 +157,27 @@ class AbortedTransactionTests {
     @Test
     void snapshotConflictNeverCommitsPartOfTransaction() throws Exception {
         states.of(order, runId).fire("open").orThrow();
-        try (HikariDataSource strict = new HikariDataSource()) {
-            strict.setDataSource(database.unpooled());
-            strict.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
+        try (HikariDataSource repeatableReadPool = new HikariDataSource()) {
+            repeatableReadPool.setDataSource(database.unpooledDataSource());
+            repeatableReadPool.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
             if (database == RealDatabase.MARIADB) {
-                strict.setConnectionInitSql("set innodb_snapshot_isolation = on");
+                repeatableReadPool.setConnectionInitSql("set innodb_snapshot_isolation = on");
             }
-            SharedStates snapshot = new SharedStates(managers, new JdbcStateStore(strict));
+            SharedStates snapshotStates = new SharedStates(managers, new JdbcStateStore(repeatableReadPool));
             try {
-                TransactionScenario.transaction(strict).executeWithoutResult(status -> {
-                    sell(strict);
-                    AtomicStateManager<String, String> manager = snapshot.of(order, runId);
+                TransactionScenario.transaction(repeatableReadPool).executeWithoutResult(status -> {
+                    sell(repeatableReadPool);
+                    AtomicStateManager<String, String> manager = snapshotStates.of(order, runId);
                     CompletableFuture.runAsync(() -> fire("", "reserve")).join();
                     assertThat(fire(manager, "pay").isDone()).isFalse();
-                    sell(strict);
+                    sell(repeatableReadPool);
                 });
-            } catch (DataAccessException endOfTransaction) {
+            } catch (DataAccessException expected) {
                 // Expected on PostgreSQL and MariaDB, which abort the whole transaction
             }
         }
-        assertThat(sales()).isIn(0, 2);
-        assertThat(charged).hasValue(0);
+        assertThat(countSales()).isIn(0, 2);
+        assertThat(chargeCount).hasValue(0);
         assertThat(states.of(order, runId).state()).isEqualTo("reserved");
     }
 
@@ -191,17 +191,17 @@ class AbortedTransactionTests {
             status.setRollbackOnly();
         });
 
-        assertThat(charged).hasValue(1);
+        assertThat(chargeCount).hasValue(1);
         assertThat(states.of(order, runId).state()).isEqualTo("open");
-        assertThat(charged).hasValue(0);
+        assertThat(chargeCount).hasValue(0);
         TransactionScenario.transaction(dataSource).executeWithoutResult(status -> fire("", "pay later"));
         assertThat(states.of(order, runId).state()).isEqualTo("paid");
-        assertThat(charged).hasValue(1);
+        assertThat(chargeCount).hasValue(1);
     }
 
     /** Charges, and verifies that other callers can see that the actions have started, as they would after a crash. */
     private void charge() {
-        charged.incrementAndGet();
+        chargeCount.incrementAndGet();
         assertThat(CompletableFuture.supplyAsync(() -> fire(states.of(order, runId), "reserve"))
                         .join()
                         .status())
@@ -222,9 +222,9 @@ class AbortedTransactionTests {
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("box-b/17#1 counts as not handled by \"board\"");
 
-        assertThat(sales()).isZero();
+        assertThat(countSales()).isZero();
         assertThat(inbox.handleOnce("board", message, this::sell)).isTrue();
-        assertThat(sales()).isEqualTo(1);
+        assertThat(countSales()).isEqualTo(1);
     }
 
     private static Void rollBack(Connection connection) throws SQLException {
@@ -260,7 +260,7 @@ class AbortedTransactionTests {
         new JdbcTemplate(pool).update("insert into sale (seat, token) values (?, 1)", runId);
     }
 
-    private int sales() {
+    private int countSales() {
         Integer count = jdbc.queryForObject("select count(*) from sale where seat = ?", Integer.class, runId);
         return count == null ? 0 : count;
     }

@@ -51,15 +51,15 @@ class BatchesTests {
                 .toList();
         assertThat(joinAll(store.batches.acquire(otherRequests))).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
         List<LeaseRequest> ownRequests = requests(LeaseBatches.MAXIMUM_SIZE, "a");
-        List<Boolean> free =
+        List<Boolean> isFree =
                 ownRequests.stream().map(request -> !isHeldByOther(request)).toList();
 
         assertThat(joinAll(store.batches.acquire(ownRequests)))
                 .map(AcquireAnswer.Granted.class::isInstance)
-                .isEqualTo(free);
+                .isEqualTo(isFree);
         assertThat(joinAll(store.batches.renew(ownRequests)))
                 .map(RenewAnswer.Renewed.class::isInstance)
-                .isEqualTo(free);
+                .isEqualTo(isFree);
         assertThat(joinAll(store.batches.release(
                         ownRequests.stream().map(LeaseStoreFixture::releaseOf).toList())))
                 .hasSameSizeAs(ownRequests);
@@ -68,7 +68,7 @@ class BatchesTests {
                 .allSatisfy(answer -> assertThat(answer).isEqualTo(new RenewAnswer.Renewed(new Moment(0, 0), false)));
         assertThat(joinAll(store.batches.acquire(requests(LeaseBatches.MAXIMUM_SIZE, "c"))))
                 .map(AcquireAnswer.Granted.class::isInstance)
-                .isEqualTo(free);
+                .isEqualTo(isFree);
     }
 
     @Test
@@ -93,7 +93,7 @@ class BatchesTests {
     @Test
     void badRequestDoesNotFailTheRestOfTheBatch() throws Exception {
         List<LeaseRequest> requests = requests(20, "a");
-        store.breakLock(requests.get(7).resource());
+        store.corruptLock(requests.get(7).resource());
 
         List<CompletableFuture<AcquireAnswer>> answers = new ArrayList<>(store.batches.acquire(requests));
 

@@ -33,32 +33,32 @@ class BlockedRowTests {
     @Test
     void onlyTheBlockedLockFailsUntilItsRowIsReleased() throws Exception {
         LockTable table = StoppedClock.newTable(database.dataSource());
-        List<LeaseRequest> held = IntStream.range(0, 10)
+        List<LeaseRequest> requests = IntStream.range(0, 10)
                 .mapToObj(seat -> LeaseStoreFixture.request(Resource.of("seat", "" + seat), "a"))
                 .toList();
         try (DedicatedConnections connections = new DedicatedConnections(database.dataSource(), table);
-                Connection operator = database.dataSource().getConnection()) {
+                Connection operatorConnection = database.dataSource().getConnection()) {
             LeaseBatches batches = new JdbcLeaseStore(connections, table, Duration.ofSeconds(60), null).batches();
-            batches.acquire(held);
-            JdbcTemplate console = new JdbcTemplate(new SingleConnectionDataSource(operator, true));
+            batches.acquire(requests);
+            JdbcTemplate operatorJdbc = new JdbcTemplate(new SingleConnectionDataSource(operatorConnection, true));
             String id =
-                    console.queryForObject("select id from " + table.name() + " where lock_key = '3'", String.class);
-            operator.setAutoCommit(false);
-            console.update("update " + table.name() + " set thread = 'operator' where id = ?", id);
+                    operatorJdbc.queryForObject("select id from " + table.name() + " where lock_key = '3'", String.class);
+            operatorConnection.setAutoCommit(false);
+            operatorJdbc.update("update " + table.name() + " set thread = 'operator' where id = ?", id);
 
-            assertOnlyTheFourthFails(batches.renew(held));
-            assertOnlyTheFourthFails(batches.acquire(held));
-            assertOnlyTheFourthFails(batches.release(
-                    held.stream().map(LeaseStoreFixture::releaseOf).toList()));
+            assertOnlyBlockedLockFails(batches.renew(requests));
+            assertOnlyBlockedLockFails(batches.acquire(requests));
+            assertOnlyBlockedLockFails(batches.release(
+                    requests.stream().map(LeaseStoreFixture::releaseOf).toList()));
 
-            operator.rollback();
-            assertThat(batches.renew(held))
+            operatorConnection.rollback();
+            assertThat(batches.renew(requests))
                     .map(answer -> answer.join() instanceof RenewAnswer.Renewed)
                     .containsOnlyOnce(true);
         }
     }
 
-    private static void assertOnlyTheFourthFails(List<? extends CompletableFuture<?>> answers) {
+    private static void assertOnlyBlockedLockFails(List<? extends CompletableFuture<?>> answers) {
         assertThat(answers)
                 .filteredOn(CompletableFuture::isCompletedExceptionally)
                 .hasSize(1);

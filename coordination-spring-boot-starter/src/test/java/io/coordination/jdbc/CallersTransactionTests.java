@@ -85,27 +85,27 @@ class CallersTransactionTests {
     private final HikariDataSource dataSource;
     private final HikariDataSource otherDataSource;
     private final JdbcTemplate externalJdbc;
-    private final LockTable locks;
-    private final JdbcLeaseStore leases;
+    private final LockTable lockTable;
+    private final JdbcLeaseStore leaseStore;
     private final JdbcFencingGuard guard;
     private final StateManagers managers =
             StateManagers.builder().transactions(new SpringTransactions()).build();
     private final SharedStates states;
     private final Set<String> notifiedKeys = ConcurrentHashMap.newKeySet();
-    private final Set<String> charged = ConcurrentHashMap.newKeySet();
+    private final Set<String> chargedKeys = ConcurrentHashMap.newKeySet();
     private final AtomicOperationExecutor operations = new OperationExecutorBuilder()
             .surroundings(new SpringTransactions())
             .build();
 
     CallersTransactionTests(RealDatabase database, boolean autoCommit) {
-        dataSource = pool(database.unpooled(), autoCommit);
+        dataSource = pool(database.unpooledDataSource(), autoCommit);
         JdbcDataSource otherDatabase = new JdbcDataSource();
         otherDatabase.setURL("jdbc:h2:mem:elsewhere;DB_CLOSE_DELAY=-1");
         otherDataSource = pool(otherDatabase, autoCommit);
         externalJdbc = new JdbcTemplate(database.dataSource());
-        RealDatabase.run(database.dataSource(), StateTable.SCRIPT, sql -> sql);
-        locks = StoppedClock.newTable(database.dataSource());
-        leases = new JdbcLeaseStore(dataSource, locks, Duration.ofSeconds(30), null);
+        RealDatabase.runScript(database.dataSource(), StateTable.SCRIPT, sql -> sql);
+        lockTable = StoppedClock.newTable(database.dataSource());
+        leaseStore = new JdbcLeaseStore(dataSource, lockTable, Duration.ofSeconds(30), null);
         guard = new JdbcFencingGuard(dataSource);
         states = new SharedStates(managers, new JdbcStateStore(dataSource));
     }
@@ -153,7 +153,7 @@ class CallersTransactionTests {
         for (TransactionScenario scenario : TransactionScenario.values()) {
             Operation<Boolean> operation = Operation.of("pay", context -> true).withKey(scenario.name());
             try {
-                scenario.call(
+                scenario.execute(
                         () -> {
                             execute(operation);
                             if (operations.submit(operation).state() != OperationState.QUEUED) {
@@ -199,7 +199,7 @@ class CallersTransactionTests {
         AtomicBoolean isRefused = new AtomicBoolean();
         try {
             call.prepare(this, key);
-            scenario.call(
+            scenario.execute(
                     () -> {
                         try {
                             call.run(this, key);
@@ -273,12 +273,12 @@ class CallersTransactionTests {
         ACQUIRE {
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
-                test.leases.acquire(request(key, 100));
+                test.leaseStore.acquire(request(key, 100));
             }
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
-                return test.rowExists(test.locks.name() + " where owner <> '' and lock_key = ?", key);
+                return test.rowExists(test.lockTable.name() + " where owner <> '' and lock_key = ?", key);
             }
         },
         RENEW {
@@ -289,13 +289,13 @@ class CallersTransactionTests {
 
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
-                test.leases.renew(request(key, 1_000));
+                test.leaseStore.renew(request(key, 1_000));
             }
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
                 return test.rowExists(
-                        test.locks.name() + " where lease_until > token_base + 900000000 and lock_key = ?", key);
+                        test.lockTable.name() + " where lease_until > token_base + 900000000 and lock_key = ?", key);
             }
         },
         RELEASE {
@@ -306,12 +306,12 @@ class CallersTransactionTests {
 
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
-                test.leases.release(Resource.of("seat", key), request(key, 1).ticket());
+                test.leaseStore.release(Resource.of("seat", key), request(key, 1).ticket());
             }
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
-                return test.rowExists(test.locks.name() + " where owner = '' and lock_key = ?", key);
+                return test.rowExists(test.lockTable.name() + " where owner = '' and lock_key = ?", key);
             }
         },
         /** Fencing off later writes by a holder that has lost its lease. */
@@ -332,30 +332,30 @@ class CallersTransactionTests {
             void prepare(CallersTransactionTests test, String key) throws Exception {
                 ACQUIRE.run(test, key);
                 test.externalJdbc.update(
-                        "update " + test.locks.name() + " set lease_until = 0, token_base = 0 where lock_key = ?", key);
+                        "update " + test.lockTable.name() + " set lease_until = 0, token_base = 0 where lock_key = ?", key);
             }
 
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
-                assertThat(test.leases.sweep(Duration.ofDays(1))).isEqualTo(1);
+                assertThat(test.leaseStore.sweep(Duration.ofDays(1))).isEqualTo(1);
             }
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
-                return !test.rowExists(test.locks.name() + " where lock_key = ?", key);
+                return !test.rowExists(test.lockTable.name() + " where lock_key = ?", key);
             }
         },
         /** The external side effect of an operation that has a rollback. */
         CHARGE {
             @Override
             void run(CallersTransactionTests test, String key) {
-                test.execute(Operation.of("charge", context -> test.charged.add(key))
-                        .withRollback(context -> test.charged.remove(key)));
+                test.execute(Operation.of("charge", context -> test.chargedKeys.add(key))
+                        .withRollback(context -> test.chargedKeys.remove(key)));
             }
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
-                return test.charged.contains(key);
+                return test.chargedKeys.contains(key);
             }
         },
         /** The write made by the rollback of a failed operation. */
@@ -379,7 +379,7 @@ class CallersTransactionTests {
             @Override
             void run(CallersTransactionTests test, String key) {
                 pay(test.states.of(
-                        charging(context -> test.charged.add(key), context -> test.charged.remove(key)), key));
+                        orderWithCharge(context -> test.chargedKeys.add(key), context -> test.chargedKeys.remove(key)), key));
             }
 
             @Override
@@ -392,7 +392,7 @@ class CallersTransactionTests {
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
                 StateDefinition<String, String> order =
-                        charging(context -> context.onRollback(undo -> test.refund(key)), context -> {});
+                        orderWithCharge(context -> context.onRollback(undo -> test.refund(key)), context -> {});
                 assertThat(test.states.of(order, key).fire("fail").status()).isEqualTo(TransitionStatus.ACTION_FAILED);
             }
 
@@ -402,7 +402,7 @@ class CallersTransactionTests {
             }
         };
 
-        private static StateDefinition<String, String> charging(
+        private static StateDefinition<String, String> orderWithCharge(
                 TransitionBuilder.Work<String, String> charge, TransitionBuilder.Work<String, String> refund) {
             return StateDefinition.<String, String>named("charged order")
                     .initial("new")

@@ -51,7 +51,7 @@ final class DatabaseProcess {
     /** Runs the program that creates the database files. */
     void initialize(Path program, String... arguments) {
         if (launch(program, arguments).onExit().join().exitValue() != 0) {
-            throw failure(program);
+            throw createFailure(program);
         }
     }
 
@@ -64,7 +64,7 @@ final class DatabaseProcess {
                 .ignoreExceptionsInstanceOf(SQLException.class)
                 .until(() -> {
                     if (!server.isAlive()) {
-                        throw failure(program);
+                        throw createFailure(program);
                     }
                     DriverManager.getConnection(url).close();
                     return true;
@@ -86,7 +86,7 @@ final class DatabaseProcess {
         }
     }
 
-    private RuntimeException failure(Path program) {
+    private RuntimeException createFailure(Path program) {
         try {
             return new IllegalStateException(program + " failed:\n" + Files.readString(log));
         } catch (IOException e) {

@@ -131,16 +131,16 @@ class DatabaseSettingsTests {
 
         assertThat(jdbc.queryForList("select setting from flushes", String.class))
                 .containsExactly("on");
-        assertThat(warning(dataSource)).isNull();
+        assertThat(storeWarning(dataSource)).isNull();
     }
 
     @ParameterizedTest
     @StoreSource({"MARIADB", "MYSQL"})
     void commitsWithoutFlushProduceAWarning(RealDatabase database) {
-        assertThat(warning(database.dataSource())).contains("innodb_flush_log_at_trx_commit is 0");
+        assertThat(storeWarning(database.dataSource())).contains("innodb_flush_log_at_trx_commit is 0");
     }
 
-    private static String warning(DataSource dataSource) {
+    private static String storeWarning(DataSource dataSource) {
         return new JdbcLeaseStore(dataSource, new LockTable(LockTable.DEFAULT_NAME), TIMEOUT, null).warning();
     }
 
@@ -150,9 +150,9 @@ class DatabaseSettingsTests {
     }
 
     private void assertEverythingExceptLocksWorks(DataSource dataSource) throws Exception {
-        RealDatabase.run(dataSource, FenceTable.SCRIPT, sql -> sql);
-        RealDatabase.run(dataSource, InboxTable.SCRIPT, sql -> sql);
-        RealDatabase.run(dataSource, StateTable.SCRIPT, sql -> sql);
+        RealDatabase.runScript(dataSource, FenceTable.SCRIPT, sql -> sql);
+        RealDatabase.runScript(dataSource, InboxTable.SCRIPT, sql -> sql);
+        RealDatabase.runScript(dataSource, StateTable.SCRIPT, sql -> sql);
         assertStaleTokensAreRejected(dataSource);
         assertMessagesAreHandledOnce(dataSource);
         assertStatesPersist(dataSource);

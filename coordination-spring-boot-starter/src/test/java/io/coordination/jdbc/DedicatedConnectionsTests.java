@@ -59,15 +59,15 @@ class DedicatedConnectionsTests {
     private static final String SET_SEARCH_PATH = "set search_path to hidden";
     private static final JdbcTemplate ADMIN = new JdbcTemplate(RealDatabase.POSTGRESQL.dataSource());
     private static final String URL =
-            ((PGSimpleDataSource) RealDatabase.POSTGRESQL.unpooled()).getURL().replaceFirst("\\?.*", "");
+            ((PGSimpleDataSource) RealDatabase.POSTGRESQL.unpooledDataSource()).getURL().replaceFirst("\\?.*", "");
 
     private final String user = "user_" + UUID.randomUUID().toString().substring(0, 8);
-    private final List<AutoCloseable> opened = new ArrayList<>();
+    private final List<AutoCloseable> resourcesToClose = new ArrayList<>();
 
     @BeforeAll
     static void createTable() {
         ADMIN.execute("create schema hidden");
-        RealDatabase.run(
+        RealDatabase.runScript(
                 RealDatabase.POSTGRESQL.dataSource(),
                 LockTable.SCRIPT,
                 sql -> sql.replace(LockTable.DEFAULT_NAME, "hidden.dedicated"));
@@ -80,7 +80,7 @@ class DedicatedConnectionsTests {
 
     @AfterEach
     void close() throws Exception {
-        for (AutoCloseable resource : opened) {
+        for (AutoCloseable resource : resourcesToClose) {
             resource.close();
         }
     }
@@ -89,42 +89,42 @@ class DedicatedConnectionsTests {
         return Stream.of(
                 Named.of(
                         "HikariCP with init SQL",
-                        test -> test.hikari(pool -> pool.setConnectionInitSql(SET_SEARCH_PATH))),
+                        test -> test.createHikariPool(pool -> pool.setConnectionInitSql(SET_SEARCH_PATH))),
                 Named.of(
                         "HikariCP with a schema, without auto-commit",
-                        test -> test.hikari(pool -> {
+                        test -> test.createHikariPool(pool -> {
                             pool.setSchema("hidden");
                             pool.setAutoCommit(false);
                         })),
-                Named.of("HikariCP with driver properties", DedicatedConnectionsTests::hikari),
+                Named.of("HikariCP with driver properties", DedicatedConnectionsTests::createHikariPool),
                 Named.of(
                         "HikariCP with a DataSource class",
-                        test -> test.hikari(pool -> {
+                        test -> test.createHikariPool(pool -> {
                             pool.setJdbcUrl(null);
                             pool.setDataSourceClassName(PGSimpleDataSource.class.getName());
                             pool.addDataSourceProperty("url", URL + "?currentSchema=hidden");
                         })),
                 Named.of(
                         "lazy and transaction-aware proxies",
-                        test -> new TransactionAwareDataSourceProxy(new LazyConnectionDataSourceProxy(test.hikari()))),
-                Named.of("an AOP proxy", test -> (DataSource) new ProxyFactory(test.hikari()).getProxy()),
+                        test -> new TransactionAwareDataSourceProxy(new LazyConnectionDataSourceProxy(test.createHikariPool()))),
+                Named.of("an AOP proxy", test -> (DataSource) new ProxyFactory(test.createHikariPool()).getProxy()),
                 Named.of("routing with a default", DedicatedConnectionsTests::routing),
-                Named.of("Tomcat", DedicatedConnectionsTests::tomcat),
-                Named.of("DBCP", DedicatedConnectionsTests::dbcp),
+                Named.of("Tomcat", DedicatedConnectionsTests::createTomcatPool),
+                Named.of("DBCP", DedicatedConnectionsTests::createDbcpPool),
                 Named.of("c3p0", DedicatedConnectionsTests::c3p0),
-                Named.of("Druid", DedicatedConnectionsTests::druid));
+                Named.of("Druid", DedicatedConnectionsTests::createDruidPool));
     }
 
     @ParameterizedTest
     @MethodSource("pools")
     void locksWorkWhileThePoolIsExhausted(Function<DedicatedConnectionsTests, DataSource> pool, CapturedOutput output)
             throws Exception {
-        DataSource application = pool.apply(this);
-        JdbcLeaseStore store = store(application);
+        DataSource applicationDataSource = pool.apply(this);
+        JdbcLeaseStore leaseStore = leaseStore(applicationDataSource);
 
-        try (Connection onlyConnection = application.getConnection()) {
+        try (Connection onlyConnection = applicationDataSource.getConnection()) {
             onlyConnection.createStatement().close();
-            acquireRenewAndRelease(store);
+            acquireRenewAndRelease(leaseStore);
         }
 
         assertThat(output).doesNotContain("cannot open dedicated connections");
@@ -133,30 +133,30 @@ class DedicatedConnectionsTests {
     @ParameterizedTest
     @ValueSource(strings = {"setter", "provider", "getter"})
     void newCredentialsAreUsedAfterRotation(String mechanism, CapturedOutput output) throws Exception {
-        AtomicReference<String> current = new AtomicReference<>(user);
+        AtomicReference<String> currentUser = new AtomicReference<>(user);
         HikariDataSource pool =
-                configured(mechanism.equals("getter") ? new RotatingPool(current) : new HikariDataSource());
+                configure(mechanism.equals("getter") ? new RotatingPool(currentUser) : new HikariDataSource());
         pool.setSchema("hidden");
         if (mechanism.equals("provider")) {
-            pool.setCredentialsProvider(() -> Credentials.of(current.get(), "secret"));
+            pool.setCredentialsProvider(() -> Credentials.of(currentUser.get(), "secret"));
         }
-        JdbcLeaseStore store = store(pool);
+        JdbcLeaseStore leaseStore = leaseStore(pool);
 
         ADMIN.execute("create role " + user + "_new login superuser");
-        current.set(user + "_new");
+        currentUser.set(user + "_new");
         if (mechanism.equals("setter")) {
-            pool.getHikariConfigMXBean().setUsername(current.get());
+            pool.getHikariConfigMXBean().setUsername(currentUser.get());
         }
         ADMIN.execute("alter role " + user + " nologin");
         ADMIN.queryForList("select pg_terminate_backend(pid, 60000) from pg_stat_activity where usename = ?", user);
 
-        Awaitility.await().ignoreExceptions().untilAsserted(() -> acquireRenewAndRelease(store));
+        Awaitility.await().ignoreExceptions().untilAsserted(() -> acquireRenewAndRelease(leaseStore));
         assertThat(output).doesNotContain("cannot open dedicated connections");
     }
 
     @Test
     void schemaChangingWrapperIsNotBypassed(CapturedOutput output) throws Exception {
-        JdbcLeaseStore store = store(new DelegatingDataSource(hikari(pool -> {})) {
+        JdbcLeaseStore leaseStore = leaseStore(new DelegatingDataSource(createHikariPool(pool -> {})) {
             @Override
             public Connection getConnection() throws SQLException {
                 Connection connection = super.getConnection();
@@ -165,14 +165,14 @@ class DedicatedConnectionsTests {
             }
         });
 
-        acquireRenewAndRelease(store);
+        acquireRenewAndRelease(leaseStore);
 
         assertThat(output.getAll()).containsOnlyOnce("points to a different database or schema");
     }
 
     @Test
     void poolIsUsedWhenAnAdditionalLoginIsRefused(CapturedOutput output) throws Exception {
-        DataSource pool = hikari();
+        DataSource pool = createHikariPool();
         DedicatedConnections connections = new DedicatedConnections(pool, TABLE);
         connections.getConnection().close();
         ADMIN.execute("alter role " + user + " nologin");
@@ -187,22 +187,22 @@ class DedicatedConnectionsTests {
         List<Connection> createdConnections = new CopyOnWriteArrayList<>();
         ConnectionPool pool = new ConnectionPool(
                 () -> {
-                    Connection connection = RealDatabase.H2.unpooled().getConnection();
+                    Connection connection = RealDatabase.H2.unpooledDataSource().getConnection();
                     createdConnections.add(connection);
                     return connection;
                 },
                 Duration.ofMillis(50));
 
-        pool.use(
+        pool.execute(
                 Purpose.OTHER,
                 Duration.ZERO,
-                first -> pool.use(Purpose.OTHER, Duration.ZERO, second -> {
-                    assertThatException().isThrownBy(() -> pool.use(Purpose.OTHER, Duration.ZERO, third -> third));
-                    return pool.use(
+                first -> pool.execute(Purpose.OTHER, Duration.ZERO, second -> {
+                    assertThatException().isThrownBy(() -> pool.execute(Purpose.OTHER, Duration.ZERO, third -> third));
+                    return pool.execute(
                             Purpose.RENEWAL,
                             Duration.ZERO,
                             third -> assertThatException()
-                                    .isThrownBy(() -> pool.use(Purpose.RENEWAL, Duration.ZERO, fourth -> fourth)));
+                                    .isThrownBy(() -> pool.execute(Purpose.RENEWAL, Duration.ZERO, fourth -> fourth)));
                 }));
 
         assertThat(createdConnections).hasSize(3);
@@ -211,20 +211,20 @@ class DedicatedConnectionsTests {
         }
     }
 
-    private JdbcLeaseStore store(DataSource application) throws SQLException {
-        DedicatedConnections connections = new DedicatedConnections(application, TABLE);
-        opened.add(connections);
-        JdbcLeaseStore store = new JdbcLeaseStore(connections, TABLE, Duration.ofSeconds(30), null);
-        store.check();
-        return store;
+    private JdbcLeaseStore leaseStore(DataSource applicationDataSource) throws SQLException {
+        DedicatedConnections connections = new DedicatedConnections(applicationDataSource, TABLE);
+        resourcesToClose.add(connections);
+        JdbcLeaseStore leaseStore = new JdbcLeaseStore(connections, TABLE, Duration.ofSeconds(30), null);
+        leaseStore.check();
+        return leaseStore;
     }
 
-    private static void acquireRenewAndRelease(JdbcLeaseStore store) throws SQLException {
+    private static void acquireRenewAndRelease(JdbcLeaseStore leaseStore) throws SQLException {
         LeaseRequest request =
                 LeaseStoreFixture.request(Resource.of("seat", UUID.randomUUID().toString()), "a");
-        assertThat(store.acquire(request)).isInstanceOf(AcquireAnswer.Granted.class);
-        assertThat(store.renew(request)).isInstanceOf(RenewAnswer.Renewed.class);
-        store.release(request.resource(), request.ticket());
+        assertThat(leaseStore.acquire(request)).isInstanceOf(AcquireAnswer.Granted.class);
+        assertThat(leaseStore.renew(request)).isInstanceOf(RenewAnswer.Renewed.class);
+        leaseStore.release(request.resource(), request.ticket());
         assertThat(ADMIN.queryForList(
                         "select owner from hidden.dedicated where lock_key = ?",
                         String.class,
@@ -232,21 +232,21 @@ class DedicatedConnectionsTests {
                 .containsExactly("");
     }
 
-    private DataSource hikari() {
-        return hikari(pool -> pool.addDataSourceProperty("currentSchema", "hidden"));
+    private DataSource createHikariPool() {
+        return createHikariPool(pool -> pool.addDataSourceProperty("currentSchema", "hidden"));
     }
 
-    private DataSource hikari(Consumer<HikariDataSource> settings) {
-        HikariDataSource pool = configured(new HikariDataSource());
+    private DataSource createHikariPool(Consumer<HikariDataSource> settings) {
+        HikariDataSource pool = configure(new HikariDataSource());
         settings.accept(pool);
         return pool;
     }
 
-    private HikariDataSource configured(HikariDataSource pool) {
+    private HikariDataSource configure(HikariDataSource pool) {
         pool.setJdbcUrl(URL);
         pool.setUsername(user);
         pool.setMaximumPoolSize(1);
-        opened.add(pool);
+        resourcesToClose.add(pool);
         return pool;
     }
 
@@ -257,12 +257,12 @@ class DedicatedConnectionsTests {
                 return "primary";
             }
         };
-        routing.setTargetDataSources(Map.of("primary", hikari()));
+        routing.setTargetDataSources(Map.of("primary", createHikariPool()));
         routing.afterPropertiesSet();
         return routing;
     }
 
-    private DataSource tomcat() {
+    private DataSource createTomcatPool() {
         var pool = new org.apache.tomcat.jdbc.pool.DataSource();
         pool.setUrl(URL);
         pool.setDriverClassName("org.postgresql.Driver");
@@ -270,17 +270,17 @@ class DedicatedConnectionsTests {
         pool.setInitSQL(SET_SEARCH_PATH);
         pool.setInitialSize(1);
         pool.setMaxActive(1);
-        opened.add(pool::close);
+        resourcesToClose.add(pool::close);
         return pool;
     }
 
-    private DataSource dbcp() {
+    private DataSource createDbcpPool() {
         BasicDataSource pool = new BasicDataSource();
         pool.setUrl(URL);
         pool.addConnectionProperty("user", user);
         pool.setConnectionInitSqls(List.of(SET_SEARCH_PATH));
         pool.setMaxTotal(1);
-        opened.add(pool);
+        resourcesToClose.add(pool);
         return pool;
     }
 
@@ -291,17 +291,17 @@ class DedicatedConnectionsTests {
         pool.setMinPoolSize(1);
         pool.setInitialPoolSize(1);
         pool.setMaxPoolSize(1);
-        opened.add(pool);
+        resourcesToClose.add(pool);
         return pool;
     }
 
-    private DataSource druid() {
+    private DataSource createDruidPool() {
         DruidDataSource pool = new DruidDataSource();
         pool.setUrl(URL);
         pool.setUsername(user);
         pool.setConnectionInitSqls(List.of(SET_SEARCH_PATH));
         pool.setMaxActive(1);
-        opened.add(pool);
+        resourcesToClose.add(pool);
         return pool;
     }
 

@@ -57,7 +57,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
 
     static final String TOPIC = "sales";
 
-    private static final Set<RealDatabase> PREPARED = ConcurrentHashMap.newKeySet();
+    private static final Set<RealDatabase> INITIALIZED_DATABASES = ConcurrentHashMap.newKeySet();
     private static final AtomicLong INCARNATION = new AtomicLong();
 
     final String application = UUID.randomUUID().toString();
@@ -70,9 +70,9 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
     Duration timeout = Duration.ofSeconds(30);
     Duration retention = Duration.ofDays(7);
 
-    private final PlatformTransactionManager transactions;
+    private final PlatformTransactionManager transactionManager;
     private final SystemTimeSource time = new SystemTimeSource();
-    private final SystemScheduler timer = new SystemScheduler(time);
+    private final SystemScheduler systemScheduler = new SystemScheduler(time);
     private final DistributedLockManager locks = DistributedLockManager.inThisJvm();
     private final List<Instance> instances = new ArrayList<>();
 
@@ -104,30 +104,30 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
         this(database, database.dataSource(), new JdbcTransactionManager(database.dataSource()));
     }
 
-    DurableInstances(RealDatabase database, DataSource dataSource, PlatformTransactionManager transactions) {
+    DurableInstances(RealDatabase database, DataSource dataSource, PlatformTransactionManager transactionManager) {
         this.dataSource = dataSource;
-        this.transactions = transactions;
+        this.transactionManager = transactionManager;
         jdbc = new JdbcTemplate(dataSource);
-        if (PREPARED.add(database)) {
+        if (INITIALIZED_DATABASES.add(database)) {
             Stream.of(OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT)
-                    .forEach(script -> RealDatabase.run(
+                    .forEach(script -> RealDatabase.runScript(
                             database.dataSource(), script, sql -> sql.replace(OutboxTable.DEFAULT_NAME, table.name())));
             new JdbcTemplate(database.dataSource())
                     .execute("create table logged_shipment (application varchar(40), name varchar(40)"
-                            + MySql.HIDDEN_KEY + ")");
+                            + MySql.INVISIBLE_PRIMARY_KEY + ")");
         }
     }
 
     Instance start(String node, Subscriber<?>... subscribers) {
         ProcessId self = new ProcessId(node, INCARNATION.incrementAndGet());
         JdbcOutbox outbox = new JdbcOutbox(dataSource, table, cluster);
-        JdbcDurableStore tables = new JdbcDurableStore(outbox, cluster, () -> transactions);
+        JdbcDurableStore tables = new JdbcDurableStore(outbox, cluster, () -> transactionManager);
         PayloadCodec codec = new PlainPayloadCodec();
         DurableContext context = new DurableContext(
                 self,
                 codec,
                 tables.store(),
-                tables::problem,
+                tables::findProblem,
                 new Observers<>(List.of()),
                 deadLetters::add,
                 Workers.onDemand("listeners"),
@@ -161,7 +161,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
                 boolean isPoll = StackWalker.getInstance()
                         .walk(frames ->
                                 frames.anyMatch(frame -> frame.getMethodName().equals("heartbeat")));
-                return timer.at(
+                return systemScheduler.at(
                         isPoll ? Math.min(nanos, now + Duration.ofMillis(40).toNanos()) : nanos, task);
             }
 
@@ -176,7 +176,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
 
     /** Creates a subscriber whose message key is the text up to the first space. */
     static Subscriber<String> oncePerApplicationSubscriber(String name, MessageHandler<String> handler) {
-        OncePerApplication<String> keyed = new OncePerApplication<>() {
+        OncePerApplication<String> keyedHandler = new OncePerApplication<>() {
             @Override
             public String key(ReceivedMessage<String> message) {
                 return message.payload().substring(0, message.payload().indexOf(' '));
@@ -187,7 +187,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
                 handler.handle(message);
             }
         };
-        return perInstanceSubscriber(name, keyed)
+        return perInstanceSubscriber(name, keyedHandler)
                 .withOptions(OncePerApplication.DEFAULTS.withBackoff(Duration.ofMillis(10), Duration.ofMillis(50)));
     }
 
@@ -196,8 +196,8 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
     }
 
     /** Publishes the orders in one transaction. */
-    void sell(Instance instance, List<String> orders) {
-        new TransactionTemplate(transactions).executeWithoutResult(status -> orders.forEach(instance::publish));
+    void publishOrders(Instance instance, List<String> orders) {
+        new TransactionTemplate(transactionManager).executeWithoutResult(status -> orders.forEach(instance::publish));
     }
 
     /** Creates orders that consist of a key and a number, such as "k1 7". */
@@ -207,7 +207,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
                 .toList();
     }
 
-    static Map<String, List<String>> byKey(List<String> orders) {
+    static Map<String, List<String>> groupByKey(List<String> orders) {
         return orders.stream().collect(Collectors.groupingBy(order -> order.substring(0, order.indexOf(' '))));
     }
 
@@ -215,7 +215,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
         jdbc.update("insert into logged_shipment values (?, ?)", application, order);
     }
 
-    List<String> shipments() {
+    List<String> queryShipments() {
         return jdbc.queryForList("select name from logged_shipment where application = ?", String.class, application);
     }
 
@@ -250,6 +250,6 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
     public void close() {
         instances.forEach(Instance::close);
         locks.close();
-        timer.close();
+        systemScheduler.close();
     }
 }

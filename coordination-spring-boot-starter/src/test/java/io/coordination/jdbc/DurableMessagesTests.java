@@ -70,7 +70,7 @@ class DurableMessagesTests {
      * The expected outcome of each transaction scenario. "either" means that the outcome depends on whether the
      * database rejects statements at that point.
      */
-    private static final String EXPECTED = """
+    private static final String EXPECTED_OUTCOMES = """
             no transaction                      sent
             in transaction                      sent
             in rolled back transaction          never
@@ -88,14 +88,14 @@ class DurableMessagesTests {
             PublishOptions.defaults().withGuarantee(Guarantee.HANDLED);
 
     private final SystemTimeSource time = new SystemTimeSource();
-    private final SystemScheduler timer = new SystemScheduler(time);
-    private final List<Resource> busy = new CopyOnWriteArrayList<>();
+    private final SystemScheduler systemScheduler = new SystemScheduler(time);
+    private final List<Resource> busyLocks = new CopyOnWriteArrayList<>();
     private final DistributedLockManager locks = new LockManagerBuilder()
             .observer(new LockObserver() {
                 @Override
                 public void notAcquired(
                         Resource resource, Duration waited, boolean contended, LockNotAcquiredException.Reason reason) {
-                    busy.add(resource);
+                    busyLocks.add(resource);
                 }
             })
             .build();
@@ -110,7 +110,7 @@ class DurableMessagesTests {
     DurableMessagesTests(RealDatabase database) {
         dataSource = database.dataSource();
         jdbc = new JdbcTemplate(dataSource);
-        RealDatabase.run(dataSource, OutboxTable.SCRIPT, sql -> sql);
+        RealDatabase.runScript(dataSource, OutboxTable.SCRIPT, sql -> sql);
         outbox = new JdbcOutbox(dataSource, new OutboxTable(OutboxTable.DEFAULT_NAME, application));
     }
 
@@ -119,28 +119,28 @@ class DurableMessagesTests {
         handlerGate.countDown();
         instances.forEach(CrossInstanceSynchronizer::close);
         locks.close();
-        timer.close();
+        systemScheduler.close();
     }
 
     @Test
     void messageIsSentOnlyIfItsWriteIsCommitted() {
-        CrossInstanceSynchronizer messages = instance("box-a");
-        List<String> expected = EXPECTED.lines().toList();
-        List<String> found = new ArrayList<>();
+        CrossInstanceSynchronizer messages = startInstance("box-a");
+        List<String> expected = EXPECTED_OUTCOMES.lines().toList();
+        List<String> actual = new ArrayList<>();
         for (TransactionScenario scenario : TransactionScenario.values()) {
             String name = scenario.name().toLowerCase(Locale.ROOT).replace('_', ' ');
             String outcome = outcome(messages, scenario);
-            boolean isEither = expected.get(found.size()).endsWith("either") && !outcome.equals("never");
-            found.add(String.format("%-36s%s", name, isEither ? "either" : outcome));
+            boolean isDatabaseDependent = expected.get(actual.size()).endsWith("either") && !outcome.equals("never");
+            actual.add(String.format("%-36s%s", name, isDatabaseDependent ? "either" : outcome));
         }
-        assertThat(found).isEqualTo(expected);
+        assertThat(actual).isEqualTo(expected);
         awaitEmptyOutbox();
     }
 
     private String outcome(CrossInstanceSynchronizer messages, TransactionScenario scenario) {
         AtomicReference<CompletableFuture<MessageId>> stage = new AtomicReference<>();
         try {
-            scenario.call(() -> stage.set(publish(messages, scenario.name())), dataSource, otherDataSource());
+            scenario.execute(() -> stage.set(publish(messages, scenario.name())), dataSource, otherDataSource());
         } catch (IllegalStateException refused) {
             assertThat(refused).hasMessageContaining("cannot be written into the outbox");
             return "refused";
@@ -162,7 +162,7 @@ class DurableMessagesTests {
 
     @Test
     void shutdownLeavesNothingToResend() {
-        CrossInstanceSynchronizer messages = instance("box-a");
+        CrossInstanceSynchronizer messages = startInstance("box-a");
         List<String> payloads =
                 IntStream.range(0, 100).mapToObj(number -> "message " + number).toList();
         TransactionScenario.transaction(dataSource)
@@ -178,7 +178,7 @@ class DurableMessagesTests {
 
     @Test
     void messagesAreOrderedByCommitNotByWrite() {
-        CrossInstanceSynchronizer messages = instance("box-a");
+        CrossInstanceSynchronizer messages = startInstance("box-a");
         TransactionTemplate inner = TransactionScenario.transaction(dataSource);
         inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 
@@ -208,7 +208,7 @@ class DurableMessagesTests {
         assertThat(outbox.claim(rows.subList(0, 10), dead, ids)).hasSize(10);
         handleOnce("box-a", ids.get(4));
 
-        instance("box-a", fastScanScheduler());
+        startInstance("box-a", fastScanScheduler());
 
         await().atMost(Duration.ofSeconds(60)).until(() -> handled.size() >= 195);
         awaitEmptyOutbox();
@@ -218,7 +218,7 @@ class DurableMessagesTests {
     @Test
     void runningInstanceSendsItsOwnMessages() {
         handlerGate = new CountDownLatch(1);
-        CrossInstanceSynchronizer first = instance("box-a");
+        CrossInstanceSynchronizer first = startInstance("box-a");
         List<String> payloads =
                 IntStream.range(0, 100).mapToObj(number -> "message " + number).toList();
         TransactionScenario.transaction(dataSource)
@@ -226,8 +226,8 @@ class DurableMessagesTests {
 
         Resource firstLock = Resource.of("coordination-outbox", "box-a/1");
         await().until(() -> locks.status(firstLock).map(LockStatus::held).isPresent());
-        CrossInstanceSynchronizer second = instance("box-b", fastScanScheduler());
-        await("the second instance tries to take over").until(() -> busy.contains(firstLock));
+        CrossInstanceSynchronizer second = startInstance("box-b", fastScanScheduler());
+        await("the second instance tries to take over").until(() -> busyLocks.contains(firstLock));
         handlerGate.countDown();
         publish(first, "end").join();
 
@@ -266,18 +266,18 @@ class DurableMessagesTests {
         DataSource bulkDataSource = url.startsWith("jdbc:mariadb")
                 ? new DriverManagerDataSource(url + (url.contains("?") ? "&" : "?") + "useBulkStmts=true", "root", "")
                 : dataSource;
-        Outbox shared = new JdbcOutbox(bulkDataSource, new OutboxTable(OutboxTable.DEFAULT_NAME, application));
-        ProcessId slow = new ProcessId("slow", 1);
+        Outbox bulkOutbox = new JdbcOutbox(bulkDataSource, new OutboxTable(OutboxTable.DEFAULT_NAME, application));
+        ProcessId slowInstance = new ProcessId("slow", 1);
         ProcessId otherInstance = new ProcessId("other", 1);
         List<Row> rows =
-                List.of(shared.add(slow, TOPIC, Body.of(new byte[1])), shared.add(slow, TOPIC, Body.of(new byte[1])));
+                List.of(bulkOutbox.add(slowInstance, TOPIC, Body.of(new byte[1])), bulkOutbox.add(slowInstance, TOPIC, Body.of(new byte[1])));
 
-        assertThat(shared.claim(
+        assertThat(bulkOutbox.claim(
                         rows, otherInstance, List.of(new MessageId(otherInstance, 1), new MessageId(otherInstance, 2))))
                 .hasSize(2);
-        assertThat(shared.claim(rows, slow, List.of(new MessageId(slow, 1), new MessageId(slow, 2))))
+        assertThat(bulkOutbox.claim(rows, slowInstance, List.of(new MessageId(slowInstance, 1), new MessageId(slowInstance, 2))))
                 .isEmpty();
-        shared.remove(rows.stream().map(Row::key).toList());
+        bulkOutbox.remove(rows.stream().map(Row::key).toList());
     }
 
     @Test
@@ -290,7 +290,7 @@ class DurableMessagesTests {
         assertThat(outbox.claim(rows, new ProcessId("box-c", 1), List.of(new MessageId(withPendingRows, 2))))
                 .hasSize(1);
 
-        instance("box-a");
+        startInstance("box-a");
 
         await().until(() -> !inbox("box-a").senders().contains(ended));
         assertThat(inbox("box-a").senders()).containsExactlyInAnyOrder(running, withPendingRows);
@@ -316,9 +316,9 @@ class DurableMessagesTests {
             @Override
             public Scheduled at(long nanos, Runnable task) {
                 long now = time.nanos();
-                boolean isPause = nanos <= now + Duration.ofSeconds(2).toNanos();
-                return timer.at(
-                        isPause ? Math.min(nanos, now + Duration.ofMillis(50).toNanos()) : nanos, task);
+                boolean isScanInterval = nanos <= now + Duration.ofSeconds(2).toNanos();
+                return systemScheduler.at(
+                        isScanInterval ? Math.min(nanos, now + Duration.ofMillis(50).toNanos()) : nanos, task);
             }
 
             @Override
@@ -326,18 +326,18 @@ class DurableMessagesTests {
         };
     }
 
-    private CrossInstanceSynchronizer instance(String node) {
-        return instance(node, timer);
+    private CrossInstanceSynchronizer startInstance(String node) {
+        return startInstance(node, systemScheduler);
     }
 
-    private CrossInstanceSynchronizer instance(String node, Scheduler scheduler) {
-        CrossInstanceSynchronizer messages = unstartedInstance(node, scheduler);
+    private CrossInstanceSynchronizer startInstance(String node, Scheduler scheduler) {
+        CrossInstanceSynchronizer messages = createInstance(node, scheduler);
         subscribe(messages, node);
         messages.start();
         return messages;
     }
 
-    private CrossInstanceSynchronizer unstartedInstance(String node, Scheduler scheduler) {
+    private CrossInstanceSynchronizer createInstance(String node, Scheduler scheduler) {
         CrossInstanceSynchronizer messages = new SynchronizerBuilder(new ProcessId(node, 1), new PlainPayloadCodec())
                 .publishing(Map.of(TOPIC, Publishing.DURABLE), new SpringTransactions())
                 .outbox(outbox, locks)

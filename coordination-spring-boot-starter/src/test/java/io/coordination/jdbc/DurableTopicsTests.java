@@ -63,7 +63,7 @@ class DurableTopicsTests {
         shop.start("b", perInstanceSubscriber("mails", receivedByOther::add));
         List<String> orders = orders(200, 1);
 
-        shop.sell(instance, orders.subList(0, 199));
+        shop.publishOrders(instance, orders.subList(0, 199));
         MessageId last = instance.messages()
                 .publish(TOPIC, orders.get(199), PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                 .toCompletableFuture()
@@ -89,7 +89,7 @@ class DurableTopicsTests {
                 .withMessageContaining("[worker]");
         worker.close();
 
-        shop.sell(web, orders(3, 1));
+        shop.publishOrders(web, orders(3, 1));
 
         eventually(() -> assertThat(web.backlogs()).isEqualTo(Map.of("mails", 3L, "shipping", 3L, "prices", 0L)));
         assertThat(web.listeners().backlogs().get(0).oldest()).isPositive();
@@ -122,18 +122,18 @@ class DurableTopicsTests {
 
     @Test
     void restartedInstanceWithInboxCatchesUpWithoutDuplicates() {
-        Subscriber<String> counting = mails().withOptions(SubscriberOptions.defaults()
+        Subscriber<String> exactlyOnceSubscriber = mails().withOptions(SubscriberOptions.defaults()
                 .withInbox(new JdbcInbox(
                         shop.dataSource, new JdbcTransactionManager(shop.dataSource), "a of " + shop.application)));
         Instance other = shop.start("b", perInstanceSubscriber("mails", message -> {}));
-        Instance before = shop.start("a", counting);
+        Instance beforeRestart = shop.start("a", exactlyOnceSubscriber);
         other.publish("first");
         eventually(() -> assertThat(mailed).hasSize(1));
-        before.close();
+        beforeRestart.close();
         other.publish("second");
         eventually(() -> assertThat(other.backlogs()).containsEntry("mails", 0L));
 
-        shop.start("a", counting);
+        shop.start("a", exactlyOnceSubscriber);
 
         shop.awaitEmptyTables();
         assertThat(mailed).containsExactly("first", "second");
@@ -153,22 +153,22 @@ class DurableTopicsTests {
                 .hasSize(1);
         failing.close();
 
-        KeptDeadLetters kept = shop.start("new", mails()).keptDeadLetters();
-        assertThat(kept.letters())
+        KeptDeadLetters keptDeadLetters = shop.start("new", mails()).keptDeadLetters();
+        assertThat(keptDeadLetters.letters())
                 .singleElement()
                 .satisfies(letter -> assertThat(letter.cause()).hasMessageContaining("The mail server"));
-        kept.redeliver(kept.letters().get(0)).toCompletableFuture().join();
+        keptDeadLetters.redeliver(keptDeadLetters.letters().get(0)).toCompletableFuture().join();
 
         shop.awaitEmptyTables();
         assertThat(mailed).containsExactly("order");
         assertThat(receivedByOther).containsExactly("order");
-        assertThat(kept.letters()).isEmpty();
+        assertThat(keptDeadLetters.letters()).isEmpty();
     }
 
     @Test
     void clustersAreIsolatedFromEachOther() {
         Outbox production = new JdbcOutbox(shop.dataSource, shop.table, "production");
-        production.add(new ProcessId("ended", 1), TOPIC, text("left in the outbox"));
+        production.add(new ProcessId("ended", 1), TOPIC, bodyOf("left in the outbox"));
         Instance publisher = shop.start("web");
         publisher.publish("in the log");
         shop.cluster = "staging";
@@ -194,7 +194,7 @@ class DurableTopicsTests {
         ProcessId sender = new ProcessId("ended", 1L << 62 | 1);
         List<String> orders = orders(100, 1);
         List<Outbox.Row> rows = orders.stream()
-                .map(order -> legacyOutbox.add(owner, TOPIC, text(order)))
+                .map(order -> legacyOutbox.add(owner, TOPIC, bodyOf(order)))
                 .toList();
         List<MessageId> ids = IntStream.rangeClosed(1, 10)
                 .mapToObj(number -> new MessageId(sender, number))
@@ -205,12 +205,12 @@ class DurableTopicsTests {
 
         // The broadcast of the message also arrives, before or after the takeover
         for (int attempt = 0; attempt < 2; attempt++) {
-            first.tables().store().log().accept(TOPIC, owner, ids.get(0), text(orders.get(0)));
+            first.tables().store().log().accept(TOPIC, owner, ids.get(0), bodyOf(orders.get(0)));
         }
 
         shop.awaitEmptyTables();
         assertThat(mailed).isEqualTo(orders);
-        assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders);
+        assertThat(shop.queryShipments()).containsExactlyInAnyOrderElementsOf(orders);
     }
 
     @Test
@@ -219,7 +219,7 @@ class DurableTopicsTests {
         ProcessId owner = new ProcessId("ended", 1);
         ProcessId newOwner = new ProcessId("old", 1);
         MessageId id = new MessageId(new ProcessId("old", 1L << 62 | 1), 1);
-        legacyOutbox.add(owner, TOPIC, text("order"));
+        legacyOutbox.add(owner, TOPIC, bodyOf("order"));
         try (JdbcDurableStore tables = new JdbcDurableStore(
                 new JdbcOutbox(shop.dataSource, shop.table, shop.cluster), shop.cluster, () -> null)) {
             TopicLog log = tables.store().log();
@@ -228,15 +228,15 @@ class DurableTopicsTests {
             // An instance of the previous release takes the row over, and broadcasts it
             assertThat(legacyOutbox.claim(legacyOutbox.first(owner, 9), newOwner, List.of(id)))
                     .hasSize(1);
-            log.accept(TOPIC, newOwner, id, text("order"));
+            log.accept(TOPIC, newOwner, id, bodyOf("order"));
 
-            assertThat(log.sequence(TOPIC, 9)).isOne();
+            assertThat(log.assignPositions(TOPIC, 9)).isOne();
             log.announce(newOwner);
-            assertThat(log.accept(TOPIC, newOwner, id, text("order"))).isFalse();
+            assertThat(log.accept(TOPIC, newOwner, id, bodyOf("order"))).isFalse();
         }
     }
 
-    private static Body text(String text) {
-        return Body.of(text.getBytes(StandardCharsets.UTF_8));
+    private static Body bodyOf(String bodyOf) {
+        return Body.of(bodyOf.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -44,25 +44,25 @@ class EncryptedWakeUpsTests {
     private final DataSource database = RealDatabase.POSTGRESQL.dataSource();
     private final LockTable table = StoppedClock.newTable(database);
     private final List<Instance> instances = new ArrayList<>();
-    private final Connection guest = connectWithoutPrivileges();
-    private final JdbcTemplate asGuest = new JdbcTemplate(new SingleConnectionDataSource(guest, true));
+    private final Connection unprivilegedConnection = connectWithoutPrivileges();
+    private final JdbcTemplate unprivilegedJdbc = new JdbcTemplate(new SingleConnectionDataSource(unprivilegedConnection, true));
     private final Instance holder = new Instance("holder");
     private final Instance first = new Instance("first");
     private final Instance second = new Instance("second");
 
     EncryptedWakeUpsTests() throws SQLException {
-        asGuest.execute("listen " + PostgresWakeUps.CHANNEL);
+        unprivilegedJdbc.execute("listen " + PostgresWakeUps.CHANNEL);
     }
 
     @AfterEach
     void close() throws SQLException {
         instances.forEach(instance -> instance.postgres.close());
-        guest.close();
+        unprivilegedConnection.close();
     }
 
     @Test
     void handoverWakesOneInstanceWithoutRevealingNames() throws Exception {
-        assertThatThrownBy(() -> asGuest.execute("select * from " + table.name()))
+        assertThatThrownBy(() -> unprivilegedJdbc.execute("select * from " + table.name()))
                 .rootCause()
                 .hasMessageContaining("permission denied");
         LeaseRequest held = holder.acquire(ACCOUNT);
@@ -128,7 +128,7 @@ class EncryptedWakeUpsTests {
         assertNoNamesRevealed(notifications(), 1);
 
         String guess = SharedWakeUps.text(SharedWakeUps.EVERYBODY, ACCOUNT);
-        asGuest.queryForList("select pg_notify(?, ?)", PostgresWakeUps.CHANNEL, guess);
+        unprivilegedJdbc.queryForList("select pg_notify(?, ?)", PostgresWakeUps.CHANNEL, guess);
         assertThat(first.wakeUps()).containsExactly(ACCOUNT);
         assertThat(first.store.acquire(next)).isInstanceOf(AcquireAnswer.Busy.class);
 
@@ -160,7 +160,7 @@ class EncryptedWakeUpsTests {
     }
 
     private void assertWoken(Instance... expected) {
-        assertThat(instances.stream().filter(element -> element.wakeUps().contains(ACCOUNT)))
+        assertThat(instances.stream().filter(item -> item.wakeUps().contains(ACCOUNT)))
                 .containsExactly(expected);
     }
 
@@ -177,15 +177,15 @@ class EncryptedWakeUpsTests {
      * markers.
      */
     private List<String> notifications() throws SQLException {
-        String end = SharedWakeUps.text(SharedWakeUps.EVERYBODY, holder.sendMarker());
-        List<String> texts = new ArrayList<>();
-        while (!texts.contains(end)) {
-            for (PGNotification element : guest.unwrap(PGConnection.class).getNotifications(1_000)) {
-                texts.add(element.getParameter());
+        String endMarker = SharedWakeUps.text(SharedWakeUps.EVERYBODY, holder.sendMarker());
+        List<String> payloads = new ArrayList<>();
+        while (!payloads.contains(endMarker)) {
+            for (PGNotification item : unprivilegedConnection.unwrap(PGConnection.class).getNotifications(1_000)) {
+                payloads.add(item.getParameter());
             }
         }
-        texts.removeIf(text -> text.startsWith("\nmarker\n"));
-        return texts;
+        payloads.removeIf(text -> text.startsWith("\nmarker\n"));
+        return payloads;
     }
 
     private Connection connectWithoutPrivileges() throws SQLException {
@@ -243,13 +243,13 @@ class EncryptedWakeUpsTests {
          * time a marker sent after them arrives.
          */
         List<Resource> wakeUps() {
-            Resource end = sendMarker();
+            Resource endMarker = sendMarker();
             Awaitility.await()
                     .atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(5))
-                    .until(() -> received.contains(end));
+                    .until(() -> received.contains(endMarker));
             List<Resource> wakeUps = received.stream()
-                    .filter(element -> !element.name().equals("marker"))
+                    .filter(item -> !item.name().equals("marker"))
                     .toList();
             received.clear();
             return wakeUps;

@@ -41,7 +41,7 @@ class FallbackMailboxTests {
     private final DataSource database = RealDatabase.POSTGRESQL.dataSource();
     private final MailboxTable table =
             new MailboxTable("mailbox_" + UUID.randomUUID().toString().replace("-", ""));
-    private final List<PostgresWakeUps> running = new ArrayList<>();
+    private final List<PostgresWakeUps> activeWakeUps = new ArrayList<>();
 
     private record Instance(Mailbox mailbox, List<String> received) {
         Instance(Mailbox mailbox) {
@@ -49,8 +49,8 @@ class FallbackMailboxTests {
             mailbox.open(received::add);
         }
 
-        void send(Instance to, String text) {
-            mailbox.send(List.of(new Packet(to.mailbox.address(), text)));
+        void send(Instance to, String payload) {
+            mailbox.send(List.of(new Packet(to.mailbox.address(), payload)));
         }
 
         List<String> poll() {
@@ -61,24 +61,24 @@ class FallbackMailboxTests {
 
     @AfterEach
     void close() {
-        running.forEach(PostgresWakeUps::close);
+        activeWakeUps.forEach(PostgresWakeUps::close);
     }
 
-    private DataSource withNotifications() {
-        return RealDatabase.POSTGRESQL.unpooled();
+    private DataSource dataSourceWithNotifications() {
+        return RealDatabase.POSTGRESQL.unpooledDataSource();
     }
 
-    private DataSource withoutNotifications() {
-        PGSimpleDataSource other = new PGSimpleDataSource();
-        other.setUrl(((PGSimpleDataSource) withNotifications()).getUrl());
-        other.setUser("postgres");
-        other.setDatabaseName("template1");
-        return other;
+    private DataSource dataSourceWithoutNotifications() {
+        PGSimpleDataSource otherDatabase = new PGSimpleDataSource();
+        otherDatabase.setUrl(((PGSimpleDataSource) dataSourceWithNotifications()).getUrl());
+        otherDatabase.setUser("postgres");
+        otherDatabase.setDatabaseName("template1");
+        return otherDatabase;
     }
 
-    private PostgresWakeUps listen(DataSource listening) {
-        PostgresWakeUps wakeUps = new PostgresWakeUps(database, listening, new ProcessId("node", 1), TIMEOUT);
-        running.add(wakeUps);
+    private PostgresWakeUps listen(DataSource listenerDataSource) {
+        PostgresWakeUps wakeUps = new PostgresWakeUps(database, listenerDataSource, new ProcessId("node", 1), TIMEOUT);
+        activeWakeUps.add(wakeUps);
         return wakeUps;
     }
 
@@ -87,7 +87,7 @@ class FallbackMailboxTests {
     }
 
     private void createTable() {
-        RealDatabase.run(database, MailboxTable.SCRIPT, sql -> sql.replace(MailboxTable.DEFAULT_NAME, table.name()));
+        RealDatabase.runScript(database, MailboxTable.SCRIPT, sql -> sql.replace(MailboxTable.DEFAULT_NAME, table.name()));
     }
 
     private static void awaitReceiving(PostgresWakeUps wakeUps, boolean expected) {
@@ -103,15 +103,15 @@ class FallbackMailboxTests {
 
     @Test
     void packetsArriveOnceInOrderWithOrWithoutNotifications() {
-        PostgresWakeUps behindPooler = listen(withoutNotifications());
-        Instance direct = instance(listen(withNotifications()));
+        PostgresWakeUps behindPooler = listen(dataSourceWithoutNotifications());
+        Instance direct = instance(listen(dataSourceWithNotifications()));
         Instance pooled = instance(behindPooler);
         Instance withoutDriver =
                 new Instance(FallbackMailbox.withoutListening(database, table, TIMEOUT, this::createTable));
         awaitListening(direct);
         awaitReceiving(behindPooler, false);
         pooled.poll();
-        List<String> texts = IntStream.range(0, 20).mapToObj(i -> "packet " + i).toList();
+        List<String> payloads = IntStream.range(0, 20).mapToObj(i -> "packet " + i).toList();
 
         for (List<Instance> pair : List.of(
                 List.of(pooled, direct),
@@ -122,17 +122,17 @@ class FallbackMailboxTests {
                 List.of(direct, withoutDriver))) {
             Instance receiver = pair.get(1);
             receiver.received.clear();
-            texts.forEach(text -> pair.get(0).send(receiver, text));
+            payloads.forEach(payload -> pair.get(0).send(receiver, payload));
             eventually(() -> assertThat(receiver.poll())
-                    .filteredOn(text -> !text.equals("own"))
-                    .isEqualTo(texts));
+                    .filteredOn(payload -> !payload.equals("own"))
+                    .isEqualTo(payloads));
         }
     }
 
     @Test
     void notificationsReachLegacyInstanceWithoutTable() {
-        Instance legacy = new Instance(listen(withNotifications()).mailbox());
-        Instance current = instance(listen(withNotifications()));
+        Instance legacy = new Instance(listen(dataSourceWithNotifications()).mailbox());
+        Instance current = instance(listen(dataSourceWithNotifications()));
         awaitListening(legacy);
         awaitListening(current);
 
@@ -164,21 +164,21 @@ class FallbackMailboxTests {
 
     @Test
     void tableIsUsedWhileNotificationsAreDown() throws SQLException {
-        List<Connection> opened = new CopyOnWriteArrayList<>();
-        DelegatingDataSource listening = new DelegatingDataSource(withNotifications()) {
+        List<Connection> openedConnections = new CopyOnWriteArrayList<>();
+        DelegatingDataSource listenerDataSource = new DelegatingDataSource(dataSourceWithNotifications()) {
             @Override
             public Connection getConnection() throws SQLException {
                 Connection connection = super.getConnection();
-                opened.add(connection);
+                openedConnections.add(connection);
                 return connection;
             }
         };
-        PostgresWakeUps wakeUps = listen(listening);
+        PostgresWakeUps wakeUps = listen(listenerDataSource);
         Instance instance = instance(wakeUps);
         awaitListening(instance);
 
-        listening.setTargetDataSource(withoutNotifications());
-        try (Statement statement = opened.get(opened.size() - 1).createStatement()) {
+        listenerDataSource.setTargetDataSource(dataSourceWithoutNotifications());
+        try (Statement statement = openedConnections.get(openedConnections.size() - 1).createStatement()) {
             statement.execute("unlisten *");
         }
         eventually(() -> {
@@ -186,8 +186,8 @@ class FallbackMailboxTests {
             assertThat(instance.poll()).contains("in the table");
         });
 
-        listening.setTargetDataSource(withNotifications());
-        opened.get(opened.size() - 1).abort(Runnable::run);
+        listenerDataSource.setTargetDataSource(dataSourceWithNotifications());
+        openedConnections.get(openedConnections.size() - 1).abort(Runnable::run);
         awaitReceiving(wakeUps, true);
         instance.send(instance, "notified");
         eventually(() -> assertThat(instance.received).contains("notified"));
@@ -195,7 +195,7 @@ class FallbackMailboxTests {
 
     @Test
     void holderWithoutNotificationsAssumesWaiters() throws SQLException {
-        PostgresWakeUps wakeUps = listen(withoutNotifications());
+        PostgresWakeUps wakeUps = listen(dataSourceWithoutNotifications());
         JdbcLeaseStore store =
                 new JdbcLeaseStore(database, StoppedClock.newTable(database), TIMEOUT, wakeUps.wakeUps());
         store.check();

@@ -37,12 +37,12 @@ class HandOverTests {
     }
 
     @BeforeEach
-    void queueUp() throws Exception {
+    void acquireAndEnqueueWaiters() throws Exception {
         acquire(holder);
         assertAllBusy(waiters);
         assertThat(fixture.wakeUps())
                 .as("the holder is notified of the first waiter")
-                .containsExactly(wakeUpOf(holder));
+                .containsExactly(wakeUpFor(holder));
     }
 
     @AfterEach
@@ -52,7 +52,7 @@ class HandOverTests {
 
     @Test
     void eachReleaseWakesOnlyTheNextInstance() throws Exception {
-        LeaseRequest last = serveInOrder(holder, waiters.subList(0, 9));
+        LeaseRequest last = assertHandedOverInOrder(holder, waiters.subList(0, 9));
 
         release(last);
         acquire(waiters.get(9));
@@ -67,15 +67,15 @@ class HandOverTests {
             release(waiters.get(number));
         }
 
-        serveInOrder(holder, Stream.of(2, 3, 5, 6).map(waiters::get).toList());
+        assertHandedOverInOrder(holder, Stream.of(2, 3, 5, 6).map(waiters::get).toList());
     }
 
     @Test
     void wokenWaiterThatGivesUpWakesTheNext() throws Exception {
         release(holder);
-        assertThat(fixture.wakeUps()).containsExactly(wakeUpOf(waiters.get(0)));
+        assertThat(fixture.wakeUps()).containsExactly(wakeUpFor(waiters.get(0)));
 
-        serveInOrder(waiters.get(0), waiters.subList(1, 4));
+        assertHandedOverInOrder(waiters.get(0), waiters.subList(1, 4));
     }
 
     @Test
@@ -83,7 +83,7 @@ class HandOverTests {
         List<LeaseRequest> liveWaiters =
                 Stream.of(1, 3, 5, 7, 9).map(waiters::get).toList();
         release(holder);
-        assertThat(fixture.wakeUps()).containsExactly(wakeUpOf(waiters.get(0)));
+        assertThat(fixture.wakeUps()).containsExactly(wakeUpFor(waiters.get(0)));
 
         // Retry, as the waiter would when it polls for free locks
         Awaitility.await()
@@ -93,7 +93,7 @@ class HandOverTests {
         assertAllBusy(liveWaiters.subList(1, 5));
         fixture.wakeUps();
 
-        serveInOrder(liveWaiters.get(0), liveWaiters.subList(1, 4));
+        assertHandedOverInOrder(liveWaiters.get(0), liveWaiters.subList(1, 4));
     }
 
     @Test
@@ -106,15 +106,15 @@ class HandOverTests {
         acquire(waiters.get(0));
         assertAllBusy(waiters.subList(1, 10));
         fixture.wakeUps();
-        serveInOrder(waiters.get(0), waiters.subList(1, 4));
+        assertHandedOverInOrder(waiters.get(0), waiters.subList(1, 4));
     }
 
     /** Verifies that each release wakes only the next expected waiter, and returns the last holder. */
-    private LeaseRequest serveInOrder(LeaseRequest first, List<LeaseRequest> expected) throws Exception {
+    private LeaseRequest assertHandedOverInOrder(LeaseRequest first, List<LeaseRequest> expected) throws Exception {
         LeaseRequest current = first;
         for (LeaseRequest next : expected) {
             release(current);
-            assertThat(fixture.wakeUps()).containsExactly(wakeUpOf(next));
+            assertThat(fixture.wakeUps()).containsExactly(wakeUpFor(next));
             assertThat(acquire(next).othersMayWait()).isTrue();
             current = next;
         }
@@ -137,7 +137,7 @@ class HandOverTests {
         fixture.store.release(SEAT, request.ticket());
     }
 
-    private static String wakeUpOf(LeaseRequest request) {
+    private static String wakeUpFor(LeaseRequest request) {
         return SharedWakeUps.text(request.ticket().owner().toString(), SEAT);
     }
 }

@@ -25,21 +25,21 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 @StoreSource
 class InboxCleanupTests {
 
-    private static final AtomicInteger NUMBERS = new AtomicInteger();
+    private static final AtomicInteger TABLE_COUNTER = new AtomicInteger();
     private static final ProcessId PUBLISHER = new ProcessId("publisher", 17);
     private static final ProcessId TOPIC = new ProcessId("topic-1a2b", 1);
 
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
-    private final String table = "swept_inbox_" + NUMBERS.incrementAndGet();
+    private final String table = "swept_inbox_" + TABLE_COUNTER.incrementAndGet();
     private final Outbox outbox;
 
     InboxCleanupTests(RealDatabase database) {
         dataSource = database.dataSource();
         jdbc = new JdbcTemplate(dataSource);
         String outboxTable = table + "_outbox";
-        RealDatabase.run(dataSource, InboxTable.SCRIPT, sql -> sql.replace(InboxTable.DEFAULT_NAME, table));
-        RealDatabase.run(dataSource, OutboxTable.SCRIPT, sql -> sql.replace(OutboxTable.DEFAULT_NAME, outboxTable));
+        RealDatabase.runScript(dataSource, InboxTable.SCRIPT, sql -> sql.replace(InboxTable.DEFAULT_NAME, table));
+        RealDatabase.runScript(dataSource, OutboxTable.SCRIPT, sql -> sql.replace(OutboxTable.DEFAULT_NAME, outboxTable));
         outbox = new JdbcOutbox(dataSource, new OutboxTable(outboxTable, "shop"));
     }
 
@@ -73,7 +73,7 @@ class InboxCleanupTests {
         new Instance("a").handle(TOPIC, 1);
         advanceDays(30);
 
-        new Instance("a").cleanup.keepOwnRows();
+        new Instance("a").cleanup.renewOwnRows();
         new Instance("b").sweepAfterDays(0);
 
         assertThat(rows()).containsExactly("a topic-1a2b/1");
@@ -88,10 +88,10 @@ class InboxCleanupTests {
 
     @Test
     void rowIsKeptWhileOutboxHasMessagesFromItsSender() throws Exception {
-        ProcessId durable = new ProcessId("publisher", 17 | 1L << 62);
+        ProcessId durableSender = new ProcessId("publisher", 17 | 1L << 62);
         Outbox.Row message = outbox.add(PUBLISHER, "sales", Body.of(new byte[1]));
-        outbox.claim(List.of(message), PUBLISHER, List.of(new MessageId(durable, 1)));
-        new Instance("old").linkedTo(PUBLISHER).handle(durable, 1);
+        outbox.claim(List.of(message), PUBLISHER, List.of(new MessageId(durableSender, 1)));
+        new Instance("old").linkedTo(PUBLISHER).handle(durableSender, 1);
         Instance successor = new Instance("new");
 
         advanceDays(8);
@@ -142,17 +142,17 @@ class InboxCleanupTests {
     @Test
     void rowUsedDuringSweepIsKept() throws Exception {
         ProcessId other = new ProcessId("topic-3c4d", 1);
-        Instance returned = new Instance("a").handle(TOPIC, 1).handle(other, 1);
+        Instance returningInstance = new Instance("a").handle(TOPIC, 1).handle(other, 1);
         advanceDays(8);
-        LastUseRows uses = new LastUseRows(returned.inbox.numbers().get(0), "shop", "production");
-        List<LastUseRows.LastUse> read = new ArrayList<>();
-        uses.forEachOlderThan(Duration.ofDays(7), read::add);
+        LastUseRows lastUseRows = new LastUseRows(returningInstance.inbox.highWaterMarks().get(0), "shop", "production");
+        List<LastUseRows.LastUse> staleRows = new ArrayList<>();
+        lastUseRows.forEachOlderThan(Duration.ofDays(7), staleRows::add);
 
         handleAsOlderRelease("a", TOPIC, 2);
         new Instance("a").handle(other, 1);
-        read.forEach(uses::delete);
+        staleRows.forEach(lastUseRows::delete);
 
-        assertThat(read).hasSize(2);
+        assertThat(staleRows).hasSize(2);
         assertThat(rows()).hasSize(2);
     }
 
@@ -213,7 +213,7 @@ class InboxCleanupTests {
         for (String id : jdbc.queryForList("select id from " + table + " where subscriber <> 'board'", String.class)) {
             jdbc.update(
                     "update " + table + " set last_number = last_number - ? where id = ?",
-                    Sql.micros(Duration.ofDays(days)),
+                    Sql.toMicros(Duration.ofDays(days)),
                     id);
         }
     }

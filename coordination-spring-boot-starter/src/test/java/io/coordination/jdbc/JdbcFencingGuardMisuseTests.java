@@ -21,7 +21,7 @@ class JdbcFencingGuardMisuseTests {
     private static final Resource SEAT = Resource.of("seat", "12");
     private static final FencingToken TOKEN = new FencingToken(7);
 
-    private final DataSource dataSource = h2();
+    private final DataSource dataSource = h2DataSource();
     private final JdbcFencingGuard guard = new JdbcFencingGuard(dataSource);
 
     @Test
@@ -36,7 +36,7 @@ class JdbcFencingGuardMisuseTests {
     @Test
     void checkFailsInTransactionOfAnotherDataSource() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> inTransaction(h2(), () -> guard.check(SEAT, TOKEN)))
+                .isThrownBy(() -> inTransaction(h2DataSource(), () -> guard.check(SEAT, TOKEN)))
                 .withMessageContaining("does not use the guard's data source");
     }
 
@@ -67,9 +67,9 @@ class JdbcFencingGuardMisuseTests {
         new TransactionTemplate(new JdbcTransactionManager(dataSource)).executeWithoutResult(status -> work.run());
     }
 
-    private static DataSource h2() {
-        JdbcDataSource h2 = new JdbcDataSource();
-        h2.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
-        return h2;
+    private static DataSource h2DataSource() {
+        JdbcDataSource h2DataSource = new JdbcDataSource();
+        h2DataSource.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+        return h2DataSource;
     }
 }

@@ -57,7 +57,7 @@ class JdbcFencingGuardTests {
     }
 
     @Test
-    void higherTokenPassesAndRejectsLowerOne() {
+    void higherTokenMakesLowerTokenStale() {
         sell(seat, 7);
         sell(seat, 8);
 
@@ -123,17 +123,17 @@ class JdbcFencingGuardTests {
             seats.add(Resource.of("rush", UUID.randomUUID().toString()));
         }
         Phaser barrier = new Phaser(writers);
-        List<Callable<Integer>> work = new ArrayList<>();
+        List<Callable<Integer>> tasks = new ArrayList<>();
         for (int writer = 0; writer < writers; writer++) {
-            List<Long> tokens = shuffled(writer, writers);
-            work.add(() -> {
+            List<Long> tokens = shuffledTokens(writer, writers);
+            tasks.add(() -> {
                 try {
-                    int refused = 0;
+                    int rejectedCount = 0;
                     for (Resource contestedSeat : seats) {
                         barrier.arriveAndAwaitAdvance();
-                        refused += sellAll(contestedSeat, tokens);
+                        rejectedCount += sellAll(contestedSeat, tokens);
                     }
-                    return refused;
+                    return rejectedCount;
                 } finally {
                     // A writer that fails must not keep the others waiting
                     barrier.arriveAndDeregister();
@@ -141,35 +141,35 @@ class JdbcFencingGuardTests {
             });
         }
 
-        int refused = 0;
-        ExecutorService threads = Executors.newFixedThreadPool(writers);
+        int rejectedCount = 0;
+        ExecutorService executor = Executors.newFixedThreadPool(writers);
         try {
-            for (Future<Integer> future : threads.invokeAll(work)) {
-                refused += future.get();
+            for (Future<Integer> future : executor.invokeAll(tasks)) {
+                rejectedCount += future.get();
             }
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
 
-        assertThat(refused).isPositive();
+        assertThat(rejectedCount).isPositive();
         for (Resource contestedSeat : seats) {
             assertThat(sales(contestedSeat)).isSorted().last().isEqualTo(60L);
         }
     }
 
     private int sellAll(Resource resource, List<Long> tokens) {
-        int refused = 0;
+        int rejectedCount = 0;
         for (long token : tokens) {
             try {
                 sell(resource, token);
             } catch (StaleTokenException e) {
-                refused++;
+                rejectedCount++;
             }
         }
-        return refused;
+        return rejectedCount;
     }
 
-    private static List<Long> shuffled(int writer, int writers) {
+    private static List<Long> shuffledTokens(int writer, int writers) {
         List<Long> tokens = new ArrayList<>(LongStream.rangeClosed(1, 60)
                 .filter(token -> token % writers == writer)
                 .boxed()

@@ -17,12 +17,12 @@ class JdbcInboxMisuseTests {
 
     private static final MessageId MESSAGE = new MessageId(new ProcessId("box-b", 17), 1);
 
-    private final DataSource dataSource = h2();
+    private final DataSource dataSource = h2DataSource();
     private final AtomicBoolean handled = new AtomicBoolean();
 
     @Test
     void transactionManagerOfAnotherDataSourceIsRejected() {
-        JdbcInbox inbox = new JdbcInbox(dataSource, new JdbcTransactionManager(h2()), "box-a");
+        JdbcInbox inbox = new JdbcInbox(dataSource, new JdbcTransactionManager(h2DataSource()), "box-a");
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> inbox.handleOnce("board", MESSAGE, () -> handled.set(true)))
@@ -57,9 +57,9 @@ class JdbcInboxMisuseTests {
                 .withMessageContaining("an inbox table must begin with a letter");
     }
 
-    private static DataSource h2() {
-        JdbcDataSource h2 = new JdbcDataSource();
-        h2.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
-        return h2;
+    private static DataSource h2DataSource() {
+        JdbcDataSource h2DataSource = new JdbcDataSource();
+        h2DataSource.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+        return h2DataSource;
     }
 }

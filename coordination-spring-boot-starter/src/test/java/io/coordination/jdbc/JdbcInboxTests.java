@@ -31,11 +31,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 @StoreSource
 class JdbcInboxTests {
 
-    private static final String BOARD = "board";
+    private static final String SUBSCRIBER = "board";
 
     private final RealDatabase database;
     private final JdbcTemplate jdbc;
-    private final PlatformTransactionManager transactions;
+    private final PlatformTransactionManager transactionManager;
     private final String node = "box-" + UUID.randomUUID();
     private final ProcessId sender = new ProcessId("box-b", 17);
     private final JdbcInbox inbox;
@@ -43,28 +43,28 @@ class JdbcInboxTests {
     JdbcInboxTests(RealDatabase database) {
         this.database = database;
         this.jdbc = new JdbcTemplate(database.dataSource());
-        this.transactions = new JdbcTransactionManager(database.dataSource());
-        this.inbox = inboxOf(node);
+        this.transactionManager = new JdbcTransactionManager(database.dataSource());
+        this.inbox = createInbox(node);
     }
 
     @Test
     void duplicateMessagesAreHandledOnce() throws Exception {
-        assertThat(inbox.handleOnce(BOARD, message(1), sale(1))).isTrue();
-        assertThat(inbox.handleOnce(BOARD, message(1), sale(1))).isFalse();
-        assertThat(inbox.handleOnce(BOARD, message(2), sale(2))).isTrue();
-        assertThat(inbox.handleOnce(BOARD, message(1), sale(1))).isFalse();
+        assertThat(inbox.handleOnce(SUBSCRIBER, message(1), saleHandler(1))).isTrue();
+        assertThat(inbox.handleOnce(SUBSCRIBER, message(1), saleHandler(1))).isFalse();
+        assertThat(inbox.handleOnce(SUBSCRIBER, message(2), saleHandler(2))).isTrue();
+        assertThat(inbox.handleOnce(SUBSCRIBER, message(1), saleHandler(1))).isFalse();
 
         assertThat(sales()).containsExactly(1L, 2L);
     }
 
     @Test
     void restartedProcessContinuesFromLastMessage() throws Exception {
-        inbox.handleOnce(BOARD, message(5), sale(5));
+        inbox.handleOnce(SUBSCRIBER, message(5), saleHandler(5));
 
-        JdbcInbox afterRestart = inboxOf(node);
+        JdbcInbox afterRestart = createInbox(node);
 
-        assertThat(afterRestart.handleOnce(BOARD, message(5), sale(5))).isFalse();
-        assertThat(afterRestart.handleOnce(BOARD, message(6), sale(6))).isTrue();
+        assertThat(afterRestart.handleOnce(SUBSCRIBER, message(5), saleHandler(5))).isFalse();
+        assertThat(afterRestart.handleOnce(SUBSCRIBER, message(6), saleHandler(6))).isTrue();
         assertThat(sales()).containsExactly(5L, 6L);
     }
 
@@ -72,27 +72,27 @@ class JdbcInboxTests {
     void failingHandlerRollsBackItsChangesAndTheRecord() throws Exception {
         IOException failure = new IOException("checked failure");
 
-        assertThatThrownBy(() -> inbox.handleOnce(BOARD, message(1), () -> {
-                    sale(1).run();
+        assertThatThrownBy(() -> inbox.handleOnce(SUBSCRIBER, message(1), () -> {
+                    saleHandler(1).run();
                     throw failure;
                 }))
                 .isSameAs(failure);
-        assertThatThrownBy(() -> inbox.handleOnce(BOARD, message(1), () -> {
-                    sale(1).run();
+        assertThatThrownBy(() -> inbox.handleOnce(SUBSCRIBER, message(1), () -> {
+                    saleHandler(1).run();
                     throw new IllegalStateException("unchecked failure");
                 }))
                 .hasMessage("unchecked failure");
         assertThat(sales()).isEmpty();
 
-        assertThat(inbox.handleOnce(BOARD, message(1), sale(1))).isTrue();
+        assertThat(inbox.handleOnce(SUBSCRIBER, message(1), saleHandler(1))).isTrue();
         assertThat(sales()).containsExactly(1L);
     }
 
     @Test
     void handlerTransactionJoinsInboxTransaction() throws Exception {
-        TransactionTemplate handlerTransaction = new TransactionTemplate(transactions);
+        TransactionTemplate handlerTransaction = new TransactionTemplate(transactionManager);
 
-        assertThatThrownBy(() -> inbox.handleOnce(BOARD, message(1), () -> {
+        assertThatThrownBy(() -> inbox.handleOnce(SUBSCRIBER, message(1), () -> {
                     handlerTransaction.executeWithoutResult(status -> sell(1));
                     throw new IllegalStateException("failure after the handler's own commit");
                 }))
@@ -103,39 +103,39 @@ class JdbcInboxTests {
 
     @Test
     void recordsAreSeparatePerSubscriberReceiverAndSender() throws Exception {
-        inbox.handleOnce(BOARD, message(9), sale(9));
+        inbox.handleOnce(SUBSCRIBER, message(9), saleHandler(9));
 
-        assertThat(inbox.handleOnce("mailer", message(1), sale(1))).isTrue();
-        assertThat(inboxOf(node + "2").handleOnce(BOARD, message(1), sale(2))).isTrue();
-        assertThat(inbox.handleOnce(BOARD, new MessageId(new ProcessId("box-b", 18), 1), sale(3)))
+        assertThat(inbox.handleOnce("mailer", message(1), saleHandler(1))).isTrue();
+        assertThat(createInbox(node + "2").handleOnce(SUBSCRIBER, message(1), saleHandler(2))).isTrue();
+        assertThat(inbox.handleOnce(SUBSCRIBER, new MessageId(new ProcessId("box-b", 18), 1), saleHandler(3)))
                 .isTrue();
-        assertThat(inbox.handleOnce(BOARD, new MessageId(new ProcessId("box-c", 17), 1), sale(4)))
+        assertThat(inbox.handleOnce(SUBSCRIBER, new MessageId(new ProcessId("box-c", 17), 1), saleHandler(4)))
                 .isTrue();
     }
 
     @Test
     void laterProcessWaitsForOutcomeOfEarlierOne() throws Exception {
-        CountDownLatch handling = new CountDownLatch(1);
+        CountDownLatch handlerStarted = new CountDownLatch(1);
         CountDownLatch proceed = new CountDownLatch(1);
         AtomicInteger handledByLater = new AtomicInteger();
-        ExecutorService threads = Executors.newFixedThreadPool(2);
+        ExecutorService executor = Executors.newFixedThreadPool(2);
         try {
-            Future<Boolean> earlier = threads.submit(() -> inbox.handleOnce(BOARD, message(1), () -> {
-                handling.countDown();
+            Future<Boolean> earlier = executor.submit(() -> inbox.handleOnce(SUBSCRIBER, message(1), () -> {
+                handlerStarted.countDown();
                 proceed.await();
                 sell(1);
             }));
-            handling.await();
+            handlerStarted.await();
             Future<Boolean> later =
-                    threads.submit(() -> inboxOf(node).handleOnce(BOARD, message(1), handledByLater::incrementAndGet));
-            await().until(() -> later.isDone() || waitingStatements() > 0);
+                    executor.submit(() -> createInbox(node).handleOnce(SUBSCRIBER, message(1), handledByLater::incrementAndGet));
+            await().until(() -> later.isDone() || countWaitingStatements() > 0);
             assertThat(later).isNotDone();
             proceed.countDown();
 
             assertThat(earlier.get()).isTrue();
             assertThat(later.get()).isFalse();
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
         assertThat(handledByLater).hasValue(0);
         assertThat(sales()).containsExactly(1L);
@@ -144,14 +144,14 @@ class JdbcInboxTests {
     @Test
     void concurrentProcessesHandleEachMessageOnce() throws Exception {
         int processes = 4;
-        ExecutorService threads = Executors.newFixedThreadPool(processes);
+        ExecutorService executor = Executors.newFixedThreadPool(processes);
         List<Future<?>> futures = new ArrayList<>();
         try {
             for (int process = 0; process < processes; process++) {
-                JdbcInbox processInbox = inboxOf(node);
-                futures.add(threads.submit(() -> {
+                JdbcInbox processInbox = createInbox(node);
+                futures.add(executor.submit(() -> {
                     for (long number = 1; number <= 50; number++) {
-                        processInbox.handleOnce(BOARD, message(number), sale(number));
+                        processInbox.handleOnce(SUBSCRIBER, message(number), saleHandler(number));
                     }
                     return null;
                 }));
@@ -160,7 +160,7 @@ class JdbcInboxTests {
                 future.get();
             }
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
         assertThat(sales())
                 .containsExactlyElementsOf(LongStream.rangeClosed(1, 50).boxed().toList());
@@ -169,9 +169,9 @@ class JdbcInboxTests {
     @Test
     void forgetDeletesTheSendersRecord() throws Exception {
         ProcessId other = new ProcessId("box-b", 18);
-        inbox.handleOnce(BOARD, message(1), sale(1));
-        inbox.handleOnce(BOARD, new MessageId(other, 1), sale(2));
-        inboxOf(node + "2").handleOnce(BOARD, message(1), sale(3));
+        inbox.handleOnce(SUBSCRIBER, message(1), saleHandler(1));
+        inbox.handleOnce(SUBSCRIBER, new MessageId(other, 1), saleHandler(2));
+        createInbox(node + "2").handleOnce(SUBSCRIBER, message(1), saleHandler(3));
 
         inbox.forget(sender);
 
@@ -182,7 +182,7 @@ class JdbcInboxTests {
                 .containsExactly("box-b/17");
     }
 
-    private int waitingStatements() {
+    private int countWaitingStatements() {
         String sql = switch (database) {
             case H2 ->
                 "select count(*) from information_schema.sessions where session_id <> session_id()"
@@ -197,15 +197,15 @@ class JdbcInboxTests {
         return Objects.requireNonNull(jdbc.queryForObject(sql, Integer.class));
     }
 
-    private JdbcInbox inboxOf(String receiver) {
-        return new JdbcInbox(database.dataSource(), transactions, receiver);
+    private JdbcInbox createInbox(String receiver) {
+        return new JdbcInbox(database.dataSource(), transactionManager, receiver);
     }
 
     private MessageId message(long number) {
         return new MessageId(sender, number);
     }
 
-    private Handling sale(long number) {
+    private Handling saleHandler(long number) {
         return () -> sell(number);
     }
 

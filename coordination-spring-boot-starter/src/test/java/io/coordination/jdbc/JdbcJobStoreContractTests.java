@@ -21,13 +21,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @StoreSource
 class JdbcJobStoreContractTests extends JobStoreContract {
 
-    private static final List<String> JOB = List.of("invoices");
+    private static final List<String> JOB_NAMES = List.of("invoices");
 
     private final DataSource pool;
 
     JdbcJobStoreContractTests(RealDatabase database) {
         pool = database.dataSource();
-        create("jobs_of_the_contract");
+        createTable("jobs_of_the_contract");
     }
 
     @Override
@@ -39,23 +39,23 @@ class JdbcJobStoreContractTests extends JobStoreContract {
         return new JdbcJobStore(pool, new JobTable(table, application), Duration.ofMinutes(1));
     }
 
-    private void create(String table) {
-        RealDatabase.run(pool, JobTable.SCRIPT, sql -> sql.replace(JobTable.DEFAULT_NAME, table));
+    private void createTable(String table) {
+        RealDatabase.runScript(pool, JobTable.SCRIPT, sql -> sql.replace(JobTable.DEFAULT_NAME, table));
     }
 
     private static List<Change> initialChange(String state) {
-        return List.of(new Change(JOB.get(0), 0, new Row(1, state), state + "\n"));
+        return List.of(new Change(JOB_NAMES.get(0), 0, new Row(1, state), state + "\n"));
     }
 
     @Test
     void applicationsSharingTableHaveSeparateJobs() {
-        create("jobs_of_two");
+        createTable("jobs_of_two");
         for (String application : List.of("shop", "bank's")) {
             assertThat(store("jobs_of_two", application).replace(initialChange(application)))
                     .hasSize(1);
         }
-        assertThat(store("jobs_of_two", "shop").read(JOB).rows()).isEqualTo(Map.of("invoices", new Row(1, "shop")));
-        assertThat(store("jobs_of_two", "bank's").histories(JOB)).isEqualTo(Map.of("invoices", "bank's\n"));
+        assertThat(store("jobs_of_two", "shop").read(JOB_NAMES).rows()).isEqualTo(Map.of("invoices", new Row(1, "shop")));
+        assertThat(store("jobs_of_two", "bank's").histories(JOB_NAMES)).isEqualTo(Map.of("invoices", "bank's\n"));
         assertThat(new JdbcTemplate(pool).queryForList("select job_name from jobs_of_two", String.class))
                 .containsExactly("invoices", "invoices");
     }
@@ -64,7 +64,7 @@ class JdbcJobStoreContractTests extends JobStoreContract {
     void missingTableErrorNamesTheScript() {
         JobStore store = store("late_jobs", "");
         assertUnusable(store);
-        create("late_jobs");
+        createTable("late_jobs");
         assertThat(store.replace(initialChange("first"))).hasSize(1);
         new JdbcTemplate(pool).execute("drop table late_jobs");
         assertUnusable(store);
@@ -72,7 +72,7 @@ class JdbcJobStoreContractTests extends JobStoreContract {
 
     private static void assertUnusable(JobStore store) {
         List<Runnable> calls =
-                List.of(() -> store.read(JOB), () -> store.histories(JOB), () -> store.replace(initialChange("first")));
+                List.of(() -> store.read(JOB_NAMES), () -> store.histories(JOB_NAMES), () -> store.replace(initialChange("first")));
         calls.forEach(call -> assertThatThrownBy(call::run)
                 .isInstanceOf(UnusableTableException.class)
                 .hasMessageContainingAll("late_jobs", "R__coordination_tables.sql"));
@@ -80,10 +80,10 @@ class JdbcJobStoreContractTests extends JobStoreContract {
 
     @Test
     void changeSurvivesRollbackOfCallersTransaction() {
-        List<String> job = List.of(UUID.randomUUID().toString());
+        List<String> jobNames = List.of(UUID.randomUUID().toString());
         JobStore store = store();
-        TransactionScenario.IN_ROLLED_BACK_TRANSACTION.call(
-                () -> store.replace(List.of(new Change(job.get(0), 0, new Row(1, "state"), ""))), pool, pool);
-        assertThat(store.read(job).rows()).hasSize(1);
+        TransactionScenario.IN_ROLLED_BACK_TRANSACTION.execute(
+                () -> store.replace(List.of(new Change(jobNames.get(0), 0, new Row(1, "state"), ""))), pool, pool);
+        assertThat(store.read(jobNames).rows()).hasSize(1);
     }
 }

@@ -54,9 +54,9 @@ class JdbcLeaseStoreTests {
         for (String zone : new String[] {"UTC", "America/New_York", "Asia/Tokyo"}) {
             try (Connection connection = pool.getConnection()) {
                 setTimeZone(connection, zone);
-                long before = micros();
+                long before = currentTimeMicros();
                 long now = now(connection);
-                assertThat(now).as(zone).isBetween(before - 1_000_000, micros() + 1_000_000);
+                assertThat(now).as(zone).isBetween(before - 1_000_000, currentTimeMicros() + 1_000_000);
                 setTimeZone(connection, "UTC");
             }
         }
@@ -64,19 +64,19 @@ class JdbcLeaseStoreTests {
 
     @Test
     void storeIgnoresCallersTransaction() throws Exception {
-        JdbcTransactionManager transactions = new JdbcTransactionManager(pool);
-        TransactionStatus transaction = transactions.getTransaction(TransactionDefinition.withDefaults());
+        JdbcTransactionManager transactionManager = new JdbcTransactionManager(pool);
+        TransactionStatus transaction = transactionManager.getTransaction(TransactionDefinition.withDefaults());
         try {
-            long begun = now(DataSourceUtils.getConnection(pool));
-            while (micros() < begun + 20_000) {
+            long transactionStart = now(DataSourceUtils.getConnection(pool));
+            while (currentTimeMicros() < transactionStart + 20_000) {
                 Thread.onSpinWait();
             }
 
             AcquireAnswer.Granted granted = (AcquireAnswer.Granted) store.acquire(request());
 
-            assertThat(granted.tokenBase()).isGreaterThanOrEqualTo(begun + 20_000 - 1_000);
+            assertThat(granted.tokenBase()).isGreaterThanOrEqualTo(transactionStart + 20_000 - 1_000);
         } finally {
-            transactions.rollback(transaction);
+            transactionManager.rollback(transaction);
         }
         assertThat(store.acquire(request()))
                 .as("the lock is held although the transaction was rolled back")
@@ -86,9 +86,9 @@ class JdbcLeaseStoreTests {
     @Test
     void applicationClockIsIgnored() throws Exception {
         LeaseRequest hourAhead =
-                request(new Moment(0, micros() + Duration.ofHours(1).toNanos() / 1_000));
+                request(new Moment(0, currentTimeMicros() + Duration.ofHours(1).toNanos() / 1_000));
         LeaseRequest hourBehind =
-                request(new Moment(0, micros() - Duration.ofHours(1).toNanos() / 1_000));
+                request(new Moment(0, currentTimeMicros() - Duration.ofHours(1).toNanos() / 1_000));
         assertThat(store.acquire(hourBehind)).isInstanceOf(AcquireAnswer.Granted.class);
         assertThat(store.acquire(hourAhead)).isInstanceOf(AcquireAnswer.Busy.class);
         store.release(SEAT, hourBehind.ticket());
@@ -99,7 +99,7 @@ class JdbcLeaseStoreTests {
     void tokensKeepIncreasingAfterUnusedRowsAreSwept() throws Exception {
         LeaseRequest old = request();
         LeaseRequest held = new LeaseRequest(Resource.named("held"), ticket(), LEASE, old.holder(), old.sentAt());
-        long base = ((AcquireAnswer.Granted) store.acquire(old)).tokenBase();
+        long tokenBase = ((AcquireAnswer.Granted) store.acquire(old)).tokenBase();
         store.acquire(held);
         store.release(SEAT, old.ticket());
 
@@ -109,7 +109,7 @@ class JdbcLeaseStoreTests {
         assertThat(swept).isEqualTo(1);
         assertThat(store.renew(held)).isInstanceOf(RenewAnswer.Renewed.class);
         assertThat(((AcquireAnswer.Granted) store.acquire(request())).tokenBase())
-                .isGreaterThan(base);
+                .isGreaterThan(tokenBase);
     }
 
     @Test
@@ -122,7 +122,7 @@ class JdbcLeaseStoreTests {
     }
 
     private static LeaseRequest request() {
-        return request(new Moment(0, micros()));
+        return request(new Moment(0, currentTimeMicros()));
     }
 
     private static LeaseRequest request(Moment sentAt) {
@@ -134,7 +134,7 @@ class JdbcLeaseStoreTests {
         return new Ticket(TICKETS.incrementAndGet(), new ProcessId("a", 1));
     }
 
-    private static long micros() {
+    private static long currentTimeMicros() {
         return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
     }
 
@@ -148,8 +148,8 @@ class JdbcLeaseStoreTests {
     }
 
     private void setTimeZone(Connection connection, String zone) throws SQLException {
-        try (Statement set = connection.createStatement()) {
-            set.execute(
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(
                     switch (database) {
                         // Use an offset, because named zones require the time zone tables to be loaded
                         case MARIADB, MYSQL -> "set time_zone = '" + offset(zone) + "'";

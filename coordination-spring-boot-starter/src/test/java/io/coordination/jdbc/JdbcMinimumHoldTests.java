@@ -26,7 +26,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @StoreSource
 class JdbcMinimumHoldTests extends MinimumHoldCases {
 
-    private static final long START = 1_700_000_000_000_000L;
+    private static final long START_MICROS = 1_700_000_000_000_000L;
     private static final Duration LEASE = Duration.ofSeconds(30);
     private static final Ticket TICKET = new Ticket(1, new ProcessId("box-c", 1));
 
@@ -63,7 +63,7 @@ class JdbcMinimumHoldTests extends MinimumHoldCases {
     void holdOfOnePermitDoesNotAffectAnother() throws Exception {
         Resource held = Resource.of("exports", "0");
         Resource other = Resource.of("exports", "1");
-        JdbcLeaseStore store = storeAt(START);
+        JdbcLeaseStore store = storeAt(START_MICROS);
         store.acquire(request(held, LEASE));
         store.acquire(request(other, LEASE));
 
@@ -71,7 +71,7 @@ class JdbcMinimumHoldTests extends MinimumHoldCases {
                 .renew(List.of(request(held, LockOptions.LONGEST), request(other, LEASE)))
                 .forEach(CompletableFuture::join);
 
-        assertThat(storeAt(START + TimeUnit.SECONDS.toMicros(31)).free(List.of(held, other)))
+        assertThat(storeAt(START_MICROS + TimeUnit.SECONDS.toMicros(31)).free(List.of(held, other)))
                 .containsExactly(other);
     }
 
@@ -81,18 +81,18 @@ class JdbcMinimumHoldTests extends MinimumHoldCases {
                 .mapToObj(tenant -> request(Resource.named("billing-" + tenant), Duration.ofHours(tenant + 1)))
                 .toList();
         List<Resource> locks = holds.stream().map(LeaseRequest::resource).toList();
-        LeaseBatches batches = storeAt(START).batches();
+        LeaseBatches batches = storeAt(START_MICROS).batches();
         batches.acquire(locks.stream().map(lock -> request(lock, LEASE)).toList())
                 .forEach(CompletableFuture::join);
 
         batches.renew(holds).forEach(CompletableFuture::join);
 
-        assertThat(storeAt(START + TimeUnit.HOURS.toMicros(600)).free(locks)).isEqualTo(locks.subList(0, 600));
+        assertThat(storeAt(START_MICROS + TimeUnit.HOURS.toMicros(600)).free(locks)).isEqualTo(locks.subList(0, 600));
     }
 
     private JdbcLeaseStore storeAt(long micros) {
         return new JdbcLeaseStore(
-                StoppedClock.withTime(database.dataSource(), Long.toString(micros)),
+                StoppedClock.withTimeExpression(database.dataSource(), Long.toString(micros)),
                 table,
                 Duration.ofSeconds(60),
                 null);

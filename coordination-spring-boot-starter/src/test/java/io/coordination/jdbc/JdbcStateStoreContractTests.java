@@ -23,7 +23,7 @@ class JdbcStateStoreContractTests extends SharedStateStoreContract {
     protected SharedStateStore store() {
         return STORES.computeIfAbsent(database, unused -> {
             DataSource pool = database.dataSource();
-            RealDatabase.run(pool, StateTable.SCRIPT, sql -> sql);
+            RealDatabase.runScript(pool, StateTable.SCRIPT, sql -> sql);
             return new JdbcStateStore(pool);
         });
     }

@@ -25,7 +25,7 @@ public final class JobDatabases {
             return "jdbc:h2:mem:jobs;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=60000";
         }
         new JdbcTemplate(database.dataSource()).execute("create database jobs");
-        if (database.unpooled() instanceof PGSimpleDataSource postgres) {
+        if (database.unpooledDataSource() instanceof PGSimpleDataSource postgres) {
             return "jdbc:postgresql://localhost:" + postgres.getPortNumbers()[0] + "/jobs?user=postgres";
         }
         return database.url().replace("/coordination", "/jobs");

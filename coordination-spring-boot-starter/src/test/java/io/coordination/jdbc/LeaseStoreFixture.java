@@ -56,8 +56,8 @@ final class LeaseStoreFixture {
 
     private final BlockingQueue<String> wakeUps = new LinkedBlockingQueue<>();
     private final Runnable sendEndMarker;
-    private final Consumer<Resource> breakLock;
-    private final Runnable markUnlisted;
+    private final Consumer<Resource> corruptLock;
+    private final Runnable markLegacyWaiter;
     private final AutoCloseable connections;
 
     LeaseStoreFixture(Kind kind) {
@@ -71,9 +71,9 @@ final class LeaseStoreFixture {
                     Duration.ofSeconds(30),
                     new SharedWakeUps(new ProcessId("test", 1), wakeUps::add));
             sendEndMarker = () -> wakeUps.add(END_MARKER);
-            breakLock = resource -> new JdbcTemplate(pool)
+            corruptLock = resource -> new JdbcTemplate(pool)
                     .execute("alter table " + table.name() + " add check (lock_key <> '" + resource.key() + "')");
-            markUnlisted = () -> new JdbcTemplate(pool)
+            markLegacyWaiter = () -> new JdbcTemplate(pool)
                     .update("update " + table.name() + " set others_wait = 1 where others_wait <> 0");
             connections = dedicated;
         } else {
@@ -87,8 +87,8 @@ final class LeaseStoreFixture {
                     (prefix + ":wake-ups").getBytes(StandardCharsets.UTF_8));
             StringRedisTemplate redis = new StringRedisTemplate(lettuce);
             sendEndMarker = () -> redis.convertAndSend(prefix + ":wake-ups", END_MARKER);
-            breakLock = resource -> redis.opsForValue().set(prefix + ":lock:4:seat:" + resource.key(), "not a hash");
-            markUnlisted = () -> redis.keys(prefix + ":lock:*")
+            corruptLock = resource -> redis.opsForValue().set(prefix + ":lock:4:seat:" + resource.key(), "not a hash");
+            markLegacyWaiter = () -> redis.keys(prefix + ":lock:*")
                     .forEach(lock -> redis.opsForHash().put(lock, "others", "1"));
             connections = () -> {
                 subscriber.close();
@@ -137,8 +137,8 @@ final class LeaseStoreFixture {
     }
 
     /** Makes the server reject every acquisition of the given lock, whose name must be "seat". */
-    void breakLock(Resource resource) {
-        breakLock.accept(resource);
+    void corruptLock(Resource resource) {
+        corruptLock.accept(resource);
     }
 
     /**
@@ -146,17 +146,17 @@ final class LeaseStoreFixture {
      * ticket.
      */
     void simulateLegacyWaiter() {
-        markUnlisted.run();
+        markLegacyWaiter.run();
     }
 
     /** Returns the wake-ups since the last call. */
     List<String> wakeUps() throws InterruptedException {
         sendEndMarker.run();
-        List<String> texts = new ArrayList<>();
-        for (String text = wakeUps.take(); !text.equals(END_MARKER); text = wakeUps.take()) {
-            texts.add(text);
+        List<String> payloads = new ArrayList<>();
+        for (String payload = wakeUps.take(); !payload.equals(END_MARKER); payload = wakeUps.take()) {
+            payloads.add(payload);
         }
-        return texts;
+        return payloads;
     }
 
     void close() throws Exception {

@@ -53,16 +53,16 @@ class LocksUnderLoadTests {
         }
 
         TransactionTemplate transaction = contexts.get(0).getBean(TransactionTemplate.class);
-        CountDownLatch poolIsFull = new CountDownLatch(10);
-        ExecutorService threads = Executors.newFixedThreadPool(50);
-        List<Future<Integer>> results = threads.invokeAll(IntStream.range(0, 50)
+        CountDownLatch poolExhausted = new CountDownLatch(10);
+        ExecutorService executor = Executors.newFixedThreadPool(50);
+        List<Future<Integer>> results = executor.invokeAll(IntStream.range(0, 50)
                 .<Callable<Integer>>mapToObj(id -> () -> transaction.execute(status -> {
-                    poolIsFull.countDown();
-                    assertThatCode(poolIsFull::await).doesNotThrowAnyException();
+                    poolExhausted.countDown();
+                    assertThatCode(poolExhausted::await).doesNotThrowAnyException();
                     return contexts.get(0).getBean(Carts.class).change(id);
                 }))
                 .toList());
-        threads.shutdown();
+        executor.shutdown();
 
         assertThat(results)
                 .map(Future::get)

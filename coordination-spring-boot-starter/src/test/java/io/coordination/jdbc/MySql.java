@@ -16,9 +16,9 @@ public final class MySql {
      * Append this to the columns of a test table that has no primary key, which this server requires. Other databases
      * ignore it.
      */
-    public static final String HIDDEN_KEY = " /*!80023 , id serial invisible primary key */";
+    public static final String INVISIBLE_PRIMARY_KEY = " /*!80023 , id serial invisible primary key */";
 
-    private static final String SERVER = "jdbc:mysql://127.0.0.1:%d/";
+    private static final String BASE_URL = "jdbc:mysql://127.0.0.1:%d/";
     private static final String OPTIONS = "?sslMode=DISABLED&allowPublicKeyRetrieval=true";
 
     private static int port;
@@ -32,7 +32,7 @@ public final class MySql {
 
     /** Returns the same URL with {@code %d} in place of the port, so that connections can go through a proxy. */
     public static String urlPattern(String database) {
-        return SERVER + database + OPTIONS + "&user=shop&password=secret&createDatabaseIfNotExist=true";
+        return BASE_URL + database + OPTIONS + "&user=shop&password=secret&createDatabaseIfNotExist=true";
     }
 
     public static synchronized int port() {
@@ -45,18 +45,18 @@ public final class MySql {
     private static int start() {
         Path mysqld = ServerProgram.MYSQL.find();
         DatabaseProcess process = new DatabaseProcess("mysql");
-        String data = "--datadir=" + process.folder().resolve("data");
+        String dataDirOption = "--datadir=" + process.folder().resolve("data");
         // Commits must be visible to other connections, but need not survive a power failure
-        String noFlush = "--innodb-flush-method=nosync";
-        process.initialize(mysqld, "--no-defaults", "--initialize-insecure", data, noFlush);
+        String noFlushOption = "--innodb-flush-method=nosync";
+        process.initialize(mysqld, "--no-defaults", "--initialize-insecure", dataDirOption, noFlushOption);
         int freePort = FreePort.find();
-        String asRoot = SERVER.formatted(freePort) + OPTIONS + "&user=root";
+        String rootUrl = BASE_URL.formatted(freePort) + OPTIONS + "&user=root";
         process.start(
-                asRoot,
+                rootUrl,
                 mysqld,
                 "--no-defaults",
-                data,
-                noFlush,
+                dataDirOption,
+                noFlushOption,
                 "--innodb-flush-log-at-trx-commit=0",
                 "--sync-binlog=0",
                 "--bind-address=127.0.0.1",
@@ -67,7 +67,7 @@ public final class MySql {
                 // Settings that some hosted servers use
                 "--sql-require-primary-key=on",
                 "--default-time-zone=+05:45");
-        JdbcTemplate root = new JdbcTemplate(new DriverManagerDataSource(asRoot));
+        JdbcTemplate root = new JdbcTemplate(new DriverManagerDataSource(rootUrl));
         root.execute("create user shop identified with caching_sha2_password by 'secret'");
         root.execute("grant all on *.* to shop");
         return freePort;

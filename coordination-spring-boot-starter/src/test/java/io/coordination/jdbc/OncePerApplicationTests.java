@@ -1,6 +1,6 @@
 package io.coordination.jdbc;
 
-import static io.coordination.jdbc.DurableInstances.byKey;
+import static io.coordination.jdbc.DurableInstances.groupByKey;
 import static io.coordination.jdbc.DurableInstances.eventually;
 import static io.coordination.jdbc.DurableInstances.oncePerApplicationSubscriber;
 import static io.coordination.jdbc.DurableInstances.orders;
@@ -62,7 +62,7 @@ class OncePerApplicationTests {
         List<Instance> instances = new ArrayList<>();
         for (String node : List.of("a", "b", "c")) {
             AtomicBoolean hasStarted = new AtomicBoolean();
-            Subscriber<String> shipping = oncePerApplicationSubscriber("shipping", message -> {
+            Subscriber<String> shippingSubscriber = oncePerApplicationSubscriber("shipping", message -> {
                 if (!hasStarted.getAndSet(true)) {
                     allWorking.countDown();
                 }
@@ -71,15 +71,15 @@ class OncePerApplicationTests {
                 handled.add(message.payload());
             });
             instances.add(
-                    shop.start(node, shipping.withOptions(shipping.options().withConcurrency(2))));
+                    shop.start(node, shippingSubscriber.withOptions(shippingSubscriber.options().withConcurrency(2))));
         }
         List<String> orders = orders(300, 20);
 
-        shop.sell(instances.get(0), orders);
+        shop.publishOrders(instances.get(0), orders);
 
         shop.awaitEmptyTables();
-        assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders);
-        assertThat(byKey(handled)).isEqualTo(byKey(orders));
+        assertThat(shop.queryShipments()).containsExactlyInAnyOrderElementsOf(orders);
+        assertThat(groupByKey(handled)).isEqualTo(groupByKey(orders));
     }
 
     @Test
@@ -104,7 +104,7 @@ class OncePerApplicationTests {
     }
 
     @Test
-    void handlesMessagesFromCommitCallbacksButNotRolledBack() {
+    void commitCallbackMessagesAreHandledButRolledBackOnesAreNot() {
         Instance instance = shop.start("a", shipping());
 
         TransactionScenario.transaction(shop.dataSource).executeWithoutResult(status -> {
@@ -147,17 +147,17 @@ class OncePerApplicationTests {
                     }
                     handled.add(message.payload());
                 })));
-        List<String> stuck = orders(300, 1);
+        List<String> blockedOrders = orders(300, 1);
 
-        shop.sell(instance, stuck);
+        shop.publishOrders(instance, blockedOrders);
         instance.publish("other key");
 
-        eventually(() -> assertThat(shop.shipments()).containsExactly("other key"));
+        eventually(() -> assertThat(shop.queryShipments()).containsExactly("other key"));
         eventually(() -> assertThat(instance.backlogs()).containsEntry("shipping", 300L));
         isDown.set(false);
         shop.awaitEmptyTables();
-        assertThat(handled.subList(1, handled.size())).isEqualTo(stuck);
-        assertThat(shop.shipments()).hasSize(301);
+        assertThat(handled.subList(1, handled.size())).isEqualTo(blockedOrders);
+        assertThat(shop.queryShipments()).hasSize(301);
     }
 
     /**
@@ -168,27 +168,27 @@ class OncePerApplicationTests {
     @ValueSource(ints = {0, 1})
     void onlyOneOfTwoConcurrentHandlersCommits(int handledBefore) throws Exception {
         CountDownLatch pausedLatch = new CountDownLatch(1);
-        CountDownLatch resume = new CountDownLatch(1);
+        CountDownLatch resumeLatch = new CountDownLatch(1);
         Instance paused = shop.start("paused", oncePerApplicationSubscriber("shipping", message -> {
             shop.ship(message.payload());
             if (message.payload().equals("k0 " + handledBefore)) {
                 pausedLatch.countDown();
-                resume.await();
+                resumeLatch.await();
             }
         }));
-        shop.sell(paused, orders(3, 1));
+        shop.publishOrders(paused, orders(3, 1));
         pausedLatch.await();
 
         shop.start("other", shipping());
         eventually(() -> {
             // Simulate an expired lease
             shop.jdbc.update("update logged_outbox_key set due_at = 0 where owner like 'paused/%'");
-            assertThat(shop.shipments()).hasSize(3);
+            assertThat(shop.queryShipments()).hasSize(3);
         });
-        resume.countDown();
+        resumeLatch.countDown();
         paused.close();
 
-        assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders(3, 1));
+        assertThat(shop.queryShipments()).containsExactlyInAnyOrderElementsOf(orders(3, 1));
     }
 
     @Test
@@ -205,10 +205,10 @@ class OncePerApplicationTests {
             handled.add(message.payload());
         }));
 
-        shop.sell(instance, orders(2, 1));
+        shop.publishOrders(instance, orders(2, 1));
 
         shop.awaitEmptyTables();
-        assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders(2, 1));
+        assertThat(shop.queryShipments()).containsExactlyInAnyOrderElementsOf(orders(2, 1));
         assertThat(handled).containsExactly("k0 0", "k0 0", "k0 1", "k0 1");
     }
 
@@ -220,7 +220,7 @@ class OncePerApplicationTests {
                 oncePerApplicationSubscriber(
                         "shipping", message -> timeouts.add(shop.jdbc.execute(Connection::getNetworkTimeout))));
 
-        shop.sell(instance, orders(2, 1));
+        shop.publishOrders(instance, orders(2, 1));
 
         shop.awaitEmptyTables();
         assertThat(timeouts).hasSize(2).containsOnly(60_000);
@@ -231,7 +231,7 @@ class OncePerApplicationTests {
         Instance failing = shop.start("old", withAttempts(2, oncePerApplicationSubscriber("shipping", message -> {
             throw new IllegalStateException("No address for \0 \u20ac " + message.payload());
         })));
-        shop.sell(failing, List.of("k 1", "k 2", "keyless"));
+        shop.publishOrders(failing, List.of("k 1", "k 2", "keyless"));
         shop.awaitEmptyTables();
         failing.close();
 
@@ -253,7 +253,7 @@ class OncePerApplicationTests {
                 perInstanceSubscriber("mails", message -> otherListenerMessages.add(message.payload())));
 
         shop.awaitEmptyTables();
-        assertThat(shop.shipments()).containsExactly("k 1");
+        assertThat(shop.queryShipments()).containsExactly("k 1");
         assertThat(otherListenerMessages).isEmpty();
         assertThat(web.deadLetters(null, 10)).isEqualTo(byAttempts.get(0));
     }
@@ -261,7 +261,7 @@ class OncePerApplicationTests {
     @Test
     void backlogSurvivesTogglingOncePerApplication() {
         shop.start("first", perInstanceSubscriber("shipping", message -> {})).close();
-        shop.sell(shop.start("job"), List.of("k 1", "k 2"));
+        shop.publishOrders(shop.start("job"), List.of("k 1", "k 2"));
         Instance failing = shop.start("second", oncePerApplicationSubscriber("shipping", message -> {
             if (message.payload().equals("k 2")) {
                 throw new IOException("The carrier is not responding.");

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 class PermitSearchTests {
 
     private static final int LIMIT = LockOptions.MAXIMUM_PERMITS;
-    private static final Permit FIRST = new Permit(Resource.of("exports", "Müller {x} \uD83D\uDE00"), 0, LIMIT);
+    private static final Permit FIRST_PERMIT = new Permit(Resource.of("exports", "Müller {x} \uD83D\uDE00"), 0, LIMIT);
 
     private final LeaseStoreFixture.Kind kind;
     private final LeaseStoreFixture fixture;
@@ -41,17 +41,17 @@ class PermitSearchTests {
     @Test
     void singleRequestFindsLastFreePermitOrNone() throws Exception {
         List<LeaseRequest> held = IntStream.range(0, LIMIT)
-                .mapToObj(number -> plain(FIRST.plus(number), "b"))
+                .mapToObj(number -> plainRequest(FIRST_PERMIT.plus(number), "b"))
                 .toList();
         assertThat(acquireAll(held)).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
 
         for (int number : new int[] {0, 499, LIMIT - 1}) {
-            assertThat(fixture.store.acquire(search(FIRST.plus(500)))).isEqualTo(new AcquireAnswer.NoFreePermit());
+            assertThat(fixture.store.acquire(searchRequest(FIRST_PERMIT.plus(500)))).isEqualTo(new AcquireAnswer.NoFreePermit());
             fixture.store.release(held.get(number).resource(), held.get(number).ticket());
 
-            LeaseRequest search = search(FIRST.plus(500));
-            assertThat(permit(fixture.store.acquire(search))).isEqualTo(FIRST.plus(number));
-            assertThat(fixture.store.renew(search.only(FIRST.plus(number)))).isInstanceOf(RenewAnswer.Renewed.class);
+            LeaseRequest searchRequest = searchRequest(FIRST_PERMIT.plus(500));
+            assertThat(permit(fixture.store.acquire(searchRequest))).isEqualTo(FIRST_PERMIT.plus(number));
+            assertThat(fixture.store.renew(searchRequest.only(FIRST_PERMIT.plus(number)))).isInstanceOf(RenewAnswer.Renewed.class);
         }
         assertThat(fixture.wakeUps()).as("a search does not join any queue").isEmpty();
     }
@@ -61,7 +61,7 @@ class PermitSearchTests {
         Locale originalLocale = Locale.getDefault(Locale.Category.FORMAT);
         Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG"));
         try {
-            assertThat(permit(fixture.store.acquire(search(FIRST.plus(7))))).isEqualTo(FIRST.plus(7));
+            assertThat(permit(fixture.store.acquire(searchRequest(FIRST_PERMIT.plus(7))))).isEqualTo(FIRST_PERMIT.plus(7));
         } finally {
             Locale.setDefault(Locale.Category.FORMAT, originalLocale);
         }
@@ -69,24 +69,24 @@ class PermitSearchTests {
 
     @Test
     void repeatedSearchReturnsSameGrant() throws Exception {
-        fixture.store.acquire(plain(FIRST, "b"));
+        fixture.store.acquire(plainRequest(FIRST_PERMIT, "b"));
         // In a cluster the search takes several steps, which do not check for the ticket's own lease
-        LeaseRequest search = search(kind.name().endsWith("CLUSTER") ? FIRST.plus(1) : FIRST);
+        LeaseRequest searchRequest = searchRequest(kind.name().endsWith("CLUSTER") ? FIRST_PERMIT.plus(1) : FIRST_PERMIT);
 
-        AcquireAnswer answer = fixture.store.acquire(search);
+        AcquireAnswer answer = fixture.store.acquire(searchRequest);
 
-        assertThat(permit(answer)).isEqualTo(FIRST.plus(1));
-        assertThat(fixture.store.acquire(search)).isEqualTo(answer);
+        assertThat(permit(answer)).isEqualTo(FIRST_PERMIT.plus(1));
+        assertThat(fixture.store.acquire(searchRequest)).isEqualTo(answer);
     }
 
     @Test
     void searchesInOneBatchGetDifferentPermits() throws Exception {
-        acquireAll(List.of(plain(FIRST, "b"), plain(FIRST.plus(1), "b"), plain(FIRST.plus(2), "b")));
+        acquireAll(List.of(plainRequest(FIRST_PERMIT, "b"), plainRequest(FIRST_PERMIT.plus(1), "b"), plainRequest(FIRST_PERMIT.plus(2), "b")));
 
         List<AcquireAnswer> results = acquireAll(List.of(
-                search(FIRST),
-                search(FIRST.plus(1)),
-                search(FIRST.plus(3)),
+                searchRequest(FIRST_PERMIT),
+                searchRequest(FIRST_PERMIT.plus(1)),
+                searchRequest(FIRST_PERMIT.plus(3)),
                 LeaseStoreFixture.request(Resource.named("report"), "a")));
 
         assertThat(results.subList(0, 3)).map(answer -> permit(answer).number()).containsExactlyInAnyOrder(3, 4, 5);
@@ -95,13 +95,13 @@ class PermitSearchTests {
 
     @Test
     void batchReleasesPermitOnlyForMatchingTicket() throws Exception {
-        LeaseRequest served = plain(FIRST, "a");
-        LeaseRequest earlier = plain(FIRST, "a");
+        LeaseRequest served = plainRequest(FIRST_PERMIT, "a");
+        LeaseRequest earlier = plainRequest(FIRST_PERMIT, "a");
         fixture.store.acquire(served);
 
         fixture.batches
                 .release(List.of(
-                        LeaseStoreFixture.releaseOf(earlier), LeaseStoreFixture.releaseOf(served.only(FIRST.plus(1)))))
+                        LeaseStoreFixture.releaseOf(earlier), LeaseStoreFixture.releaseOf(served.only(FIRST_PERMIT.plus(1)))))
                 .forEach(CompletableFuture::join);
 
         assertThat(fixture.store.renew(served)).isInstanceOf(RenewAnswer.Renewed.class);
@@ -113,13 +113,13 @@ class PermitSearchTests {
                 .toList();
     }
 
-    private static LeaseRequest plain(Permit permit, String node) {
+    private static LeaseRequest plainRequest(Permit permit, String node) {
         return LeaseStoreFixture.request(permit.resource(), node);
     }
 
-    private static LeaseRequest search(Permit first) {
-        LeaseRequest plain = plain(first, "a");
-        return new LeaseRequest(plain.resource(), plain.ticket(), plain.lease(), plain.holder(), plain.sentAt(), first);
+    private static LeaseRequest searchRequest(Permit first) {
+        LeaseRequest plainRequest = plainRequest(first, "a");
+        return new LeaseRequest(plainRequest.resource(), plainRequest.ticket(), plainRequest.lease(), plainRequest.holder(), plainRequest.sentAt(), first);
     }
 
     private static Permit permit(AcquireAnswer answer) {

@@ -10,7 +10,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * Starts a real PostgreSQL server that stops when the tests end. The server is embedded, unless the run
- * {@linkplain ServerProgram#areInUse uses the servers installed on this machine}.
+ * {@linkplain ServerProgram#isEnabled uses the servers installed on this machine}.
  */
 public final class Postgres {
 
@@ -18,7 +18,7 @@ public final class Postgres {
 
     public static PGSimpleDataSource start() {
         try {
-            return ServerProgram.areInUse()
+            return ServerProgram.isEnabled()
                     ? startInstalled()
                     : (PGSimpleDataSource) EmbeddedPostgres.start().getPostgresDatabase();
         } catch (IOException e) {

@@ -21,7 +21,7 @@ class PostgresWakeUpsTests {
     private static final Resource SEAT = Resource.of("seat", "ünïcödé 'quoted'");
 
     @Test
-    void releaseWakesAllButRequestNotifiesOnlyHolder() {
+    void releaseWakesAllWhileRequestNotifiesOnlyHolder() {
         DataSource pool = RealDatabase.POSTGRESQL.dataSource();
         try (PostgresWakeUps local = new PostgresWakeUps(pool, new ProcessId("here", 1), TIMEOUT);
                 PostgresWakeUps remote = new PostgresWakeUps(pool, new ProcessId("there", 1), TIMEOUT)) {
@@ -59,7 +59,7 @@ class PostgresWakeUpsTests {
     }
 
     @Test
-    void channelNameMatchesFirstRelease() {
+    void channelNameIsUnchangedSinceFirstRelease() {
         assertThat(PostgresWakeUps.CHANNEL).isEqualTo("coordination_lock");
     }
 

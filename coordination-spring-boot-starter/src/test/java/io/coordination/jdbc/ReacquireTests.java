@@ -27,25 +27,25 @@ class ReacquireTests {
                 seat, new Ticket(ticket, SELF), Duration.ofHours(1), new Holder(SELF, "main"), new Moment(0, 0));
     }
 
-    private static BlockingLeaseStore store(String kind) {
-        if (kind.equals("REDIS")) {
+    private static BlockingLeaseStore store(String storeName) {
+        if (storeName.equals("REDIS")) {
             return new RedisLeaseStore(RealRedis.connections(), "again", 0);
         }
-        DataSource database = RealDatabase.valueOf(kind).dataSource();
-        RealDatabase.run(database, LockTable.SCRIPT, script -> script.replace(LockTable.DEFAULT_NAME, "taken_again"));
+        DataSource database = RealDatabase.valueOf(storeName).dataSource();
+        RealDatabase.runScript(database, LockTable.SCRIPT, script -> script.replace(LockTable.DEFAULT_NAME, "taken_again"));
         return new JdbcLeaseStore(database, new LockTable("taken_again"), Duration.ofMinutes(1), null);
     }
 
     @ParameterizedTest
     @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
-    void onlyHolderReacquiresAndOnlyWithoutWaiters(String kind) throws Exception {
-        BlockingLeaseStore store = store(kind);
+    void onlyHolderReacquiresAndOnlyWithoutWaiters(String storeName) throws Exception {
+        BlockingLeaseStore store = store(storeName);
         assertThat(store.reacquire(request(1).ticket(), request(2)))
                 .as("never acquired")
                 .isNull();
-        long first = ((AcquireAnswer.Granted) store.acquire(request(1))).tokenBase();
+        long firstTokenBase = ((AcquireAnswer.Granted) store.acquire(request(1))).tokenBase();
 
-        assertThat(store.reacquire(request(1).ticket(), request(2)).tokenBase()).isGreaterThan(first);
+        assertThat(store.reacquire(request(1).ticket(), request(2)).tokenBase()).isGreaterThan(firstTokenBase);
 
         assertThat(store.reacquire(request(1).ticket(), request(3))).as("stale").isNull();
         assertThat(store.renew(request(1))).isInstanceOf(RenewAnswer.NotHeld.class);

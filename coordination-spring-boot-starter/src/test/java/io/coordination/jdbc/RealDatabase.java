@@ -60,8 +60,8 @@ enum RealDatabase {
             DataSource database = create();
             pool = new HikariDataSource();
             pool.setDataSource(database);
-            run(pool, FenceTable.SCRIPT, UnaryOperator.identity());
-            run(pool, InboxTable.SCRIPT, UnaryOperator.identity());
+            runScript(pool, FenceTable.SCRIPT, UnaryOperator.identity());
+            runScript(pool, InboxTable.SCRIPT, UnaryOperator.identity());
             String id = this == MARIADB || this == MYSQL
                     ? "bigint not null auto_increment"
                     : "bigint generated always as identity";
@@ -73,22 +73,22 @@ enum RealDatabase {
     }
 
     /** Returns a source of connections that are not reused, for session settings that must not affect other tests. */
-    DataSource unpooled() {
+    DataSource unpooledDataSource() {
         return ((HikariDataSource) dataSource()).getDataSource();
     }
 
     /** Returns the URL, including the user. Except on H2, further options can be appended with {@code &}. */
     String url() {
         return switch (this) {
-            case H2 -> ((JdbcDataSource) unpooled()).getURL();
-            case POSTGRESQL -> ((PGSimpleDataSource) unpooled()).getURL() + "&user=postgres";
-            case MARIADB -> ((MariaDbDataSource) unpooled()).getUrl();
-            case MYSQL -> ((DriverManagerDataSource) unpooled()).getUrl();
+            case H2 -> ((JdbcDataSource) unpooledDataSource()).getURL();
+            case POSTGRESQL -> ((PGSimpleDataSource) unpooledDataSource()).getURL() + "&user=postgres";
+            case MARIADB -> ((MariaDbDataSource) unpooledDataSource()).getUrl();
+            case MYSQL -> ((DriverManagerDataSource) unpooledDataSource()).getUrl();
         };
     }
 
     /** @param transformer modifies the script before it runs */
-    static void run(DataSource dataSource, String script, UnaryOperator<String> transformer) {
+    static void runScript(DataSource dataSource, String script, UnaryOperator<String> transformer) {
         try {
             String sql = transformer.apply(new ClassPathResource(script).getContentAsString(StandardCharsets.UTF_8));
             ResourceDatabasePopulator populator =

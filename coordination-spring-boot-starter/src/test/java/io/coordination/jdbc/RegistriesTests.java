@@ -26,7 +26,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 @ExtendWith(OutputCaptureExtension.class)
 class RegistriesTests {
-    private static final ProcessId RUNNING = new ProcessId("running", 1);
+    private static final ProcessId RUNNING_PROCESS = new ProcessId("running", 1);
     private static final Duration HOUR = Duration.ofHours(1);
     private static final String FAR_FUTURE = "9000000000000000";
 
@@ -38,7 +38,7 @@ class RegistriesTests {
 
     /** Creates a registry on a table whose migration allows nulls and long text. */
     private JdbcRegistry jdbcRegistry(DataSource database) {
-        RealDatabase.run(
+        RealDatabase.runScript(
                 database,
                 LockTable.SCRIPT,
                 sql -> sql.replace(LockTable.DEFAULT_NAME, name)
@@ -56,17 +56,17 @@ class RegistriesTests {
     }
 
     private static void assertSkippedWithOneWarning(Registry registry, CapturedOutput output) {
-        registry.put(id(0), RUNNING, "details", HOUR);
+        registry.put(id(0), RUNNING_PROCESS, "details", HOUR);
         for (int i = 0; i < 2; i++) {
-            assertThat(registry.list()).extracting(Registry.Entry::process).containsExactly(RUNNING);
+            assertThat(registry.list()).extracting(Registry.Entry::process).containsExactly(RUNNING_PROCESS);
         }
         assertThat(output).containsOnlyOnce("cannot be read, and is skipped").doesNotContain("\nforged");
     }
 
     @ParameterizedTest
     @StoreSource
-    void unreadableRowsAreSkipped(RealDatabase kind, CapturedOutput output) {
-        JdbcRegistry registry = jdbcRegistry(kind.dataSource());
+    void unreadableRowsAreSkipped(RealDatabase realDatabase, CapturedOutput output) {
+        JdbcRegistry registry = jdbcRegistry(realDatabase.dataSource());
         List<String> changes = List.of(
                 "next_owner = 'no number'",
                 "next_owner = 'node\nforged/1'",
@@ -78,7 +78,7 @@ class RegistriesTests {
                 "token_base = -1");
         for (int i = 0; i < changes.size(); i++) {
             registry.put(id(i + 1), new ProcessId("other", i), "details", HOUR);
-            new JdbcTemplate(kind.dataSource())
+            new JdbcTemplate(realDatabase.dataSource())
                     .update("update " + name + " set " + changes.get(i) + " where next_owner = ?", "other/" + i);
         }
         assertSkippedWithOneWarning(registry, output);
@@ -103,22 +103,22 @@ class RegistriesTests {
         Map<String, String> fields = new HashMap<>();
         IntStream.range(1, 5_000).forEach(i -> fields.put(id(i), "1\n" + FAR_FUTURE + "\nleft/" + i + "\ndetails"));
         writeToRedis(fields);
-        assertBounded(redisRegistry(), output);
+        assertListIsTruncated(redisRegistry(), output);
     }
 
     @Test
     void runningProcessIsFoundAmongManyRows(CapturedOutput output) {
         JdbcRegistry registry = jdbcRegistry(RealDatabase.H2.dataSource());
         IntStream.range(1, 600).forEach(i -> registry.put(id(i), new ProcessId("left", i), "", Duration.ofDays(1)));
-        assertBounded(registry, output);
+        assertListIsTruncated(registry, output);
     }
 
-    private static void assertBounded(Registry registry, CapturedOutput output) {
-        registry.put("f".repeat(32), RUNNING, "details", HOUR);
+    private static void assertListIsTruncated(Registry registry, CapturedOutput output) {
+        registry.put("f".repeat(32), RUNNING_PROCESS, "details", HOUR);
         assertThat(registry.list())
                 .hasSize(RegistrationReader.MAXIMUM_COUNT)
                 .extracting(Registry.Entry::process)
-                .contains(RUNNING);
+                .contains(RUNNING_PROCESS);
         assertThat(output).containsOnlyOnce("further ones are skipped");
     }
 

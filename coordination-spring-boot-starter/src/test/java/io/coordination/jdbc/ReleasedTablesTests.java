@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ReleasedTablesTests {
 
-    private static final String SCRIPTS = "io/coordination/jdbc";
+    private static final String SCRIPTS_FOLDER = "io/coordination/jdbc";
 
     private record Column(String type, long length, boolean isRequired) {}
 
@@ -44,9 +44,9 @@ class ReleasedTablesTests {
         Map<String, Column> released;
         try (FileSystem jar = FileSystems.newFileSystem(
                 Path.of("../tests/compatibility/released", release, "coordination-spring-boot-starter.jar"))) {
-            released = columns(jar.getPath(SCRIPTS));
+            released = columns(jar.getPath(SCRIPTS_FOLDER));
         }
-        Map<String, Column> current = columns(Path.of("src/main/resources", SCRIPTS));
+        Map<String, Column> current = columns(Path.of("src/main/resources", SCRIPTS_FOLDER));
 
         List<String> problems = new ArrayList<>();
         released.forEach((name, releasedColumn) -> {
@@ -80,13 +80,13 @@ class ReleasedTablesTests {
     private static Map<String, Column> columns(Path folder) throws IOException, SQLException {
         Map<String, Column> columns = new TreeMap<>();
         try (Connection h2 = DriverManager.getConnection("jdbc:h2:mem:");
-                Statement sql = h2.createStatement();
+                Statement statement = h2.createStatement();
                 Stream<Path> scripts = Files.list(folder)) {
             for (Path script :
                     scripts.filter(file -> file.toString().endsWith(".sql")).toList()) {
-                sql.execute(Files.readString(script));
+                statement.execute(Files.readString(script));
             }
-            try (ResultSet rows = sql.executeQuery(
+            try (ResultSet rows = statement.executeQuery(
                     "select lower(table_name || '.' || column_name), data_type, character_maximum_length,"
                             + " is_nullable = 'NO' and column_default is null from information_schema.columns where table_schema = 'PUBLIC'")) {
                 while (rows.next()) {

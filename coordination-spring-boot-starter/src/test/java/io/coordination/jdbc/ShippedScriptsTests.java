@@ -50,7 +50,7 @@ class ShippedScriptsTests {
         }
 
         Stream<Path> sources = RELEASES.stream()
-                .flatMap(candidate -> candidate.addedScripts().stream())
+                .flatMap(knownRelease -> knownRelease.addedScripts().stream())
                 .map(CURRENT_SCRIPTS::resolve);
         assertThat(files(CURRENT_SCRIPTS))
                 .as("Each feature script must be listed in RELEASES")
@@ -67,9 +67,9 @@ class ShippedScriptsTests {
         int count = RELEASES.stream().map(Release::name).toList().indexOf(release) + 1;
         String scripts = RELEASES.stream()
                 .limit(count)
-                .map(candidate -> statements(candidate, "h2"))
+                .map(knownRelease -> statements(knownRelease, "h2"))
                 .collect(Collectors.joining());
-        try (FileSystem jar = jar(release)) {
+        try (FileSystem jar = releaseJar(release)) {
             String released = files(jar.getPath(FOLDER)).stream()
                     .map(ShippedScriptsTests::read)
                     .collect(Collectors.joining());
@@ -81,7 +81,7 @@ class ShippedScriptsTests {
     @ParameterizedTest
     @MethodSource("io.coordination.jdbc.ReleasedTablesTests#releases")
     void releasedScriptsAreUnchanged(String release) throws IOException {
-        try (FileSystem jar = jar(release)) {
+        try (FileSystem jar = releaseJar(release)) {
             Path folder = jar.getPath(FOLDER);
             for (Path file : files(folder)) {
                 Path name = folder.relativize(file);
@@ -151,7 +151,7 @@ class ShippedScriptsTests {
                 .toList();
     }
 
-    private static FileSystem jar(String release) throws IOException {
+    private static FileSystem releaseJar(String release) throws IOException {
         return FileSystems.newFileSystem(
                 Path.of("../tests/compatibility/released", release, "coordination-spring-boot-starter.jar"));
     }

@@ -30,20 +30,20 @@ final class StoppedClock {
 
     static StoreUnderTest createStore(RealDatabase database, LockTable table) {
         DataSource pool = database.dataSource();
-        String clock = "clock_" + SEQUENCE.incrementAndGet();
+        String clockTable = "clock_" + SEQUENCE.incrementAndGet();
         JdbcTemplate jdbc = new JdbcTemplate(pool);
-        jdbc.execute("create table " + clock + " (micros bigint not null" + MySql.HIDDEN_KEY + ")");
-        jdbc.update("insert into " + clock + " values (0)");
-        SharedWakeUps[] linked = new SharedWakeUps[1];
-        linked[0] = new SharedWakeUps(new ProcessId("test", 1), text -> linked[0].received(text));
-        DataSource stopped = withTime(pool, "(select micros from " + clock + ")");
-        JdbcLeaseStore store = new JdbcLeaseStore(stopped, table, Duration.ofSeconds(60), linked[0]);
+        jdbc.execute("create table " + clockTable + " (micros bigint not null" + MySql.INVISIBLE_PRIMARY_KEY + ")");
+        jdbc.update("insert into " + clockTable + " values (0)");
+        SharedWakeUps[] wakeUps = new SharedWakeUps[1];
+        wakeUps[0] = new SharedWakeUps(new ProcessId("test", 1), text -> wakeUps[0].received(text));
+        DataSource dataSourceWithClock = withTimeExpression(pool, "(select micros from " + clockTable + ")");
+        JdbcLeaseStore store = new JdbcLeaseStore(dataSourceWithClock, table, Duration.ofSeconds(60), wakeUps[0]);
         return new BlockingStoreUnderTest(
-                store, linked[0], micros -> jdbc.update("update " + clock + " set micros = ?", micros));
+                store, wakeUps[0], micros -> jdbc.update("update " + clockTable + " set micros = ?", micros));
     }
 
     /** Returns a data source whose statements use a different expression for the current time. */
-    static DataSource withTime(DataSource pool, String now) {
+    static DataSource withTimeExpression(DataSource pool, String now) {
         String defaultNow = Dialect.of(new JdbcTemplate(pool)).now();
         return new DelegatingDataSource(pool) {
 
@@ -67,7 +67,7 @@ final class StoppedClock {
 
     static LockTable newTable(DataSource dataSource) {
         LockTable table = new LockTable("lock_" + SEQUENCE.incrementAndGet());
-        RealDatabase.run(dataSource, LockTable.SCRIPT, sql -> sql.replace(LockTable.DEFAULT_NAME, table.name()));
+        RealDatabase.runScript(dataSource, LockTable.SCRIPT, sql -> sql.replace(LockTable.DEFAULT_NAME, table.name()));
         return table;
     }
 }

@@ -30,7 +30,7 @@ public @interface StoreSource {
         @Override
         protected Stream<Arguments> provideArguments(
                 ParameterDeclarations parameters, ExtensionContext context, StoreSource source) {
-            Set<String> excluded = ServerProgram.areInUse() ? Set.of("H2", "MARIADB") : Set.of("MYSQL");
+            Set<String> excluded = ServerProgram.isEnabled() ? Set.of("H2", "MARIADB") : Set.of("MYSQL");
             return Stream.of(source.value())
                     .map(row -> row.split(", "))
                     .filter(row -> !excluded.contains(row[0]))

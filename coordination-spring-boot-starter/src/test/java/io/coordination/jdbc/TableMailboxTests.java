@@ -14,9 +14,9 @@ class TableMailboxTests {
 
     @ParameterizedTest
     @StoreSource
-    void largeBacklogDoesNotStarveOtherSenders(RealDatabase kind) {
-        DataSource database = kind.dataSource();
-        RealDatabase.run(database, MailboxTable.SCRIPT, sql -> sql);
+    void largeBacklogDoesNotStarveOtherSenders(RealDatabase realDatabase) {
+        DataSource database = realDatabase.dataSource();
+        RealDatabase.runScript(database, MailboxTable.SCRIPT, sql -> sql);
         TableMailbox receiver = mailbox(database, "a");
         List<String> received = new ArrayList<>();
         receiver.open(received::add);

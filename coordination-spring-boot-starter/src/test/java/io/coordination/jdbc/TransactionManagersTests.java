@@ -49,16 +49,16 @@ import org.springframework.transaction.support.TransactionTemplate;
 class TransactionManagersTests {
 
     /** The transaction managers under test. */
-    enum Manager {
+    enum ManagerType {
         JPA {
             @Override
-            PlatformTransactionManager create(DataSource data) {
-                LocalContainerEntityManagerFactoryBean entities = new LocalContainerEntityManagerFactoryBean();
-                entities.setDataSource(data);
-                entities.setPackagesToScan(getClass().getPackageName());
-                entities.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
-                entities.afterPropertiesSet();
-                JpaTransactionManager manager = new JpaTransactionManager(entities.getObject());
+            PlatformTransactionManager create(DataSource dataSource) {
+                LocalContainerEntityManagerFactoryBean entityManagerFactory = new LocalContainerEntityManagerFactoryBean();
+                entityManagerFactory.setDataSource(dataSource);
+                entityManagerFactory.setPackagesToScan(getClass().getPackageName());
+                entityManagerFactory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+                entityManagerFactory.afterPropertiesSet();
+                JpaTransactionManager manager = new JpaTransactionManager(entityManagerFactory.getObject());
                 manager.afterPropertiesSet();
                 manager.addListener(new EndedTransactions());
                 return manager;
@@ -66,16 +66,16 @@ class TransactionManagersTests {
         },
         JTA {
             @Override
-            DataSource data() {
+            DataSource dataSource() {
                 AtomikosDataSourceBean pool = new AtomikosDataSourceBean();
                 pool.setUniqueResourceName("jta");
-                pool.setXaDataSource((JdbcDataSource) RealDatabase.H2.unpooled());
+                pool.setXaDataSource((JdbcDataSource) RealDatabase.H2.unpooledDataSource());
                 pool.setMaxPoolSize(5);
                 return pool;
             }
 
             @Override
-            PlatformTransactionManager create(DataSource data) {
+            PlatformTransactionManager create(DataSource dataSource) {
                 UserTransactionManager jta = new UserTransactionManager();
                 JtaTransactionManager manager = new JtaTransactionManager(jta, jta);
                 manager.addListener(new EndedTransactions());
@@ -83,30 +83,30 @@ class TransactionManagersTests {
             }
         };
 
-        DataSource data() {
+        DataSource dataSource() {
             return RealDatabase.H2.dataSource();
         }
 
-        abstract PlatformTransactionManager create(DataSource data);
+        abstract PlatformTransactionManager create(DataSource dataSource);
     }
 
     private final String key = UUID.randomUUID().toString();
     private final StateManagers managers = StateManagers.create();
-    private final DataSource data;
+    private final DataSource dataSource;
     private final JdbcFencingGuard guard;
     private final TransactionTemplate transaction;
 
-    TransactionManagersTests(Manager manager) {
-        RealDatabase.run(RealDatabase.H2.dataSource(), StateTable.SCRIPT, sql -> sql);
-        data = manager.data();
-        guard = new JdbcFencingGuard(data);
-        transaction = new TransactionTemplate(manager.create(data));
+    TransactionManagersTests(ManagerType manager) {
+        RealDatabase.runScript(RealDatabase.H2.dataSource(), StateTable.SCRIPT, sql -> sql);
+        dataSource = manager.dataSource();
+        guard = new JdbcFencingGuard(dataSource);
+        transaction = new TransactionTemplate(manager.create(dataSource));
     }
 
     @AfterEach
     void close() {
         managers.close();
-        if (data instanceof AtomikosDataSourceBean owned) {
+        if (dataSource instanceof AtomikosDataSourceBean owned) {
             owned.close();
         }
     }
@@ -114,20 +114,20 @@ class TransactionManagersTests {
     @Test
     void writesCommitAndRollBackWithTransaction() {
         transaction.executeWithoutResult(status -> {
-            write();
+            checkTokenAndPay();
             status.setRollbackOnly();
         });
-        assertThat(rows()).isZero();
+        assertThat(countRows()).isZero();
 
-        transaction.executeWithoutResult(status -> write());
-        assertThat(rows()).isEqualTo(2);
+        transaction.executeWithoutResult(status -> checkTokenAndPay());
+        assertThat(countRows()).isEqualTo(2);
     }
 
     @Test
     void oncePerApplicationListenerCommitsAtomically() {
         List<String> orders = DurableInstances.orders(6, 2);
-        try (DurableInstances shop = new DurableInstances(RealDatabase.H2, data, transaction.getTransactionManager())) {
-            shop.sell(
+        try (DurableInstances shop = new DurableInstances(RealDatabase.H2, dataSource, transaction.getTransactionManager())) {
+            shop.publishOrders(
                     shop.start("a", DurableInstances.oncePerApplicationSubscriber("shipping", message -> {
                         shop.ship(message.payload());
                         if (message.attempt() == 1) {
@@ -137,21 +137,21 @@ class TransactionManagersTests {
                     orders);
 
             shop.awaitEmptyTables();
-            assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders);
+            assertThat(shop.queryShipments()).containsExactlyInAnyOrderElementsOf(orders);
         }
     }
 
     @Test
-    void guardFailsAndStateAutoCommitsAfterCommit() {
+    void afterCommitCallbackFailsGuardAndAutoCommitsState() {
         transaction.executeWithoutResult(status ->
                 TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                     @Override
                     public void afterCommit() {
-                        assertThatIllegalStateException().isThrownBy(TransactionManagersTests.this::check);
+                        assertThatIllegalStateException().isThrownBy(TransactionManagersTests.this::checkToken);
                         pay();
                     }
                 }));
-        assertThat(rows()).isEqualTo(1);
+        assertThat(countRows()).isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -159,13 +159,13 @@ class TransactionManagersTests {
             value = Publishing.class,
             names = {"AFTER_COMMIT", "DURABLE"})
     void messagesAreSentAfterCommit(Publishing publishing) throws Exception {
-        RealDatabase.run(RealDatabase.H2.dataSource(), OutboxTable.SCRIPT, sql -> sql);
+        RealDatabase.runScript(RealDatabase.H2.dataSource(), OutboxTable.SCRIPT, sql -> sql);
         List<String> handled = new CopyOnWriteArrayList<>();
         try (DistributedLockManager locks = DistributedLockManager.inThisJvm();
                 CrossInstanceSynchronizer messages = new SynchronizerBuilder(
                                 new ProcessId("box-a", 1), new PlainPayloadCodec())
                         .publishing(Map.of("sales", publishing), new SpringTransactions())
-                        .outbox(new JdbcOutbox(data, new OutboxTable(OutboxTable.DEFAULT_NAME, key)), locks)
+                        .outbox(new JdbcOutbox(dataSource, new OutboxTable(OutboxTable.DEFAULT_NAME, key)), locks)
                         .build()) {
             messages.subscribe(Subscriber.of("sales", String.class, message -> handled.add(message.payload())));
             messages.start();
@@ -190,7 +190,7 @@ class TransactionManagersTests {
             Operation<Boolean> charge = Operation.<Boolean>of("charge", context -> {
                         throw new IllegalStateException("declined");
                     })
-                    .withRollback(context -> transaction.executeWithoutResult(owned -> write()));
+                    .withRollback(context -> transaction.executeWithoutResult(owned -> checkTokenAndPay()));
             assertThatIllegalStateException()
                     .isThrownBy(() -> transaction.executeWithoutResult(status -> {
                         try {
@@ -200,21 +200,21 @@ class TransactionManagersTests {
                         }
                     }));
         }
-        assertThat(rows()).isEqualTo(2);
+        assertThat(countRows()).isEqualTo(2);
     }
 
-    private void write() {
-        check();
+    private void checkTokenAndPay() {
+        checkToken();
         pay();
     }
 
-    private void check() {
+    private void checkToken() {
         guard.check(Resource.of("seat", key), new FencingToken(7));
     }
 
     private void pay() {
         try {
-            new SharedStates(managers, new JdbcStateStore(data))
+            new SharedStates(managers, new JdbcStateStore(dataSource))
                     .of(CallersTransactionTests.ORDER, key)
                     .fire("pay")
                     .orThrow();
@@ -223,8 +223,8 @@ class TransactionManagersTests {
         }
     }
 
-    private int rows() {
-        Integer count = new JdbcTemplate(data)
+    private int countRows() {
+        Integer count = new JdbcTemplate(dataSource)
                 .queryForObject(
                         "select (select count(*) from coordination_fence where lock_key = ?)"
                                 + " + (select count(*) from coordination_state where state_key = ?)",

@@ -14,19 +14,19 @@ import org.springframework.transaction.support.TransactionTemplate;
 enum TransactionScenario {
     NO_TRANSACTION {
         @Override
-        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+        void execute(Runnable work, DataSource dataSource, DataSource otherDataSource) {
             work.run();
         }
     },
     IN_TRANSACTION {
         @Override
-        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+        void execute(Runnable work, DataSource dataSource, DataSource otherDataSource) {
             transaction(dataSource).executeWithoutResult(status -> work.run());
         }
     },
     IN_ROLLED_BACK_TRANSACTION {
         @Override
-        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+        void execute(Runnable work, DataSource dataSource, DataSource otherDataSource) {
             transaction(dataSource).executeWithoutResult(status -> {
                 work.run();
                 status.setRollbackOnly();
@@ -35,7 +35,7 @@ enum TransactionScenario {
     },
     IN_ROLLED_BACK_SAVEPOINT {
         @Override
-        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+        void execute(Runnable work, DataSource dataSource, DataSource otherDataSource) {
             transaction(dataSource).executeWithoutResult(status -> {
                 Object savepoint = status.createSavepoint();
                 work.run();
@@ -45,7 +45,7 @@ enum TransactionScenario {
     },
     IN_REQUIRES_NEW {
         @Override
-        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+        void execute(Runnable work, DataSource dataSource, DataSource otherDataSource) {
             TransactionTemplate inner = transaction(dataSource);
             inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
             transaction(dataSource).executeWithoutResult(status -> {
@@ -56,13 +56,13 @@ enum TransactionScenario {
     },
     IN_OTHER_DATA_SOURCE {
         @Override
-        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
-            transaction(unrelated).executeWithoutResult(status -> work.run());
+        void execute(Runnable work, DataSource dataSource, DataSource otherDataSource) {
+            transaction(otherDataSource).executeWithoutResult(status -> work.run());
         }
     },
     IN_READ_ONLY_TRANSACTION {
         @Override
-        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+        void execute(Runnable work, DataSource dataSource, DataSource otherDataSource) {
             TransactionTemplate readOnly = transaction(dataSource);
             readOnly.setReadOnly(true);
             readOnly.executeWithoutResult(status -> work.run());
@@ -70,16 +70,16 @@ enum TransactionScenario {
     },
     AFTER_FAILED_STATEMENT {
         @Override
-        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+        void execute(Runnable work, DataSource dataSource, DataSource otherDataSource) {
             transaction(dataSource).executeWithoutResult(status -> {
-                insertTwice(dataSource);
+                causeDuplicateKeyError(dataSource);
                 work.run();
             });
         }
     },
     AFTER_COMMIT {
         @Override
-        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+        void execute(Runnable work, DataSource dataSource, DataSource otherDataSource) {
             runWithSynchronization(dataSource, new TransactionSynchronization() {
                 @Override
                 public void afterCommit() {
@@ -90,7 +90,7 @@ enum TransactionScenario {
     },
     AFTER_COMPLETION {
         @Override
-        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+        void execute(Runnable work, DataSource dataSource, DataSource otherDataSource) {
             runWithSynchronization(dataSource, new TransactionSynchronization() {
                 @Override
                 public void afterCompletion(int status) {
@@ -101,7 +101,7 @@ enum TransactionScenario {
     },
     JOINED_AFTER_COMPLETION {
         @Override
-        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+        void execute(Runnable work, DataSource dataSource, DataSource otherDataSource) {
             runWithSynchronization(dataSource, new TransactionSynchronization() {
                 @Override
                 public void afterCompletion(int status) {
@@ -115,9 +115,9 @@ enum TransactionScenario {
      * Runs the work in this context.
      *
      * @param dataSource the data source in which the starter stores its data
-     * @param unrelated an unrelated data source
+     * @param otherDataSource an unrelated data source
      */
-    abstract void call(Runnable work, DataSource dataSource, DataSource unrelated);
+    abstract void execute(Runnable work, DataSource dataSource, DataSource otherDataSource);
 
     static TransactionTemplate transaction(DataSource dataSource) {
         JdbcTransactionManager manager = new JdbcTransactionManager(dataSource);
@@ -132,7 +132,7 @@ enum TransactionScenario {
     }
 
     /** Leaves a PostgreSQL transaction in the aborted state. */
-    private static void insertTwice(DataSource dataSource) {
+    private static void causeDuplicateKeyError(DataSource dataSource) {
         JdbcTemplate jdbc = new JdbcTemplate(dataSource);
         String insert = "insert into coordination_fence (id, lock_name, lock_key, token) values (?, '', '', 0)";
         String id = UUID.randomUUID().toString();

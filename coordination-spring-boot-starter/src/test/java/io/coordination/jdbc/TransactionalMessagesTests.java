@@ -53,11 +53,11 @@ class TransactionalMessagesTests {
             joined after completion             after the transaction
             """;
 
-    private final DataSource data = RealDatabase.H2.dataSource();
-    private final DataSource other = other();
+    private final DataSource dataSource = RealDatabase.H2.dataSource();
+    private final DataSource otherDataSource = otherDataSource();
     private final List<String> published = new CopyOnWriteArrayList<>();
     private final List<String> handled = new CopyOnWriteArrayList<>();
-    private final CountDownLatch mayHandle = new CountDownLatch(1);
+    private final CountDownLatch handlerLatch = new CountDownLatch(1);
     private final CrossInstanceSynchronizer messages = new SynchronizerBuilder(
                     new ProcessId("box-a", 1), new PlainPayloadCodec())
             .publishing(Map.of(TOPIC, Publishing.AFTER_COMMIT), new SpringTransactions())
@@ -74,7 +74,7 @@ class TransactionalMessagesTests {
 
     TransactionalMessagesTests() {
         messages.subscribe(Subscriber.of(TOPIC, String.class, message -> {
-            mayHandle.await();
+            handlerLatch.await();
             handled.add(message.payload());
         }));
         messages.start();
@@ -82,13 +82,13 @@ class TransactionalMessagesTests {
 
     @AfterEach
     void close() {
-        mayHandle.countDown();
+        handlerLatch.countDown();
         messages.close();
     }
 
     @Test
     void messageIsSentAfterCommit() {
-        mayHandle.countDown();
+        handlerLatch.countDown();
         StringBuilder actual = new StringBuilder();
         for (TransactionScenario scenario : TransactionScenario.values()) {
             String name = scenario.name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -101,13 +101,13 @@ class TransactionalMessagesTests {
         AtomicReference<CompletableFuture<MessageId>> stage = new AtomicReference<>();
         published.clear();
         boolean[] isImmediate = new boolean[1];
-        scenario.call(
+        scenario.execute(
                 () -> {
                     stage.set(publish(scenario.name()));
                     isImmediate[0] = !published.isEmpty();
                 },
-                data,
-                other);
+                dataSource,
+                otherDataSource);
         try {
             stage.get().join();
             return isImmediate[0] ? "immediately" : "after the transaction";
@@ -125,42 +125,42 @@ class TransactionalMessagesTests {
         List<String> words =
                 IntStream.range(0, 20).mapToObj(number -> "word " + number).toList();
 
-        TransactionScenario.transaction(data)
+        TransactionScenario.transaction(dataSource)
                 .executeWithoutResult(status -> words.subList(0, 15).forEach(this::publish));
-        TransactionScenario.transaction(data)
+        TransactionScenario.transaction(dataSource)
                 .executeWithoutResult(status -> words.subList(15, 19)
                         .forEach(word ->
                                 assertThat(messages.tryPublish(TOPIC, word)).isTrue()));
         assertThat(handled).isEmpty();
 
-        mayHandle.countDown();
+        handlerLatch.countDown();
         publish(words.get(19)).join();
         assertThat(handled).containsExactlyElementsOf(words);
     }
 
     @Test
-    void exceedingCapacityIsRefusedBeforeCommit() {
-        byte[] half = new byte[MessageSettings.LARGEST_PAYLOAD / 2 - 1_000];
+    void exceedingCapacityIsRejectedBeforeCommit() {
+        byte[] halfCapacityPayload = new byte[MessageSettings.LARGEST_PAYLOAD / 2 - 1_000];
         PublishOptions noWait = PublishOptions.defaults().withWaitAtMost(Duration.ZERO);
 
-        TransactionScenario.transaction(data).executeWithoutResult(status -> {
-            messages.publish(TOPIC, half, noWait);
-            messages.publish(TOPIC, half, noWait);
+        TransactionScenario.transaction(dataSource).executeWithoutResult(status -> {
+            messages.publish(TOPIC, halfCapacityPayload, noWait);
+            messages.publish(TOPIC, halfCapacityPayload, noWait);
             assertThatExceptionOfType(MessageRefusedException.class)
-                    .isThrownBy(() -> messages.publish(TOPIC, half, noWait))
+                    .isThrownBy(() -> messages.publish(TOPIC, halfCapacityPayload, noWait))
                     .withMessageContaining("Publish less in one transaction")
                     .extracting(MessageRefusedException::reason)
                     .isEqualTo(Reason.NO_ROOM);
-            assertThat(messages.tryPublish(TOPIC, half)).isFalse();
+            assertThat(messages.tryPublish(TOPIC, halfCapacityPayload)).isFalse();
             status.setRollbackOnly();
         });
 
-        TransactionScenario.transaction(data).executeWithoutResult(status -> messages.publish(TOPIC, half, noWait));
+        TransactionScenario.transaction(dataSource).executeWithoutResult(status -> messages.publish(TOPIC, halfCapacityPayload, noWait));
     }
 
     @Test
-    void oversizedPayloadIsRefusedBeforeCommit() {
-        TransactionScenario.transaction(data)
+    void oversizedPayloadIsRejectedBeforeCommit() {
+        TransactionScenario.transaction(dataSource)
                 .executeWithoutResult(status -> assertThatExceptionOfType(MessageRefusedException.class)
                         .isThrownBy(() -> messages.publish(TOPIC, new byte[MessageSettings.LARGEST_PAYLOAD + 1]))
                         .extracting(MessageRefusedException::reason)
@@ -169,8 +169,8 @@ class TransactionalMessagesTests {
 
     @Test
     void waitingBeforeOwnCommitFails() {
-        mayHandle.countDown();
-        CompletableFuture<MessageId> stage = TransactionScenario.transaction(data)
+        handlerLatch.countDown();
+        CompletableFuture<MessageId> stage = TransactionScenario.transaction(dataSource)
                 .execute(status -> {
                     CompletableFuture<MessageId> pending = publish("too early");
                     assertThatIllegalStateException()
@@ -189,14 +189,14 @@ class TransactionalMessagesTests {
      * blocked.
      */
     private CompletableFuture<MessageId> publish(String word) {
-        Guarantee guarantee = mayHandle.getCount() == 0 ? Guarantee.HANDLED : Guarantee.ACCEPTED;
+        Guarantee guarantee = handlerLatch.getCount() == 0 ? Guarantee.HANDLED : Guarantee.ACCEPTED;
         return messages.publish(TOPIC, word, PublishOptions.defaults().withGuarantee(guarantee))
                 .toCompletableFuture();
     }
 
-    private static DataSource other() {
-        JdbcDataSource other = new JdbcDataSource();
-        other.setURL("jdbc:h2:mem:elsewhere;DB_CLOSE_DELAY=-1");
-        return other;
+    private static DataSource otherDataSource() {
+        JdbcDataSource otherDataSource = new JdbcDataSource();
+        otherDataSource.setURL("jdbc:h2:mem:elsewhere;DB_CLOSE_DELAY=-1");
+        return otherDataSource;
     }
 }

@@ -40,27 +40,27 @@ class UpdateCountsTests {
 
     private final String name = UUID.randomUUID().toString();
     private final Resource seat = Resource.of("seat", name);
-    private final DataSource data;
+    private final DataSource dataSource;
 
     UpdateCountsTests(RealDatabase database, String settings) {
-        data = new DriverManagerDataSource(database.url() + "&" + settings);
+        dataSource = new DriverManagerDataSource(database.url() + "&" + settings);
     }
 
     @Test
     void holderCanWriteTwiceWithSameToken() {
-        JdbcFencingGuard guard = new JdbcFencingGuard(data);
+        JdbcFencingGuard guard = new JdbcFencingGuard(dataSource);
         for (int i = 0; i < 2; i++) {
-            TransactionScenario.transaction(data)
+            TransactionScenario.transaction(dataSource)
                     .executeWithoutResult(status -> guard.check(seat, new FencingToken(9)));
         }
-        assertThatThrownBy(() -> TransactionScenario.transaction(data)
+        assertThatThrownBy(() -> TransactionScenario.transaction(dataSource)
                         .executeWithoutResult(status -> guard.check(seat, new FencingToken(8))))
                 .isInstanceOf(StaleTokenException.class);
     }
 
     @Test
     void renewalSucceedsWhenNoRowChanges() throws SQLException {
-        JdbcLeaseStore store = leases();
+        JdbcLeaseStore store = createLeaseStore();
         store.acquire(request("a", 1, 1_000));
 
         assertThat(store.renew(request("a", 1, 100))).isInstanceOf(RenewAnswer.Renewed.class);
@@ -69,7 +69,7 @@ class UpdateCountsTests {
 
     @Test
     void onlyHolderCanReacquire() throws Exception {
-        JdbcLeaseStore store = leases();
+        JdbcLeaseStore store = createLeaseStore();
         store.acquire(request("a", 1, 100));
 
         assertThat(store.reacquire(request("a", 1, 100).ticket(), request("a", 2, 100)))
@@ -79,8 +79,8 @@ class UpdateCountsTests {
     }
 
     @Test
-    void repeatedReleaseHandsOverPastWithdrawnWaiter() throws Exception {
-        JdbcLeaseStore store = leases();
+    void withdrawnWaiterIsSkippedDespiteRepeatedReleases() throws Exception {
+        JdbcLeaseStore store = createLeaseStore();
         LeaseRequest holder = request("a", 1, 100);
         LeaseRequest withdrawn = request("b", 2, 100);
         LeaseRequest next = request("c", 3, 100);
@@ -98,8 +98,8 @@ class UpdateCountsTests {
 
     @Test
     void stateIsReplacedOnlyWithMatchingStamp() {
-        RealDatabase.run(data, StateTable.SCRIPT, sql -> sql);
-        JdbcStateStore states = new JdbcStateStore(data);
+        RealDatabase.runScript(dataSource, StateTable.SCRIPT, sql -> sql);
+        JdbcStateStore states = new JdbcStateStore(dataSource);
 
         assertThat(states.replace("order", name, "", state("first"))).isTrue();
         assertThat(states.replace("order", name, "", state("first"))).isFalse();
@@ -109,7 +109,7 @@ class UpdateCountsTests {
 
     @Test
     void inboxAcceptsEachNumberOnce() throws Exception {
-        JdbcInbox inbox = new JdbcInbox(data, new JdbcTransactionManager(data), name);
+        JdbcInbox inbox = new JdbcInbox(dataSource, new JdbcTransactionManager(dataSource), name);
         ProcessId sender = new ProcessId("b", 1);
 
         for (long number = 1; number <= 2; number++) {
@@ -124,21 +124,21 @@ class UpdateCountsTests {
 
     @Test
     void cleanupRenewsAndDeletesInboxRow() throws Exception {
-        JdbcInbox inbox = new JdbcInbox(data, new JdbcTransactionManager(data), name);
+        JdbcInbox inbox = new JdbcInbox(dataSource, new JdbcTransactionManager(dataSource), name);
         inbox.handleOnce("board", new MessageId(new ProcessId("b", 1), 1), () -> {});
         InboxCleanup cleanup = new InboxCleanup(inbox, name, name, new ProcessId(name, 1), List::of);
         cleanup.recordNewRows();
-        cleanup.keepOwnRows();
+        cleanup.renewOwnRows();
 
-        LastUseRows uses = new LastUseRows(inbox.numbers().get(0), name, name);
-        uses.forEachOfReceiver(name, uses::delete);
+        LastUseRows uses = new LastUseRows(inbox.highWaterMarks().get(0), name, name);
+        uses.forEachWithReceiver(name, uses::delete);
 
         assertThat(inbox.senders()).isEmpty();
     }
 
     @Test
     void reregisteredProcessIsListedOnce() {
-        JdbcRegistry registry = new JdbcRegistry(data, StoppedClock.newTable(data), "shop", Duration.ofSeconds(30));
+        JdbcRegistry registry = new JdbcRegistry(dataSource, StoppedClock.newTable(dataSource), "shop", Duration.ofSeconds(30));
         for (int i = 0; i < 2; i++) {
             registry.put("1a", new ProcessId("a", 1), "", Duration.ofMinutes(1));
         }
@@ -146,8 +146,8 @@ class UpdateCountsTests {
         assertThat(registry.list()).hasSize(1);
     }
 
-    private JdbcLeaseStore leases() {
-        return new JdbcLeaseStore(data, StoppedClock.newTable(data), Duration.ofSeconds(30), null);
+    private JdbcLeaseStore createLeaseStore() {
+        return new JdbcLeaseStore(dataSource, StoppedClock.newTable(dataSource), Duration.ofSeconds(30), null);
     }
 
     private static StoredState state(String stamp) {

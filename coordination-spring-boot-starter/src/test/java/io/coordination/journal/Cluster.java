@@ -29,14 +29,14 @@ final class Cluster {
     final Database database;
     final int port;
     final Script script = new Script();
-    final Instance survivor;
-    final Instance owner;
+    final ShopInstance survivor;
+    final ShopInstance owner;
 
     /** Accesses the database directly, bypassing the {@link Wire} proxies through which the instances connect. */
     final JdbcTemplate jdbc;
 
     private final HikariDataSource pool = new HikariDataSource();
-    private @Nullable Instance third;
+    private @Nullable ShopInstance thirdInstance;
 
     private Cluster(Database database) {
         this.database = database;
@@ -48,19 +48,19 @@ final class Cluster {
         pool.setJdbcUrl(database.url(port));
         pool.setMaximumPoolSize(2);
         jdbc = new JdbcTemplate(pool);
-        jdbc.execute("create table ticket (order_id varchar(200) not null" + MySql.HIDDEN_KEY
+        jdbc.execute("create table ticket (order_id varchar(200) not null" + MySql.INVISIBLE_PRIMARY_KEY
                 + ") /*! character set utf8mb4 */");
         survivor = start("survivor", beans -> {});
         owner = start("owner", beans -> {});
     }
 
-    static Cluster on(Database database) {
+    static Cluster forDatabase(Database database) {
         return RUNNING.computeIfAbsent(database, Cluster::new);
     }
 
     static void closeAll() {
         for (Cluster cluster : RUNNING.values()) {
-            cluster.sharedInstances().forEach(Instance::close);
+            cluster.sharedInstances().forEach(ShopInstance::close);
             cluster.pool.close();
         }
         RUNNING.clear();
@@ -77,24 +77,24 @@ final class Cluster {
     }
 
     /** Starts an instance, which the caller must close. */
-    Instance start(String node, Consumer<GenericApplicationContext> beans, String... settings) {
-        return new Instance(node, this, beans, settings);
+    ShopInstance start(String node, Consumer<GenericApplicationContext> beans, String... settings) {
+        return new ShopInstance(node, this, beans, settings);
     }
 
     /**
      * Returns a third shared instance. It has the default of one execution slot, and scans the journal only when a test
      * requests it.
      */
-    Instance third() {
-        if (third == null) {
-            third = start("third", beans -> {}, "--coordination.operations.concurrency=1");
-            third.stopScans();
+    ShopInstance third() {
+        if (thirdInstance == null) {
+            thirdInstance = start("third", beans -> {}, "--coordination.operations.concurrency=1");
+            thirdInstance.stopScans();
         }
-        return third;
+        return thirdInstance;
     }
 
-    private List<Instance> sharedInstances() {
-        return third == null ? List.of(survivor, owner) : List.of(survivor, owner, third);
+    private List<ShopInstance> sharedInstances() {
+        return thirdInstance == null ? List.of(survivor, owner) : List.of(survivor, owner, thirdInstance);
     }
 
     /**
@@ -107,46 +107,46 @@ final class Cluster {
             }
             sharedInstances().stream()
                     .filter(instance -> !instance.equals(owner))
-                    .forEach(Instance::pollNow);
+                    .forEach(ShopInstance::pollNow);
             return false;
         });
     }
 
     /** Waits until no operation is running and the journal has no open operation. */
-    void awaitAllClosed() {
-        pollUntil(this::isAllClosed);
+    void awaitAllOperationsClosed() {
+        pollUntil(this::areAllOperationsClosed);
     }
 
-    private boolean isAllClosed() {
-        sharedInstances().forEach(instance -> instance.durable.flush());
+    private boolean areAllOperationsClosed() {
+        sharedInstances().forEach(instance -> instance.durableOperations.flush());
         return sharedInstances().stream()
                         .allMatch(instance -> instance.operations.operations().isEmpty())
-                && openRows() == 0;
+                && countOpenRows() == 0;
     }
 
-    int openRows() {
+    int countOpenRows() {
         return count("coordination_operation where state <> 'CLOSED'");
     }
 
-    int count(String from, Object... values) {
-        return Objects.requireNonNull(jdbc.queryForObject("select count(*) from " + from, Integer.class, values));
+    int count(String fromClause, Object... values) {
+        return Objects.requireNonNull(jdbc.queryForObject("select count(*) from " + fromClause, Integer.class, values));
     }
 
     /** Ends the backoff before the next attempt of each stuck operation. */
-    void endBackoffs() {
-        update("state <> 'CLOSED'");
+    void expireBackoffs() {
+        makeDue("state <> 'CLOSED'");
     }
 
     /** Ends the retention period of each closed operation. */
-    void endRetention() {
-        update("state = 'CLOSED'");
+    void expireRetention() {
+        makeDue("state = 'CLOSED'");
     }
 
     /**
      * Makes the matching operations due now. Updates by id, as the journal does, because MariaDB would otherwise take
      * gap locks.
      */
-    private void update(String condition) {
+    private void makeDue(String condition) {
         jdbc.queryForList("select id from coordination_operation where due_at > 0 and " + condition, String.class)
                 .forEach(id ->
                         jdbc.update("update coordination_operation set due_at = 0 where id = ? and " + condition, id));
@@ -156,15 +156,15 @@ final class Cluster {
     void reset(Collection<CompletableFuture<?>> calls) {
         script.releaseAll();
         try {
-            sharedInstances().forEach(Instance::resume);
+            sharedInstances().forEach(ShopInstance::resume);
             survivor.startScans();
             owner.startScans();
-            if (third != null) {
-                third.stopScans();
+            if (thirdInstance != null) {
+                thirdInstance.stopScans();
             }
             pollUntil(() -> {
-                endBackoffs();
-                return calls.stream().allMatch(CompletableFuture::isDone) && isAllClosed();
+                expireBackoffs();
+                return calls.stream().allMatch(CompletableFuture::isDone) && areAllOperationsClosed();
             });
             await(() -> count("coordination_operation_lock") == 0);
             await(() ->

@@ -21,14 +21,14 @@ abstract class DeploymentCases extends Scenario {
     record NumberedOrder(long id) {}
 
     private <A> DurableOperationBuilder<A, Receipt> define(
-            Instance instance, String operationName, Class<A> argumentType) {
-        return instance.durable
+            ShopInstance instance, String operationName, Class<A> argumentType) {
+        return instance.durableOperations
                 .define(operationName, argumentType, Receipt.class)
                 .rollback((argument, context) -> script.rollbacks.add(
                         new RollbackCall(instance.node, operationName, (Order) argument, context)));
     }
 
-    private Receipt call(Instance instance, DurableOperation<Order, Receipt> operation) throws InterruptedException {
+    private Receipt call(ShopInstance instance, DurableOperation<Order, Receipt> operation) throws InterruptedException {
         return instance.operations.execute(operation
                 .of(order, context -> {
                     script.reach(instance.node + " charges");
@@ -44,14 +44,14 @@ abstract class DeploymentCases extends Scenario {
 
     @OnEachDatabase
     void unknownOperationIsKeptUntilItsNameIsRegistered(Database database) {
-        use(database);
+        useDatabase(database);
         crashInOldVersion();
 
         assertThat(awaitStuck(StuckOperation::isUnknown).problem()).contains(name, "formerNames");
-        cluster.pollUntil(() -> survivor.durable.status().unknown() == 1);
-        cluster.endRetention();
+        cluster.pollUntil(() -> survivor.durableOperations.status().unknown() == 1);
+        cluster.expireRetention();
         survivor.bean(Journal.class).cleanUp();
-        assertThat(cluster.openRows()).isOne();
+        assertThat(cluster.countOpenRows()).isOne();
         define(survivor, "new-" + order.id(), Order.class).formerNames(name).register();
 
         assertThat(awaitRecovery())
@@ -61,7 +61,7 @@ abstract class DeploymentCases extends Scenario {
 
     @Test
     void unreadableArgumentsAreLeftForAnotherInstance() {
-        Instance third = cluster.third();
+        ShopInstance third = cluster.third();
         define(survivor, name, NumberedOrder.class).register();
         define(third, name, Order.class).register();
         crashInOldVersion();
@@ -92,7 +92,7 @@ abstract class DeploymentCases extends Scenario {
     void incompatibleStoredResultFailsCallWithoutRunning() throws InterruptedException {
         call(owner, define(owner, name, Order.class).register());
         DurableOperation<Order, Long> changed =
-                survivor.durable.define(name, Order.class, Long.class).register();
+                survivor.durableOperations.define(name, Order.class, Long.class).register();
 
         assertFails(
                 Reason.UNREADABLE_RESULT,
@@ -103,6 +103,6 @@ abstract class DeploymentCases extends Scenario {
                         .withId(order.id())));
 
         assertThat(script.count("survivor charges")).isZero();
-        assertThat(finalRollbacks()).isEmpty();
+        assertThat(awaitFinalRollbacks()).isEmpty();
     }
 }

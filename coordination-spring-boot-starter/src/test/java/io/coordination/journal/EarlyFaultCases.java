@@ -22,12 +22,12 @@ abstract class EarlyFaultCases extends Scenario {
     @ParameterizedTest
     @ValueSource(strings = {"owner before begin", "owner after begin"})
     void bodyDoesNotRunWithoutConfirmedIntent(String point) {
-        script.once(point, Script::fail);
+        script.runOnce(point, Script::fail);
 
         assertFails(Reason.JOURNAL_UNAVAILABLE, () -> owner.shop.charge(order));
 
         owner.pollNow();
-        cluster.awaitAllClosed();
+        cluster.awaitAllOperationsClosed();
         assertThat(script.count("owner charges")).isZero();
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
     }
@@ -44,23 +44,23 @@ abstract class EarlyFaultCases extends Scenario {
 
     @OnEachDatabase
     void crashInBodyIsRolledBackWithoutResult(Database database) {
-        use(database);
+        useDatabase(database);
         pauseAt("owner charges", () -> owner.shop.charge(order));
 
-        assertThat(awaitRecovery()).singleElement().satisfies(undo -> {
-            assertThat(undo.node()).isEqualTo("survivor");
-            assertThat(undo.order()).isEqualTo(order);
-            assertThat(undo.context().id()).isEqualTo("charge:" + order.id());
-            assertThat(undo.context().body()).isEqualTo(BodyOutcome.FAILED);
-            assertThat(undo.context().result()).isNull();
+        assertThat(awaitRecovery()).singleElement().satisfies(rollback -> {
+            assertThat(rollback.node()).isEqualTo("survivor");
+            assertThat(rollback.order()).isEqualTo(order);
+            assertThat(rollback.context().id()).isEqualTo("charge:" + order.id());
+            assertThat(rollback.context().body()).isEqualTo(BodyOutcome.FAILED);
+            assertThat(rollback.context().result()).isNull();
         });
-        assertThat(tickets(order)).isZero();
+        assertThat(countTickets(order)).isZero();
     }
 
     @Test
     void rollbackAfterCrashGetsOriginalArguments() {
         Order mutableOrder = new Order(order.id(), new ArrayList<>(order.seats()));
-        script.once("owner charges", mutableOrder.seats()::clear);
+        script.runOnce("owner charges", mutableOrder.seats()::clear);
 
         pauseAt("owner before end", () -> owner.shop.pay(mutableOrder));
 
@@ -68,7 +68,7 @@ abstract class EarlyFaultCases extends Scenario {
     }
 
     @Test
-    void oversizedArgumentsAreRefusedBeforeBody() {
+    void oversizedArgumentsAreRejectedBeforeBodyRuns() {
         Order large = new Order(order.id(), List.of("x".repeat(70_000)));
 
         assertFails(Reason.NOT_STORABLE, () -> owner.shop.charge(large));
@@ -80,11 +80,11 @@ abstract class EarlyFaultCases extends Scenario {
     @Test
     void operationsWorkWhileCallersHoldAllConnections() {
         Gate inTransaction = script.holdAll("caller has a connection");
-        script.once("owner charges", Script::fail);
+        script.runOnce("owner charges", Script::fail);
         List<Order> orders =
-                Stream.generate(Scenario::newOrder).limit(Instance.POOL_SIZE).toList();
+                Stream.generate(Scenario::newOrder).limit(ShopInstance.POOL_SIZE).toList();
         Gate beforeCommit = script.holdAll("owner completes");
-        orders.forEach(nextOrder -> async(() -> owner.transaction().execute(status -> {
+        orders.forEach(nextOrder -> runAsync(() -> owner.newTransactionTemplate().execute(status -> {
             script.reach("caller has a connection");
             return owner.shop.charge(nextOrder);
         })));
@@ -94,52 +94,52 @@ abstract class EarlyFaultCases extends Scenario {
         Cluster.await(() -> script.count("owner completes") == orders.size());
         beforeCommit.open();
 
-        cluster.awaitAllClosed();
+        cluster.awaitAllOperationsClosed();
         assertThat(script.rollbacks).hasSize(1);
         assertThat(orders)
-                .allMatch(nextOrder -> tickets(nextOrder) + rollbacks(nextOrder).size() == 1);
+                .allMatch(nextOrder -> countTickets(nextOrder) + rollbacks(nextOrder).size() == 1);
     }
 
     @OnEachDatabase
     void onlyOneInstanceRunsBodyForSameId(Database database) {
-        use(database);
+        useDatabase(database);
         List<Order> orders = Stream.generate(Scenario::newOrder).limit(20).toList();
         List<Gate> gates = List.of(script.holdAll("owner before begin"), script.holdAll("survivor before begin"));
         var ownerCalls = orders.stream()
-                .map(nextOrder -> async(() -> owner.shop.chargeOrJoin(nextOrder)))
+                .map(nextOrder -> runAsync(() -> owner.shop.chargeOrJoin(nextOrder)))
                 .toList();
         var survivorCalls = orders.stream()
-                .map(nextOrder -> async(() -> survivor.shop.chargeOrJoin(nextOrder)))
+                .map(nextOrder -> runAsync(() -> survivor.shop.chargeOrJoin(nextOrder)))
                 .toList();
         Cluster.await(
                 () -> script.count("owner before begin") + script.count("survivor before begin") == 2 * orders.size());
 
         gates.forEach(Gate::open);
 
-        assertThat(ownerCalls.stream().map(Scenario::resultOf).toList())
-                .isEqualTo(survivorCalls.stream().map(Scenario::resultOf).toList());
+        assertThat(ownerCalls.stream().map(Scenario::awaitResult).toList())
+                .isEqualTo(survivorCalls.stream().map(Scenario::awaitResult).toList());
         assertThat(script.count("owner charges") + script.count("survivor charges"))
                 .isEqualTo(orders.size());
-        cluster.awaitAllClosed();
+        cluster.awaitAllOperationsClosed();
         assertThat(script.rollbacks).isEmpty();
     }
 
     @OnEachDatabase
     void specialCharactersReachRollbackUnchanged(Database database) {
-        use(database);
+        useDatabase(database);
         String special = "Ä 😀 '\" \\u0041 \\ %_ ? $1 ";
         Order locked = new Order(special + "\n", List.of(special));
         Order identified = new Order(special, List.of(special + "\0\t\n", ""));
-        holdAt("owner charges", () -> owner.shop.chargeUnderLock(locked));
+        blockAt("owner charges", () -> owner.shop.chargeUnderLock(locked));
         pauseAt("owner charges", () -> owner.shop.charge(identified));
 
         awaitRecovery();
 
         assertThat(rollbacks(identified))
-                .extracting(RollbackCall::order, undo -> undo.context().id())
+                .extracting(RollbackCall::order, rollback -> rollback.context().id())
                 .containsExactly(tuple(identified, "charge:" + special));
         assertThat(rollbacks(locked))
-                .extracting(RollbackCall::order, undo -> undo.context().lease().resource())
+                .extracting(RollbackCall::order, rollback -> rollback.context().lease().resource())
                 .containsExactly(tuple(locked, Resource.of("seat", special)));
     }
 }

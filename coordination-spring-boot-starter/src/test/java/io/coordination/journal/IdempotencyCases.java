@@ -14,25 +14,25 @@ import org.junit.jupiter.api.Test;
 /** Test cases for several calls with the same operation id. */
 abstract class IdempotencyCases extends Scenario {
 
-    private final Order otherSeats = new Order(order.id(), List.of("other"));
+    private final Order orderWithOtherSeats = new Order(order.id(), List.of("other"));
 
     @OnEachDatabase
     void secondCallOnAnyInstanceGetsStoredResult(Database database) {
-        use(database);
+        useDatabase(database);
         Order special = new Order(order.id(), List.of("Ä 😀 '\" \\u0041 \0"));
         Receipt receipt = owner.shop.charge(special);
 
         assertThat(owner.shop.charge(special)).isEqualTo(receipt);
         assertThat(survivor.shop.charge(special)).isEqualTo(receipt);
-        assertThat(finalRollbacks()).isEmpty();
-        assertThat(survivor.transaction().<Receipt>execute(status -> survivor.shop.charge(special)))
+        assertThat(awaitFinalRollbacks()).isEmpty();
+        assertThat(survivor.newTransactionTemplate().<Receipt>execute(status -> survivor.shop.charge(special)))
                 .isEqualTo(receipt);
-        assertThat(tickets(order)).isOne();
+        assertThat(countTickets(order)).isOne();
     }
 
     @OnEachDatabase
     void similarIdsAreDistinct(Database database) {
-        use(database);
+        useDatabase(database);
         List<String> ids = List.of("a", "A", "a ", "ä", "\\u00e4", "😀", "😁");
 
         ids.forEach(id -> assertThat(
@@ -44,90 +44,90 @@ abstract class IdempotencyCases extends Scenario {
 
     @OnEachDatabase
     void concurrentCallIsRejected(Database database) {
-        use(database);
+        useDatabase(database);
         BlockedCall<Receipt> first =
-                holdAt("owner completes", () -> owner.transaction().execute(status -> owner.shop.charge(order)));
+                blockAt("owner completes", () -> owner.newTransactionTemplate().execute(status -> owner.shop.charge(order)));
 
-        for (Instance instance : List.of(owner, survivor)) {
+        for (ShopInstance instance : List.of(owner, survivor)) {
             assertThatThrownBy(() -> instance.shop.charge(order))
                     .isInstanceOfSatisfying(
                             OperationRejectedException.class,
-                            refusal -> assertThat(refusal.reason())
+                            rejection -> assertThat(rejection.reason())
                                     .isEqualTo(OperationRejectedException.Reason.DUPLICATE));
         }
 
         first.finish();
-        assertThat(finalRollbacks()).isEmpty();
-        assertThat(tickets(order)).isOne();
+        assertThat(awaitFinalRollbacks()).isEmpty();
+        assertThat(countTickets(order)).isOne();
     }
 
     @Test
-    void concurrentCallJoins() {
-        BlockedCall<Receipt> first = holdAt("owner charges", () -> owner.shop.chargeOrJoin(order));
+    void concurrentCallJoinsRunningCall() {
+        BlockedCall<Receipt> first = blockAt("owner charges", () -> owner.shop.chargeOrJoin(order));
         CompletableFuture<Receipt> second = joinOnSurvivor();
 
-        assertThat(first.finish()).isEqualTo(resultOf(second));
-        assertThat(tickets(order)).isOne();
+        assertThat(first.finish()).isEqualTo(awaitResult(second));
+        assertThat(countTickets(order)).isOne();
     }
 
     @Test
     void joinedCallRunsAfterCrashedCallIsRolledBack() {
         survivor.stopScans();
-        holdAt("owner charges", () -> owner.shop.chargeOrJoin(order));
+        blockAt("owner charges", () -> owner.shop.chargeOrJoin(order));
         CompletableFuture<Receipt> second = joinOnSurvivor();
 
         owner.pause();
 
-        assertThat(resultOf(second).node()).isEqualTo("survivor");
+        assertThat(awaitResult(second).node()).isEqualTo("survivor");
         assertThat(script.reached()).containsSubsequence("survivor refunds", "survivor charges");
     }
 
     private CompletableFuture<Receipt> joinOnSurvivor() {
-        CompletableFuture<Receipt> call = async(() -> survivor.shop.chargeOrJoin(order));
+        CompletableFuture<Receipt> call = runAsync(() -> survivor.shop.chargeOrJoin(order));
         Cluster.await(() -> script.count("survivor after steps") >= 2);
         assertThat(call).isNotDone();
         return call;
     }
 
     @Test
-    void differentArgumentsAreRefusedForSameId() {
-        BlockedCall<Receipt> first = holdAt("owner charges", () -> owner.shop.chargeOrJoin(order));
-        assertFails(Reason.OTHER_ARGUMENTS, () -> survivor.shop.chargeOrJoin(otherSeats));
-        assertThatThrownBy(() -> owner.shop.chargeOrJoin(otherSeats))
+    void differentArgumentsAreRejectedForSameId() {
+        BlockedCall<Receipt> first = blockAt("owner charges", () -> owner.shop.chargeOrJoin(order));
+        assertFails(Reason.OTHER_ARGUMENTS, () -> survivor.shop.chargeOrJoin(orderWithOtherSeats));
+        assertThatThrownBy(() -> owner.shop.chargeOrJoin(orderWithOtherSeats))
                 .isInstanceOfAny(DurableOperationException.class, OperationRejectedException.class);
 
         first.finish();
 
-        assertFails(Reason.OTHER_ARGUMENTS, () -> owner.shop.chargeOrJoin(otherSeats));
-        assertFails(Reason.OTHER_ARGUMENTS, () -> survivor.shop.chargeOrJoin(otherSeats));
-        assertThat(finalRollbacks()).isEmpty();
-        assertThat(tickets(order)).isOne();
+        assertFails(Reason.OTHER_ARGUMENTS, () -> owner.shop.chargeOrJoin(orderWithOtherSeats));
+        assertFails(Reason.OTHER_ARGUMENTS, () -> survivor.shop.chargeOrJoin(orderWithOtherSeats));
+        assertThat(awaitFinalRollbacks()).isEmpty();
+        assertThat(countTickets(order)).isOne();
     }
 
     @Test
     void idIsReusableImmediatelyAfterFailure() {
-        script.once("owner charges", Script::fail);
+        script.runOnce("owner charges", Script::fail);
         assertThatThrownBy(() -> owner.shop.charge(order)).hasMessage("Failed on purpose");
 
-        Receipt receipt = survivor.shop.charge(otherSeats);
+        Receipt receipt = survivor.shop.charge(orderWithOtherSeats);
 
-        assertThat(receipt.order()).isEqualTo(otherSeats);
-        assertThat(finalRollbacks())
+        assertThat(receipt.order()).isEqualTo(orderWithOtherSeats);
+        assertThat(awaitFinalRollbacks())
                 .singleElement()
-                .satisfies(undo -> assertThat(undo.context().attemptId()).isNotEqualTo(receipt.attemptId()));
+                .satisfies(rollback -> assertThat(rollback.context().attemptId()).isNotEqualTo(receipt.attemptId()));
     }
 
     @OnEachDatabase
     void resultIsRetainedWithoutArgumentsUntilExpiry(Database database) {
-        use(database);
+        useDatabase(database);
         Receipt receipt = owner.shop.charge(order);
-        cluster.awaitAllClosed();
+        cluster.awaitAllOperationsClosed();
         survivor.bean(Journal.class).cleanUp();
         assertThat(survivor.shop.charge(order)).isEqualTo(receipt);
         assertThat(cluster.jdbc.queryForList("select arguments from coordination_operation", String.class))
                 .containsExactly("");
 
-        cluster.endRetention();
+        cluster.expireRetention();
         cluster.pollUntil(() -> cluster.count("coordination_operation") == 0);
 
         assertThat(cluster.count("coordination_operation_end")).isZero();

@@ -35,7 +35,7 @@ abstract class LockCases extends Scenario {
     private final Resource seat = Resource.of("seat", order.seats().get(0));
 
     /** The ways to acquire a lock. */
-    enum Holder {
+    enum AcquisitionMethod {
         ANNOTATION,
         SEVERAL_KEYS,
         MONO,
@@ -45,28 +45,28 @@ abstract class LockCases extends Scenario {
         DURABLE_OPERATION
     }
 
-    private void work(Holder holder) throws InterruptedException {
+    private void work(AcquisitionMethod method) throws InterruptedException {
         LockOptions options = LockOptions.defaults();
         Consumer<Lease> work = lease -> {
             script.reach("survivor works");
             lease.closeAndWait();
         };
-        switch (holder) {
+        switch (method) {
             case ANNOTATION -> survivor.shop.work(order.seats());
             case SEVERAL_KEYS -> survivor.shop.work(List.of("a", seat.key(), "z"));
             case MONO -> survivor.shop.workReactively(order.seats()).block(Script.TIMEOUT);
             case RUN -> survivor.locks.run(seat, lease -> script.reach("survivor works"));
             case TRY_ACQUIRE ->
                 work.accept(survivor.locks.tryAcquire(seat, options).orElseThrow());
-            case ACQUIRE_ASYNC -> work.accept(resultOf(survivor.locks.acquireAsync(seat, options)));
+            case ACQUIRE_ASYNC -> work.accept(awaitResult(survivor.locks.acquireAsync(seat, options)));
             case DURABLE_OPERATION -> {
-                script.once("survivor charges", () -> script.reach("survivor works"));
+                script.runOnce("survivor charges", () -> script.reach("survivor works"));
                 survivor.shop.chargeUnderLock(new Order("next", order.seats()));
             }
         }
     }
 
-    private void crashUnderLock(Order lockingOrder) {
+    private void crashWhileHoldingLock(Order lockingOrder) {
         survivor.stopScans();
         pauseAt("owner charges", () -> owner.shop.chargeUnderLock(lockingOrder));
     }
@@ -79,10 +79,10 @@ abstract class LockCases extends Scenario {
 
     @ParameterizedTest
     @EnumSource
-    void everyKindOfHolderRollsBackOpenOperationFirst(Holder holder) throws InterruptedException {
-        crashUnderLock(order);
+    void everyAcquisitionMethodRollsBackOpenOperationFirst(AcquisitionMethod method) throws InterruptedException {
+        crashWhileHoldingLock(order);
 
-        work(holder);
+        work(method);
 
         assertRolledBackBeforeWork();
         assertThat(rollbacks(order).get(0).context().lease().resource()).isEqualTo(seat);
@@ -90,10 +90,10 @@ abstract class LockCases extends Scenario {
 
     @OnEachDatabase
     void rollbackAcquiresAllLocksOfTheOperation(Database database) {
-        use(database);
-        crashUnderLock(new Order(order.id(), List.of("a" + seat.key(), seat.key())));
+        useDatabase(database);
+        crashWhileHoldingLock(new Order(order.id(), List.of("a" + seat.key(), seat.key())));
         BlockedCall<Object> next =
-                holdAt("survivor refunds", Executors.callable(() -> survivor.shop.work(order.seats())));
+                blockAt("survivor refunds", Executors.callable(() -> survivor.shop.work(order.seats())));
 
         assertThat(cluster.count("coordination_lock where owner like 'survivor%'"))
                 .isEqualTo(2);
@@ -106,7 +106,7 @@ abstract class LockCases extends Scenario {
     void enclosingLockAlsoTriggersRollback() throws InterruptedException {
         Resource enclosing = Resource.of("around", order.id());
         survivor.stopScans();
-        holdAt(
+        blockAt(
                 "owner charges",
                 () -> owner.locks.call(enclosing, LockOptions.defaults(), lease -> owner.shop.charge(order)));
         // No annotation names this lock, so the survivor discovers it by polling. It polls many times before a lease
@@ -123,12 +123,12 @@ abstract class LockCases extends Scenario {
     @Test
     void lockOfFinishedStepProtectsWholeSaga() {
         survivor.stopScans();
-        script.once("owner runs steps", () -> {
+        script.runOnce("owner runs steps", () -> {
             owner.shop.chargeUnderLock(order);
             owner.shop.ship(order);
         });
         pauseAt("owner ships", Executors.callable(() -> owner.shop.saga(order)));
-        script.once(
+        script.runOnce(
                 "survivor works",
                 () -> assertThat(rollbacks(order))
                         .extracting(RollbackCall::step)
@@ -139,7 +139,7 @@ abstract class LockCases extends Scenario {
 
     @OnEachDatabase
     void nextHolderDoesNotRollBackSuccess(Database database) {
-        use(database);
+        useDatabase(database);
         survivor.stopScans();
         pauseAt("owner has committed", () -> owner.shop.chargeUnderLock(order));
 
@@ -152,14 +152,14 @@ abstract class LockCases extends Scenario {
     @Test
     void rollbackIsIsolatedFromNextHoldersContext() {
         ThreadLocal<String> tenant = ThreadLocal.withInitial(() -> "none");
-        script.once(
+        script.runOnce(
                 "survivor refunds",
                 () -> survivor.bean(JdbcTemplate.class)
                         .update("insert into ticket values (?)", order.id() + tenant.get()));
-        crashUnderLock(order);
+        crashWhileHoldingLock(order);
 
         tenant.set("other");
-        survivor.transaction().executeWithoutResult(status -> {
+        survivor.newTransactionTemplate().executeWithoutResult(status -> {
             survivor.shop.work(order.seats());
             status.setRollbackOnly();
         });
@@ -170,27 +170,27 @@ abstract class LockCases extends Scenario {
 
     @Test
     void ownerThatLostItsLockCannotCommit() {
-        BlockedCall<Receipt> call = holdAt("owner charges", () -> owner.shop.chargeUnderLock(order));
+        BlockedCall<Receipt> call = blockAt("owner charges", () -> owner.shop.chargeUnderLock(order));
         cluster.jdbc.update("update coordination_lock set lease_until = 0, owner = '' where lock_key = ?", seat.key());
 
         survivor.shop.work(order.seats());
 
         assertRolledBackBeforeWork();
         assertThatThrownBy(call::finish).isInstanceOfAny(DurableOperationException.class, LeaseLostException.class);
-        assertThat(tickets(order)).isZero();
+        assertThat(countTickets(order)).isZero();
     }
 
     @Test
     void lockIsRefusedWhileRollbackIsStuck() throws InterruptedException {
-        script.once("survivor refunds", Script::fail);
-        crashUnderLock(order);
+        script.runOnce("survivor refunds", Script::fail);
+        crashWhileHoldingLock(order);
 
-        for (Holder holder : Holder.values()) {
-            assertFails(Reason.UNFINISHED, () -> work(holder));
+        for (AcquisitionMethod method : AcquisitionMethod.values()) {
+            assertFails(Reason.UNFINISHED, () -> work(method));
         }
         assertThat(script.count("survivor works")).isZero();
-        assertThat(survivor.durable.resolve(awaitStuck(stuck -> true).id())).isTrue();
-        work(Holder.ANNOTATION);
+        assertThat(survivor.durableOperations.resolve(awaitStuck(stuck -> true).id())).isTrue();
+        work(AcquisitionMethod.ANNOTATION);
 
         assertRolledBackBeforeWork();
     }
@@ -199,7 +199,7 @@ abstract class LockCases extends Scenario {
     void nextPermitHolderRollsBackOpenOperationFirst() {
         survivor.stopScans();
         script.holdAll("owner charges");
-        Stream.of(1, 2).forEach(permit -> async(Executors.callable(() -> owner.shop.payAtTerminal(order))));
+        Stream.of(1, 2).forEach(permit -> runAsync(Executors.callable(() -> owner.shop.payAtTerminal(order))));
         Cluster.await(() -> script.count("owner charges") == 2);
         owner.pause();
 
@@ -210,9 +210,9 @@ abstract class LockCases extends Scenario {
 
     @Test
     void rollbackCanCallOperationWhileHolderHasTheOnlySlot() {
-        Instance third = cluster.third();
-        script.once("third refunds", () -> third.shop.ship(order));
-        crashUnderLock(order);
+        ShopInstance third = cluster.third();
+        script.runOnce("third refunds", () -> third.shop.ship(order));
+        crashWhileHoldingLock(order);
 
         third.shop.chargeUnderLock(order);
 
@@ -226,11 +226,11 @@ abstract class LockCases extends Scenario {
         pauseAt(
                 "owner charges",
                 () -> owner.locks.call(enclosing, LockOptions.defaults(), lease -> owner.shop.charge(order)));
-        Gate survey = script.holdAll("new before survey");
+        Gate statisticsQuery = script.holdAll("new before survey");
 
-        try (Instance started = cluster.start("new", beans -> {})) {
+        try (ShopInstance started = cluster.start("new", beans -> {})) {
             started.locks.run(enclosing, lease -> script.reach("new works"));
-            survey.open();
+            statisticsQuery.open();
         }
 
         assertThat(script.reached()).containsSubsequence("new refunds", "new works");
@@ -238,9 +238,9 @@ abstract class LockCases extends Scenario {
 
     @Test
     void waitersAreRefusedToFreeConnectionForRollback() {
-        crashUnderLock(order);
+        crashWhileHoldingLock(order);
         Gate inTransaction = script.holdAll("caller has a connection");
-        Callable<Object> caller = () -> survivor.transaction().execute(status -> {
+        Callable<Object> caller = () -> survivor.newTransactionTemplate().execute(status -> {
             script.reach("caller has a connection");
             try {
                 survivor.shop.work(order.seats());
@@ -250,42 +250,42 @@ abstract class LockCases extends Scenario {
             }
         });
         var calls =
-                Stream.generate(() -> async(caller)).limit(Instance.POOL_SIZE).toList();
+                Stream.generate(() -> runAsync(caller)).limit(ShopInstance.POOL_SIZE).toList();
         Cluster.await(() -> script.count("caller has a connection") == calls.size());
 
         inTransaction.open();
 
-        assertThat(calls.stream().map(Scenario::resultOf)).containsOnly("worked", "refused");
+        assertThat(calls.stream().map(Scenario::awaitResult)).containsOnly("worked", "refused");
         assertThat(script.reached()).containsSubsequence("survivor refunds", "survivor works");
     }
 
     /** This test does not advance any clock; the leases expire in real time. */
     @Test
     void nextRedisLockHolderRollsBackOpenOperationFirst() {
-        int redis = RealRedis.connections().getPort();
-        try (Wire toRedis = new Wire(0, redis);
-                Instance crashing = withRedis("dying", toRedis.port())) {
-            BlockedCall<Receipt> call = holdAt("dying charges", () -> crashing.shop.chargeUnderLock(order));
+        int redisPort = RealRedis.connections().getPort();
+        try (Wire redisProxy = new Wire(0, redisPort);
+                ShopInstance crashing = startInstanceWithRedis("dying", redisProxy.port())) {
+            BlockedCall<Receipt> call = blockAt("dying charges", () -> crashing.shop.chargeUnderLock(order));
             survivor.stopScans();
             owner.stopScans();
-            toRedis.silence(true, true);
+            redisProxy.silence(true, true);
             crashing.wire.silence(true, true);
 
-            try (Instance next = withRedis("next", redis)) {
+            try (ShopInstance next = startInstanceWithRedis("next", redisPort)) {
                 next.stopScans();
                 next.shop.work(order.seats());
                 assertThat(script.reached()).containsSubsequence("next refunds", "next works");
             } finally {
-                toRedis.heal();
+                redisProxy.heal();
                 crashing.resume();
                 call.gate().open();
             }
             assertThatThrownBy(call::finish).isInstanceOfAny(DurableOperationException.class, LeaseLostException.class);
-            assertThat(tickets(order)).isZero();
+            assertThat(countTickets(order)).isZero();
         }
     }
 
-    private Instance withRedis(String node, int port) {
+    private ShopInstance startInstanceWithRedis(String node, int port) {
         return cluster.start(
                 node,
                 beans -> beans.registerBean(

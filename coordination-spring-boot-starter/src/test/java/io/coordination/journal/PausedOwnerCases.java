@@ -17,38 +17,38 @@ abstract class PausedOwnerCases extends Scenario {
 
     @OnEachDatabase
     void ownerCannotCommitAfterTakeover(Database database) {
-        use(database);
-        BlockedCall<Receipt> call = holdAt("owner charges", () -> owner.shop.charge(order));
+        useDatabase(database);
+        BlockedCall<Receipt> call = blockAt("owner charges", () -> owner.shop.charge(order));
         owner.pauseUnnoticed();
         String attemptId = awaitRecovery().get(0).context().attemptId();
         owner.resume();
 
         assertFails(Reason.ABORTED, call::finish);
 
-        assertThat(tickets(order)).isZero();
-        assertThat(finalRollbacks())
+        assertThat(countTickets(order)).isZero();
+        assertThat(awaitFinalRollbacks())
                 .extracting(rollback -> rollback.context().attemptId())
                 .containsExactly(attemptId, attemptId);
     }
 
     @OnEachDatabase
     void ownerWithoutTransactionCannotSucceedAfterTakeover(Database database) {
-        use(database);
-        BlockedCall<Receipt> call = holdAt("owner charges", () -> owner.shop.pay(order));
+        useDatabase(database);
+        BlockedCall<Receipt> call = blockAt("owner charges", () -> owner.shop.pay(order));
         owner.pauseUnnoticed();
         awaitRecovery();
         owner.resume();
 
         assertFails(Reason.ABORTED, call::finish);
 
-        assertThat(finalRollbacks()).hasSize(2);
+        assertThat(awaitFinalRollbacks()).hasSize(2);
     }
 
     @Test
     void callerCannotCommitByCatchingTheRefusal() {
-        BlockedCall<Object> call = holdAt(
+        BlockedCall<Object> call = blockAt(
                 "owner charges",
-                () -> owner.transaction().execute(status -> {
+                () -> owner.newTransactionTemplate().execute(status -> {
                     owner.bean(JdbcTemplate.class).update("insert into ticket values (?)", order.id());
                     assertFails(Reason.ABORTED, () -> owner.shop.pay(order));
                     return "caught";
@@ -59,38 +59,38 @@ abstract class PausedOwnerCases extends Scenario {
 
         assertFails(Reason.ABORTED, call::finish);
 
-        assertThat(tickets(order)).isZero();
+        assertThat(countTickets(order)).isZero();
     }
 
     @OnEachDatabase
-    void openVerdictDoesNotDelayOtherRollbacks(Database database) {
-        use(database);
-        BlockedCall<Receipt> call = holdAt("owner completes", this::chargeInCallersTransaction);
+    void uncommittedVerdictDoesNotDelayOtherRollbacks(Database database) {
+        useDatabase(database);
+        BlockedCall<Receipt> call = blockAt("owner completes", this::chargeInCallersTransaction);
         Order other = newOrder();
         pauseAt("owner charges", () -> owner.shop.pay(other));
 
         StuckOperation blocked = awaitStuck(stuck -> true);
-        cluster.pollUntil(() -> cluster.openRows() == 1);
+        cluster.pollUntil(() -> cluster.countOpenRows() == 1);
         assertThat(blocked.problem()).contains("still open");
         assertThat(rollbacks(other)).hasSize(1);
         owner.resume();
 
         assertThat(call.finish().node()).isEqualTo("owner");
         assertThat(awaitRecovery()).isEmpty();
-        assertThat(tickets(order)).isOne();
+        assertThat(countTickets(order)).isOne();
     }
 
     @Test
-    void openVerdictIsRolledBackWhenItsConnectionEnds() {
+    void uncommittedVerdictIsRolledBackWhenConnectionCloses() {
         pauseAt("owner completes", this::chargeInCallersTransaction);
         StuckOperation blocked = awaitStuck(stuck -> true);
-        assertThat(survivor.durable.resolve(blocked.id())).isFalse();
+        assertThat(survivor.durableOperations.resolve(blocked.id())).isFalse();
 
         owner.kill();
-        cluster.endBackoffs();
+        cluster.expireBackoffs();
 
         assertThat(awaitRecovery()).hasSize(1);
-        assertThat(tickets(order)).isZero();
+        assertThat(countTickets(order)).isZero();
     }
 
     /**
@@ -98,34 +98,34 @@ abstract class PausedOwnerCases extends Scenario {
      * with the commit and so is never left uncommitted.
      */
     private Receipt chargeInCallersTransaction() {
-        return owner.transaction().execute(status -> owner.shop.charge(order));
+        return owner.newTransactionTemplate().execute(status -> owner.shop.charge(order));
     }
 
     @Test
     void commitInFlightDuringTakeoverFails() {
-        script.once("owner completes", owner::pauseUnnoticed);
-        CompletableFuture<Receipt> call = async(() -> owner.shop.charge(order));
+        script.runOnce("owner completes", owner::pauseUnnoticed);
+        CompletableFuture<Receipt> call = runAsync(() -> owner.shop.charge(order));
         cluster.pollUntil(() -> !rollbacks(order).isEmpty());
 
         owner.resume();
 
-        assertFails(Reason.ABORTED, () -> resultOf(call));
-        assertThat(tickets(order)).isZero();
+        assertFails(Reason.ABORTED, () -> awaitResult(call));
+        assertThat(countTickets(order)).isZero();
     }
 
     @Test
     void lateRollbackDoesNotAffectNextAttempt() {
         BlockedCall<Receipt> first = pauseAt("owner charges", () -> owner.shop.charge(order));
-        String undone = awaitRecovery().get(0).context().attemptId();
+        String undoneAttemptId = awaitRecovery().get(0).context().attemptId();
         Receipt second = survivor.shop.charge(order);
         owner.resume();
 
         assertFails(Reason.ABORTED, first::finish);
 
-        assertThat(finalRollbacks())
+        assertThat(awaitFinalRollbacks())
                 .extracting(rollback -> rollback.context().attemptId())
-                .containsExactly(undone, undone);
-        assertThat(second.attemptId()).isNotEqualTo(undone);
+                .containsExactly(undoneAttemptId, undoneAttemptId);
+        assertThat(second.attemptId()).isNotEqualTo(undoneAttemptId);
         assertThat(owner.shop.charge(order)).isEqualTo(second);
     }
 
@@ -138,7 +138,7 @@ abstract class PausedOwnerCases extends Scenario {
 
         assertFails(Reason.ABORTED, first::finish);
 
-        assertThat(finalRollbacks()).hasSize(1);
+        assertThat(awaitFinalRollbacks()).hasSize(1);
         assertThat(owner.shop.pay(order)).isEqualTo(second);
     }
 
@@ -151,42 +151,42 @@ abstract class PausedOwnerCases extends Scenario {
         assertFails(Reason.ABORTED, saga::finish);
 
         assertThat(script.count("owner charges")).isZero();
-        assertThat(finalRollbacks()).extracting(RollbackCall::step).doesNotContain("charge");
+        assertThat(awaitFinalRollbacks()).extracting(RollbackCall::step).doesNotContain("charge");
     }
 
     @OnEachDatabase
     void stepWrittenAfterTakeoverIsCleanedUp(Database database) {
-        use(database);
+        useDatabase(database);
         BlockedCall<Object> saga = pauseBetweenTwoSteps();
         awaitRecovery();
-        Gate written = script.hold("owner after begin");
+        Gate writtenGate = script.hold("owner after begin");
         owner.resume();
         saga.gate().open();
-        written.awaitReached();
+        writtenGate.awaitReached();
 
         survivor.bean(Journal.class).cleanUp();
 
-        assertThat(cluster.openRows()).isZero();
+        assertThat(cluster.countOpenRows()).isZero();
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
     }
 
     @Test
     void stepBegunJustBeforeVerdictIsRolledBack() {
-        Gate verdict = script.hold("survivor before end");
+        Gate verdictGate = script.hold("survivor before end");
         BlockedCall<Object> saga = pauseBetweenTwoSteps();
-        cluster.pollUntil(verdict::isReached);
+        cluster.pollUntil(verdictGate::isReached);
         Gate step = script.hold("owner charges");
         owner.resume();
         saga.gate().open();
         step.awaitReached();
 
-        verdict.open();
+        verdictGate.open();
 
         assertThat(awaitRecovery()).extracting(RollbackCall::step).containsExactly("charge", "reserve", "saga");
     }
 
     private BlockedCall<Object> pauseBetweenTwoSteps() {
-        script.once("owner runs steps", () -> {
+        script.runOnce("owner runs steps", () -> {
             owner.shop.reserve(order);
             script.reach("owner is between steps");
             owner.shop.charge(order);
@@ -195,31 +195,31 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @OnEachDatabase
-    void successStandsIfOwnerCleansUpDuringTakeover(Database database) {
-        use(database);
-        Gate verdict = script.hold("survivor before end");
+    void successIsKeptIfOwnerCleansUpDuringTakeover(Database database) {
+        useDatabase(database);
+        Gate verdictGate = script.hold("survivor before end");
         BlockedCall<Receipt> call = pauseAt("owner charges", () -> owner.shop.chargeWithoutId(order));
-        cluster.pollUntil(verdict::isReached);
+        cluster.pollUntil(verdictGate::isReached);
         owner.resume();
         call.finish();
         Cluster.await(() -> cluster.count("coordination_operation") == 0);
 
-        verdict.open();
+        verdictGate.open();
 
-        assertThat(finalRollbacks()).isEmpty();
-        assertThat(tickets(order)).isOne();
+        assertThat(awaitFinalRollbacks()).isEmpty();
+        assertThat(countTickets(order)).isOne();
     }
 
     @Test
-    void successStandsIfCommittedJustBeforeTakeoverVerdict() {
-        Gate verdict = script.hold("survivor before end");
+    void successIsKeptIfCommittedJustBeforeTakeover() {
+        Gate verdictGate = script.hold("survivor before end");
         BlockedCall<Receipt> call = pauseAt("owner charges", () -> owner.shop.charge(order));
-        cluster.pollUntil(verdict::isReached);
+        cluster.pollUntil(verdictGate::isReached);
         script.holdAll("owner before write");
         owner.resume();
         Receipt receipt = call.finish();
 
-        verdict.open();
+        verdictGate.open();
 
         assertThat(awaitRecovery()).isEmpty();
         assertThat(survivor.shop.charge(order)).isEqualTo(receipt);
@@ -227,11 +227,11 @@ abstract class PausedOwnerCases extends Scenario {
 
     @OnEachDatabase
     void ownerCannotSucceedAfterRetentionHasExpired(Database database) {
-        use(database);
-        BlockedCall<Receipt> withoutTransaction = holdAt("owner charges", () -> owner.shop.pay(order));
+        useDatabase(database);
+        BlockedCall<Receipt> withoutTransaction = blockAt("owner charges", () -> owner.shop.pay(order));
         BlockedCall<Receipt> inTransaction = pauseAt("owner charges", () -> owner.shop.charge(order));
         awaitRecovery();
-        cluster.endRetention();
+        cluster.expireRetention();
         survivor.bean(Journal.class).cleanUp();
         assertThat(cluster.count("coordination_operation_end")).isZero();
         owner.resume();
@@ -239,8 +239,8 @@ abstract class PausedOwnerCases extends Scenario {
         assertFails(Reason.ABORTED, inTransaction::finish);
         assertFails(Reason.ABORTED, withoutTransaction::finish);
 
-        assertThat(tickets(order)).isZero();
-        assertThat(finalRollbacks())
+        assertThat(countTickets(order)).isZero();
+        assertThat(awaitFinalRollbacks())
                 .extracting(RollbackCall::step)
                 .containsExactlyInAnyOrder("pay", "charge", "pay", "charge");
     }

@@ -19,16 +19,16 @@ abstract class RecoveryCases extends Scenario {
 
     @Test
     void onlyOneOfTwoSurvivorsRollsBackAnOperation() {
-        Instance third = cluster.third();
+        ShopInstance third = cluster.third();
         third.startScans();
-        List<Gate> claims = List.of(script.hold("survivor before replace"), script.hold("third before replace"));
-        List<Gate> refunds = List.of(script.hold("survivor refunds"), script.hold("third refunds"));
+        List<Gate> claimGates = List.of(script.hold("survivor before replace"), script.hold("third before replace"));
+        List<Gate> refundGates = List.of(script.hold("survivor refunds"), script.hold("third refunds"));
         pauseAt("owner charges", () -> owner.shop.charge(order));
-        cluster.pollUntil(() -> claims.stream().allMatch(Gate::isReached));
+        cluster.pollUntil(() -> claimGates.stream().allMatch(Gate::isReached));
 
-        claims.forEach(Gate::open);
+        claimGates.forEach(Gate::open);
         Cluster.await(() -> script.count("survivor after replace") + script.count("third after replace") == 2);
-        refunds.forEach(Gate::open);
+        refundGates.forEach(Gate::open);
 
         awaitRecovery();
         Cluster.await(() -> third.operations.operations().isEmpty()
@@ -38,19 +38,19 @@ abstract class RecoveryCases extends Scenario {
 
     @Test
     void rollbackIsRepeatedIfInstanceStopsBeforeRecordingIt() {
-        Instance third = cluster.third();
+        ShopInstance third = cluster.third();
         survivor.stopScans();
         third.startScans();
-        Gate mark = script.hold("third before write");
-        script.once("owner runs steps", () -> owner.shop.reserve(order));
+        Gate writeGate = script.hold("third before write");
+        script.runOnce("owner runs steps", () -> owner.shop.reserve(order));
         pauseAt("owner reserves", Executors.callable(() -> owner.shop.saga(order)));
-        cluster.pollUntil(mark::isReached);
+        cluster.pollUntil(writeGate::isReached);
 
         third.pause();
         survivor.startScans();
         awaitRecovery();
         third.resume();
-        mark.open();
+        writeGate.open();
 
         Cluster.await(() -> third.operations.operations().isEmpty());
         assertThat(rollbacks(order))
@@ -64,7 +64,7 @@ abstract class RecoveryCases extends Scenario {
 
     @Test
     void ownersGetTimeToRenewLeasesAfterOutage() {
-        Instance third = cluster.third();
+        ShopInstance third = cluster.third();
         survivor.stopScans();
         third.pause();
         BlockedCall<Receipt> call = pauseAt("owner charges", () -> owner.shop.charge(order));
@@ -75,13 +75,13 @@ abstract class RecoveryCases extends Scenario {
         owner.resume();
 
         assertThat(call.finish().node()).isEqualTo("owner");
-        assertThat(finalRollbacks()).isEmpty();
+        assertThat(awaitFinalRollbacks()).isEmpty();
     }
 
     @Test
     void recoveryContinuesAfterEachJournalCallFails() {
         Stream.of("before due", "before steps", "before end", "after end", "before replace", "after replace")
-                .forEach(point -> script.once("survivor " + point, Script::fail));
+                .forEach(point -> script.runOnce("survivor " + point, Script::fail));
 
         pauseAt("owner charges", () -> owner.shop.charge(order));
 
@@ -90,34 +90,34 @@ abstract class RecoveryCases extends Scenario {
 
     @Test
     void recoveryConcurrencyIsLimited() {
-        int orphans = 4 * Instance.RECOVERY_CONCURRENCY;
+        int orphanCount = 4 * ShopInstance.RECOVERY_CONCURRENCY;
         script.holdAll("owner charges");
-        Stream.generate(Scenario::newOrder).limit(orphans).forEach(orphan -> async(() -> owner.shop.pay(orphan)));
-        Cluster.await(() -> script.count("owner charges") == orphans);
-        Gate refunds = script.holdAll("survivor refunds");
+        Stream.generate(Scenario::newOrder).limit(orphanCount).forEach(orphan -> runAsync(() -> owner.shop.pay(orphan)));
+        Cluster.await(() -> script.count("owner charges") == orphanCount);
+        Gate refundGates = script.holdAll("survivor refunds");
         owner.pause();
-        cluster.pollUntil(() -> script.rollbacks.size() >= Instance.RECOVERY_CONCURRENCY);
+        cluster.pollUntil(() -> script.rollbacks.size() >= ShopInstance.RECOVERY_CONCURRENCY);
 
         survivor.shop.charge(order);
         assertThat(survivor.operations.operations().stream()
                         .filter(running -> running.name().equals("recovery")))
-                .hasSize(Instance.RECOVERY_CONCURRENCY);
-        refunds.open();
+                .hasSize(ShopInstance.RECOVERY_CONCURRENCY);
+        refundGates.open();
 
         awaitRecovery();
         assertThat(script.rollbacks)
-                .hasSize(orphans)
+                .hasSize(orphanCount)
                 .extracting(RollbackCall::order)
                 .doesNotHaveDuplicates();
     }
 
     @Test
     void rollbackCanCallDurableOperationWithSingleSlot() {
-        Instance third = cluster.third();
+        ShopInstance third = cluster.third();
         survivor.stopScans();
         third.startScans();
         Order credit = newOrder();
-        script.once("third refunds", () -> third.shop.pay(credit));
+        script.runOnce("third refunds", () -> third.shop.pay(credit));
 
         pauseAt("owner charges", () -> owner.shop.charge(order));
 
@@ -128,20 +128,20 @@ abstract class RecoveryCases extends Scenario {
 
     @Test
     void closingInstanceKeepsLeaseUntilItsWorkEnds() {
-        try (Instance leaving = cluster.start("leaving", beans -> {})) {
+        try (ShopInstance leaving = cluster.start("leaving", beans -> {})) {
             Order failing = newOrder();
-            script.once("leaving charges", Script::fail);
-            BlockedCall<Receipt> rollback = holdAt("leaving refunds", () -> leaving.shop.charge(failing));
-            BlockedCall<Receipt> body = holdAt("leaving charges", () -> leaving.shop.charge(order));
-            CompletableFuture<Object> closed = async(Executors.callable(leaving::close));
+            script.runOnce("leaving charges", Script::fail);
+            BlockedCall<Receipt> rollback = blockAt("leaving refunds", () -> leaving.shop.charge(failing));
+            BlockedCall<Receipt> body = blockAt("leaving charges", () -> leaving.shop.charge(order));
+            CompletableFuture<Object> closed = runAsync(Executors.callable(leaving::close));
 
             leaving.awaitRenewals(2);
             assertThat(body.finish().node()).isEqualTo("leaving");
             leaving.awaitRenewals(1);
             assertThatThrownBy(rollback::finish).hasMessage("Failed on purpose");
-            resultOf(closed);
+            awaitResult(closed);
 
-            assertThat(finalRollbacks()).isEmpty();
+            assertThat(awaitFinalRollbacks()).isEmpty();
             assertThat(rollbacks(failing)).extracting(RollbackCall::node).containsExactly("leaving");
         }
     }

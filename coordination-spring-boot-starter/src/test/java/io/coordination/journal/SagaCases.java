@@ -18,8 +18,8 @@ abstract class SagaCases extends Scenario {
 
     private final Order parcel = new Order(order.id(), List.of("parcel"));
 
-    private void runThreeSteps() {
-        script.once("owner runs steps", () -> {
+    private void scriptThreeSteps() {
+        script.runOnce("owner runs steps", () -> {
             owner.shop.reserve(order);
             owner.shop.charge(order);
             owner.shop.ship(parcel);
@@ -28,22 +28,22 @@ abstract class SagaCases extends Scenario {
 
     @OnEachDatabase
     void stepsAreRolledBackInReverseOrder(Database database) {
-        use(database);
-        runThreeSteps();
+        useDatabase(database);
+        scriptThreeSteps();
         pauseAt("owner ships", Executors.callable(() -> owner.shop.saga(order)));
 
         assertRolledBackInReverse("saga");
-        assertThat(tickets(order)).isOne();
+        assertThat(countTickets(order)).isOne();
     }
 
     @OnEachDatabase
     void stepResultsOutliveEnclosingTransaction(Database database) {
-        use(database);
-        runThreeSteps();
+        useDatabase(database);
+        scriptThreeSteps();
         pauseAt("owner ships", Executors.callable(() -> owner.shop.sagaInTransaction(order)));
 
         assertRolledBackInReverse("saga-in-transaction");
-        assertThat(tickets(order)).isZero();
+        assertThat(countTickets(order)).isZero();
     }
 
     private void assertRolledBackInReverse(String root) {
@@ -64,7 +64,7 @@ abstract class SagaCases extends Scenario {
 
     @Test
     void outerOperationNeedNotBeDurable() {
-        runThreeSteps();
+        scriptThreeSteps();
         pauseAt("owner ships", Executors.callable(owner.shop::plainSaga));
 
         assertThat(awaitRecovery()).extracting(RollbackCall::step).containsExactly("ship", "charge", "reserve");
@@ -72,12 +72,12 @@ abstract class SagaCases extends Scenario {
 
     @Test
     void failureWithoutCrashRollsBackEachStepOnce() {
-        runThreeSteps();
-        script.once("owner ships", Script::fail);
+        scriptThreeSteps();
+        script.runOnce("owner ships", Script::fail);
 
         assertThatThrownBy(() -> owner.shop.saga(order)).hasMessage("Failed on purpose");
 
-        assertThat(finalRollbacks())
+        assertThat(awaitFinalRollbacks())
                 .extracting(RollbackCall::step)
                 .containsExactlyInAnyOrder("ship", "charge", "reserve", "saga");
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
@@ -85,9 +85,9 @@ abstract class SagaCases extends Scenario {
 
     @Test
     void survivorFinishesRollbackAfterCrash() {
-        runThreeSteps();
-        script.once("owner ships", Script::fail);
-        script.once("owner after write", () -> script.reach("owner has undone a step"));
+        scriptThreeSteps();
+        script.runOnce("owner ships", Script::fail);
+        script.runOnce("owner after write", () -> script.reach("owner has undone a step"));
 
         pauseAt("owner has undone a step", Executors.callable(() -> owner.shop.saga(order)));
 
@@ -102,7 +102,7 @@ abstract class SagaCases extends Scenario {
 
     @Test
     void crashAfterVerdictRollsBackNoStep() {
-        runThreeSteps();
+        scriptThreeSteps();
         pauseAt("owner has committed", Executors.callable(() -> owner.shop.sagaInTransaction(order)));
 
         assertThat(awaitRecovery()).isEmpty();
@@ -111,9 +111,9 @@ abstract class SagaCases extends Scenario {
 
     @Test
     void onlyFailedStepOfSuccessfulSagaIsRolledBack() {
-        script.once("owner charges", Script::fail);
-        script.once("owner refunds", Script::fail);
-        script.once("owner runs steps", () -> {
+        script.runOnce("owner charges", Script::fail);
+        script.runOnce("owner refunds", Script::fail);
+        script.runOnce("owner runs steps", () -> {
             owner.shop.reserve(order);
             assertThatThrownBy(() -> owner.shop.charge(order)).hasMessage("Failed on purpose");
             owner.shop.ship(order);
@@ -122,17 +122,17 @@ abstract class SagaCases extends Scenario {
         owner.shop.saga(order);
 
         assertThat(awaitStuck(stuck -> true).steps()).containsExactly("charge");
-        cluster.endBackoffs();
-        assertThat(finalRollbacks()).extracting(RollbackCall::step).containsExactly("charge", "charge");
+        cluster.expireBackoffs();
+        assertThat(awaitFinalRollbacks()).extracting(RollbackCall::step).containsExactly("charge", "charge");
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
     }
 
     @OnEachDatabase
     void stepDiscardedWithSavepointIsRolledBackAfterCrash(Database database) {
-        use(database);
-        TransactionTemplate savepoint = owner.transaction();
+        useDatabase(database);
+        TransactionTemplate savepoint = owner.newTransactionTemplate();
         savepoint.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
-        script.once("owner runs steps", () -> {
+        script.runOnce("owner runs steps", () -> {
             owner.shop.charge(order);
             savepoint.executeWithoutResult(status -> {
                 owner.shop.ship(order);
@@ -143,14 +143,14 @@ abstract class SagaCases extends Scenario {
         pauseAt("owner has committed", Executors.callable(() -> owner.shop.sagaInTransaction(order)));
 
         assertThat(awaitRecovery()).extracting(RollbackCall::step).containsExactly("ship");
-        assertThat(tickets(order)).isOne();
+        assertThat(countTickets(order)).isOne();
     }
 
     @Test
     void crashDuringRetryRollsBackOnlyThatAttemptsSteps() {
-        script.once("owner runs steps", () -> {
+        script.runOnce("owner runs steps", () -> {
             owner.shop.charge(order);
-            runThreeSteps();
+            scriptThreeSteps();
             Script.fail();
         });
 
@@ -169,7 +169,7 @@ abstract class SagaCases extends Scenario {
     @Test
     void stepWithStoredResultIsNotRolledBackWithSaga() {
         Receipt receipt = survivor.shop.charge(order);
-        runThreeSteps();
+        scriptThreeSteps();
 
         pauseAt("owner ships", Executors.callable(() -> owner.shop.saga(order)));
 

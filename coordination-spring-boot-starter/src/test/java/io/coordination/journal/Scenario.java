@@ -22,18 +22,18 @@ class Scenario {
 
     Cluster cluster;
     Script script;
-    Instance owner;
-    Instance survivor;
+    ShopInstance owner;
+    ShopInstance survivor;
 
     private final List<CompletableFuture<?>> calls = new CopyOnWriteArrayList<>();
 
     @BeforeEach
     void usePostgres() {
-        use(Database.POSTGRESQL);
+        useDatabase(Database.POSTGRESQL);
     }
 
-    final void use(Database database) {
-        cluster = Cluster.on(database);
+    final void useDatabase(Database database) {
+        cluster = Cluster.forDatabase(database);
         script = cluster.script;
         owner = cluster.owner;
         survivor = cluster.survivor;
@@ -51,7 +51,7 @@ class Scenario {
     }
 
     /** Runs the call on a new thread. */
-    final <T> CompletableFuture<T> async(Callable<T> call) {
+    final <T> CompletableFuture<T> runAsync(Callable<T> call) {
         CompletableFuture<T> result = new CompletableFuture<>();
         calls.add(result);
         Thread caller = new Thread(() -> {
@@ -72,28 +72,28 @@ class Scenario {
         /** Unblocks the call, and returns its result or throws its exception. */
         T finish() {
             gate.open();
-            return resultOf(result);
+            return awaitResult(result);
         }
     }
 
-    final <T> BlockedCall<T> holdAt(String point, Callable<T> call) {
+    final <T> BlockedCall<T> blockAt(String point, Callable<T> call) {
         Script.Gate gate = script.hold(point);
-        CompletableFuture<T> result = async(call);
+        CompletableFuture<T> result = runAsync(call);
         Cluster.await(() -> gate.isReached() || result.isDone());
         if (!gate.isReached()) {
-            throw new AssertionError("The call returned " + resultOf(result) + " before \"" + point + "\".");
+            throw new AssertionError("The call returned " + awaitResult(result) + " before \"" + point + "\".");
         }
         return new BlockedCall<>(gate, result);
     }
 
     /** Pauses the owner at a point in a call. It appears dead to the other instances until a test resumes it. */
     final <T> BlockedCall<T> pauseAt(String point, Callable<T> call) {
-        BlockedCall<T> blocked = holdAt(point, call);
+        BlockedCall<T> blocked = blockAt(point, call);
         owner.pause();
         return blocked;
     }
 
-    static <T> T resultOf(CompletableFuture<T> call) {
+    static <T> T awaitResult(CompletableFuture<T> call) {
         Cluster.await(call::isDone);
         try {
             return call.join();
@@ -110,24 +110,24 @@ class Scenario {
 
     /** Waits until the journal has no open operation, and returns the rollbacks that have run for the order. */
     final List<Script.RollbackCall> awaitRecovery() {
-        cluster.pollUntil(() -> cluster.openRows() == 0);
+        cluster.pollUntil(() -> cluster.countOpenRows() == 0);
         return rollbacks(order);
     }
 
     /** Like {@link #awaitRecovery}, but also waits for the calls to end. */
-    final List<Script.RollbackCall> finalRollbacks() {
-        cluster.awaitAllClosed();
+    final List<Script.RollbackCall> awaitFinalRollbacks() {
+        cluster.awaitAllOperationsClosed();
         return rollbacks(order);
     }
 
     final StuckOperation awaitStuck(Predicate<StuckOperation> condition) {
-        cluster.pollUntil(() -> survivor.durable.stuck(10).stream().anyMatch(condition));
-        List<StuckOperation> stuck = survivor.durable.stuck(10);
+        cluster.pollUntil(() -> survivor.durableOperations.stuck(10).stream().anyMatch(condition));
+        List<StuckOperation> stuck = survivor.durableOperations.stuck(10);
         assertThat(stuck).hasSize(1);
         return stuck.get(0);
     }
 
-    final int tickets(Order target) {
+    final int countTickets(Order target) {
         return cluster.count("ticket where order_id = ?", target.id());
     }
 

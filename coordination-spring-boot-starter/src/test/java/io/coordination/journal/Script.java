@@ -72,11 +72,11 @@ final class Script {
         return Collections.frequency(reached, point);
     }
 
-    void once(String point, Runnable action) {
+    void runOnce(String point, Runnable action) {
         once.put(point, action);
     }
 
-    void always(String point, Runnable action) {
+    void runAlways(String point, Runnable action) {
         always.put(point, action);
     }
 
@@ -87,13 +87,13 @@ final class Script {
     /** Blocks the first thread that reaches the point. */
     Gate hold(String point) {
         Gate gate = newGate();
-        once(point, gate::pass);
+        runOnce(point, gate::pass);
         return gate;
     }
 
     Gate holdAll(String point) {
         Gate gate = newGate();
-        always(point, gate::pass);
+        runAlways(point, gate::pass);
         return gate;
     }
 

@@ -19,9 +19,9 @@ abstract class StuckCases extends Scenario {
 
     /** Runs an operation whose body and rollbacks all fail. */
     private StuckOperation createStuckOperation() {
-        script.once("owner charges", Script::fail);
-        script.always("owner refunds", Script::fail);
-        script.always("survivor refunds", Script::fail);
+        script.runOnce("owner charges", Script::fail);
+        script.runAlways("owner refunds", Script::fail);
+        script.runAlways("survivor refunds", Script::fail);
         assertThatThrownBy(() -> owner.shop.charge(order)).hasMessage("Failed on purpose");
         return awaitStuck(stuck -> true);
     }
@@ -33,7 +33,7 @@ abstract class StuckCases extends Scenario {
 
     @OnEachDatabase
     void backoffDoublesUpToItsMaximum(Database database) {
-        use(database);
+        useDatabase(database);
         StuckOperation first = createStuckOperation();
         assertThat(first.operationId()).isEqualTo("charge:" + order.id());
         assertThat(first.nodeId()).isEqualTo("owner");
@@ -49,46 +49,46 @@ abstract class StuckCases extends Scenario {
             if (tries == 3) {
                 repairRollback();
             }
-            cluster.endBackoffs();
+            cluster.expireBackoffs();
         }
 
-        assertThat(finalRollbacks()).hasSize(4);
+        assertThat(awaitFinalRollbacks()).hasSize(4);
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
     }
 
     @Test
     void operatorCanRetryStuckOperation() {
         StuckOperation stuck = createStuckOperation();
-        cluster.pollUntil(() -> survivor.durable.status().stuck() == 1);
+        cluster.pollUntil(() -> survivor.durableOperations.status().stuck() == 1);
         repairRollback();
 
-        assertThat(survivor.durable.retry(stuck.id())).isTrue();
+        assertThat(survivor.durableOperations.retry(stuck.id())).isTrue();
 
-        assertThat(finalRollbacks()).hasSize(2);
-        assertThat(survivor.durable.stuck(10)).isEmpty();
-        assertThat(survivor.durable.retry(stuck.id())).isFalse();
+        assertThat(awaitFinalRollbacks()).hasSize(2);
+        assertThat(survivor.durableOperations.stuck(10)).isEmpty();
+        assertThat(survivor.durableOperations.retry(stuck.id())).isFalse();
     }
 
     @Test
     void operatorCanResolveStuckOperationWithoutRollback() {
         StuckOperation stuck = createStuckOperation();
 
-        assertThat(survivor.durable.resolve(stuck.id())).isTrue();
+        assertThat(survivor.durableOperations.resolve(stuck.id())).isTrue();
 
-        assertThat(finalRollbacks()).hasSize(1);
-        assertThat(survivor.durable.resolve(stuck.id())).isFalse();
+        assertThat(awaitFinalRollbacks()).hasSize(1);
+        assertThat(survivor.durableOperations.resolve(stuck.id())).isFalse();
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
     }
 
     @Test
     void runningOperationCannotBeRetriedOrResolved() {
-        BlockedCall<Receipt> call = holdAt("owner charges", () -> owner.shop.charge(order));
+        BlockedCall<Receipt> call = blockAt("owner charges", () -> owner.shop.charge(order));
         String running =
-                Intent.attemptOf(cluster.jdbc.queryForObject("select id from coordination_operation", String.class));
+                Intent.attemptIdOf(cluster.jdbc.queryForObject("select id from coordination_operation", String.class));
 
         for (String id : List.of(running, "", "'")) {
-            assertThat(survivor.durable.retry(id)).isFalse();
-            assertThat(survivor.durable.resolve(id)).isFalse();
+            assertThat(survivor.durableOperations.retry(id)).isFalse();
+            assertThat(survivor.durableOperations.resolve(id)).isFalse();
         }
 
         assertThat(call.finish().node()).isEqualTo("owner");
@@ -105,9 +105,9 @@ abstract class StuckCases extends Scenario {
 
     @Test
     void rollbackHangingOnOwnerIsReported() {
-        script.once("owner charges", Script::fail);
+        script.runOnce("owner charges", Script::fail);
 
-        holdAt("owner refunds", Executors.callable(() -> owner.shop.payWithQuickRefund(order)));
+        blockAt("owner refunds", Executors.callable(() -> owner.shop.payWithQuickRefund(order)));
 
         assertThat(awaitStuck(stuck -> true).problem()).contains("has not ended");
     }
@@ -115,13 +115,13 @@ abstract class StuckCases extends Scenario {
     /** The journal cannot distinguish an attempt whose final write failed from a crash. */
     @Test
     void rollbackThatKeepsCrashingWaitsForOperator() {
-        script.always("survivor before write", Script::fail);
+        script.runAlways("survivor before write", Script::fail);
         pauseAt("owner charges", () -> owner.shop.charge(order));
 
         StuckOperation stuck = awaitStuck(operation -> operation.nextTryIn() == null);
         assertThat(rollbacks(order)).hasSize(stuck.tries()).hasSize(5);
         script.clear("survivor before write");
-        survivor.durable.retry(stuck.id());
+        survivor.durableOperations.retry(stuck.id());
 
         assertThat(awaitRecovery()).hasSize(6);
     }
@@ -130,17 +130,17 @@ abstract class StuckCases extends Scenario {
     void newInstanceRecoversOperationsOnceItsBeansAreReady() {
         createStuckOperation();
         survivor.stopScans();
-        Order open = newOrder();
-        pauseAt("owner charges", () -> owner.shop.charge(open));
-        cluster.endBackoffs();
-        SmartInitializingSingleton last = () -> script.reach("new is ready");
+        Order unfinishedOrder = newOrder();
+        pauseAt("owner charges", () -> owner.shop.charge(unfinishedOrder));
+        cluster.expireBackoffs();
+        SmartInitializingSingleton lastInitializer = () -> script.reach("new is ready");
 
-        try (Instance started =
-                cluster.start("new", beans -> beans.registerBean(SmartInitializingSingleton.class, () -> last))) {
+        try (ShopInstance started =
+                cluster.start("new", beans -> beans.registerBean(SmartInitializingSingleton.class, () -> lastInitializer))) {
             assertThat(awaitRecovery()).extracting(RollbackCall::node).containsExactly("owner", started.node);
         }
 
-        assertThat(rollbacks(open)).extracting(RollbackCall::node).containsExactly("new");
+        assertThat(rollbacks(unfinishedOrder)).extracting(RollbackCall::node).containsExactly("new");
         assertThat(script.reached())
                 .filteredOn(Set.of("new is ready", "new before due")::contains)
                 .startsWith("new is ready");

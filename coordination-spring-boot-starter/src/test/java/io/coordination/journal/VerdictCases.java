@@ -32,35 +32,35 @@ abstract class VerdictCases extends Scenario {
 
     @OnEachDatabase
     void crashAfterCommitIsNotRolledBack(Database database) {
-        use(database);
+        useDatabase(database);
         pauseAt("owner has committed", () -> owner.shop.charge(order));
 
         assertThat(survivor.shop.charge(order).node()).isEqualTo("owner");
         assertThat(awaitRecovery()).isEmpty();
         assertThat(survivor.shop.charge(order).node()).isEqualTo("owner");
-        assertThat(tickets(order)).isOne();
+        assertThat(countTickets(order)).isOne();
     }
 
     /** Excludes H2, whose driver has no network timeout. */
     @ParameterizedTest
     @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
     void commitWithLostResponseCountsAsSuccess(Database database) {
-        use(database);
-        script.once("owner completes", () -> {
+        useDatabase(database);
+        script.runOnce("owner completes", () -> {
             limitWaitForCommit();
             owner.wire.silence(false, true);
         });
         Stream.of("owner before isEnding", "owner before step")
-                .forEach(point -> script.once(point, () -> {
-                    Cluster.await(() -> tickets(order) == 1);
+                .forEach(point -> script.runOnce(point, () -> {
+                    Cluster.await(() -> countTickets(order) == 1);
                     owner.resume();
                 }));
 
         assertThat(owner.shop.charge(order).node()).isEqualTo("owner");
 
         assertThat(script.count("owner has committed")).isZero();
-        assertThat(finalRollbacks()).isEmpty();
-        assertThat(tickets(order)).isOne();
+        assertThat(awaitFinalRollbacks()).isEmpty();
+        assertThat(countTickets(order)).isOne();
     }
 
     private void limitWaitForCommit() {
@@ -73,7 +73,7 @@ abstract class VerdictCases extends Scenario {
 
     @Test
     void commitLostWithItsConnectionIsRolledBack() {
-        script.once(
+        script.runOnce(
                 "owner completes",
                 () -> cluster.jdbc.queryForList(
                         "select pg_terminate_backend(?, 30000)",
@@ -81,19 +81,19 @@ abstract class VerdictCases extends Scenario {
 
         assertThatThrownBy(() -> owner.shop.charge(order)).isInstanceOf(RuntimeException.class);
 
-        assertThat(finalRollbacks()).hasSize(1);
-        assertThat(tickets(order)).isZero();
+        assertThat(awaitFinalRollbacks()).hasSize(1);
+        assertThat(countTickets(order)).isZero();
     }
 
     @OnEachDatabase
     void rollbackOfCallersTransactionUndoesSuccess(Database database) {
-        use(database);
-        Receipt receipt = owner.transaction().execute(status -> {
+        useDatabase(database);
+        Receipt receipt = owner.newTransactionTemplate().execute(status -> {
             status.setRollbackOnly();
             return owner.shop.charge(order);
         });
 
-        assertThat(finalRollbacks())
+        assertThat(awaitFinalRollbacks())
                 .extracting(rollback -> rollback.context().result())
                 .containsExactly(receipt);
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
@@ -101,16 +101,16 @@ abstract class VerdictCases extends Scenario {
 
     @OnEachDatabase
     void rollbackToSavepointUndoesOnlyTheLaterOperation(Database database) {
-        use(database);
+        useDatabase(database);
         Order earlier = newOrder();
-        owner.transaction().executeWithoutResult(status -> {
+        owner.newTransactionTemplate().executeWithoutResult(status -> {
             owner.shop.charge(earlier);
             Object savepoint = status.createSavepoint();
             owner.shop.charge(order);
             status.rollbackToSavepoint(savepoint);
         });
 
-        assertThat(finalRollbacks()).hasSize(1);
+        assertThat(awaitFinalRollbacks()).hasSize(1);
         assertThat(rollbacks(earlier)).isEmpty();
         assertThat(survivor.shop.charge(earlier).node()).isEqualTo("owner");
         assertThat(survivor.shop.charge(order).node()).isEqualTo("survivor");
@@ -118,17 +118,17 @@ abstract class VerdictCases extends Scenario {
 
     @OnEachDatabase
     void successCountsInTransactionWithOlderSnapshot(Database database) {
-        use(database);
+        useDatabase(database);
         Receipt receipt = chargeAfterSnapshot();
 
-        assertThat(finalRollbacks()).isEmpty();
+        assertThat(awaitFinalRollbacks()).isEmpty();
         assertThat(survivor.shop.charge(order)).isEqualTo(receipt);
     }
 
     @OnEachDatabase
     void takeoverCountsInTransactionWithOlderSnapshot(Database database) {
-        use(database);
-        BlockedCall<Receipt> call = holdAt("owner charges", this::chargeAfterSnapshot);
+        useDatabase(database);
+        BlockedCall<Receipt> call = blockAt("owner charges", this::chargeAfterSnapshot);
         owner.pauseUnnoticed();
         awaitRecovery();
         owner.resume();
@@ -137,12 +137,12 @@ abstract class VerdictCases extends Scenario {
         assertThatThrownBy(call::finish)
                 .isInstanceOfAny(DurableOperationException.class, ConcurrencyFailureException.class);
 
-        assertThat(tickets(order)).isZero();
-        assertThat(finalRollbacks()).hasSize(2);
+        assertThat(countTickets(order)).isZero();
+        assertThat(awaitFinalRollbacks()).hasSize(2);
     }
 
     private Receipt chargeAfterSnapshot() {
-        TransactionTemplate transaction = owner.transaction();
+        TransactionTemplate transaction = owner.newTransactionTemplate();
         transaction.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
         return transaction.execute(status -> {
             owner.bean(JdbcTemplate.class).queryForList("select id from coordination_operation_end");
@@ -161,7 +161,7 @@ abstract class VerdictCases extends Scenario {
     void verdictIsWrittenAfterForeignTransactionCommits(ForeignTransaction kind) {
         Receipt receipt = transaction(kind).execute(status -> owner.shop.pay(order));
 
-        assertThat(finalRollbacks()).isEmpty();
+        assertThat(awaitFinalRollbacks()).isEmpty();
         assertThat(survivor.shop.pay(order)).isEqualTo(receipt);
     }
 
@@ -177,16 +177,16 @@ abstract class VerdictCases extends Scenario {
         if (kind == ForeignTransaction.OTHER_DATA_SOURCE) {
             return new TransactionTemplate(new JdbcTransactionManager(cluster.jdbc.getDataSource()));
         }
-        TransactionTemplate readOnly = owner.transaction();
+        TransactionTemplate readOnly = owner.newTransactionTemplate();
         readOnly.setReadOnly(true);
         return readOnly;
     }
 
     @Test
     void newTransactionInBodyDoesNotCommitVerdict() {
-        TransactionTemplate inner = owner.transaction();
+        TransactionTemplate inner = owner.newTransactionTemplate();
         inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-        script.once("owner charges", () -> {
+        script.runOnce("owner charges", () -> {
             inner.executeWithoutResult(
                     status -> owner.bean(JdbcTemplate.class).update("insert into ticket values (?)", order.id()));
             script.reach("owner continues");
@@ -195,24 +195,24 @@ abstract class VerdictCases extends Scenario {
         pauseAt("owner continues", () -> owner.shop.charge(order));
 
         assertThat(awaitRecovery()).hasSize(1);
-        assertThat(tickets(order)).isOne();
+        assertThat(countTickets(order)).isOne();
     }
 
     @Test
     void timeoutRollsBackOperationOnlyBeforeVerdict() {
         Gate commit = script.hold("owner commits");
-        script.once("owner completes", () -> {
+        script.runOnce("owner completes", () -> {
             if (!owner.operations.current().orElseThrow().isCancelled()) {
                 script.reach("owner commits");
             }
         });
-        CompletableFuture<Receipt> first = async(() -> owner.shop.chargeWithShortTimeout(order));
+        CompletableFuture<Receipt> first = runAsync(() -> owner.shop.chargeWithShortTimeout(order));
         Cluster.await(() -> commit.isReached() || first.isDone());
         boolean wasInTime = commit.isReached();
 
         // Once a later call has timed out, the timeout of the first call has elapsed too
         Order late = newOrder();
-        script.once("owner charges", () -> {
+        script.runOnce("owner charges", () -> {
             CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
             owner.operations.current().orElseThrow().onCancel(() -> cancelled.complete(true));
             cancelled.orTimeout(Script.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
@@ -221,20 +221,20 @@ abstract class VerdictCases extends Scenario {
         commit.open();
 
         Cluster.await(first::isDone);
-        cluster.awaitAllClosed();
+        cluster.awaitAllOperationsClosed();
         // If the JVM paused, the first call may also have timed out before its verdict
         assertThat(first.isCompletedExceptionally()).isEqualTo(!wasInTime);
-        assertThat(tickets(order)).isEqualTo(wasInTime ? 1 : 0);
-        assertThat(tickets(late)).isZero();
-        assertThat(script.rollbacks).hasSize(script.count("owner charges") - tickets(order));
+        assertThat(countTickets(order)).isEqualTo(wasInTime ? 1 : 0);
+        assertThat(countTickets(late)).isZero();
+        assertThat(script.rollbacks).hasSize(script.count("owner charges") - countTickets(order));
     }
 
     @Test
     void ownerFinishesItsOperationsAfterReconnecting() {
         survivor.stopScans();
         Order succeeding = newOrder();
-        BlockedCall<Receipt> success = holdAt("owner charges", () -> owner.shop.pay(succeeding));
-        BlockedCall<Receipt> failure = holdAt("owner charges", () -> owner.shop.charge(order));
+        BlockedCall<Receipt> success = blockAt("owner charges", () -> owner.shop.pay(succeeding));
+        BlockedCall<Receipt> failure = blockAt("owner charges", () -> owner.shop.charge(order));
         owner.disconnect();
 
         success.gate().open();
@@ -243,17 +243,17 @@ abstract class VerdictCases extends Scenario {
         owner.resume();
 
         assertThat(success.finish().node()).isEqualTo("owner");
-        assertThat(finalRollbacks()).extracting(RollbackCall::node).containsExactly("owner");
+        assertThat(awaitFinalRollbacks()).extracting(RollbackCall::node).containsExactly("owner");
         assertThat(rollbacks(succeeding)).isEmpty();
     }
 
     @Test
     void verdictWithLostResponseIsResent() {
-        script.once("owner after end", Script::fail);
+        script.runOnce("owner after end", Script::fail);
 
         Receipt receipt = owner.shop.pay(order);
 
-        assertThat(finalRollbacks()).isEmpty();
+        assertThat(awaitFinalRollbacks()).isEmpty();
         assertThat(survivor.shop.pay(order)).isEqualTo(receipt);
     }
 }

@@ -18,26 +18,26 @@ public final class Program {
     /**
      * Finds a program, and fails the test if it is missing.
      *
-     * @param advice installation instructions for the failure message
+     * @param installHint installation instructions for the failure message
      * @param names the possible executable names; the first is also the name of the property or environment variable
      *     that overrides the path
      */
-    public static Path find(String advice, String... names) {
-        return candidates(names)
+    public static Path find(String installHint, String... names) {
+        return findCandidates(names)
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseGet(() -> fail("None of " + String.join(", ", names) + " was found on the PATH. " + advice
+                .orElseGet(() -> fail("None of " + String.join(", ", names) + " was found on the PATH. " + installHint
                         + ", or set its path with -D" + names[0] + "=... or the environment variable "
-                        + variable(names[0]) + "."));
+                        + toEnvironmentVariable(names[0]) + "."));
     }
 
-    private static String variable(String name) {
+    private static String toEnvironmentVariable(String name) {
         return name.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    private static Stream<Path> candidates(String... names) {
+    private static Stream<Path> findCandidates(String... names) {
         String configuredPath =
-                Optional.ofNullable(System.getProperty(names[0])).orElse(System.getenv(variable(names[0])));
+                Optional.ofNullable(System.getProperty(names[0])).orElse(System.getenv(toEnvironmentVariable(names[0])));
         if (configuredPath != null) {
             return Stream.of(Path.of(configuredPath));
         }

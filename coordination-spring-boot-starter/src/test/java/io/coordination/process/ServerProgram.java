@@ -24,7 +24,7 @@ public enum ServerProgram {
     }
 
     /** Whether these servers replace the embedded ones in this JVM. */
-    public static boolean areInUse() {
+    public static boolean isEnabled() {
         return Boolean.getBoolean("coordination.test.installed-servers");
     }
 

@@ -31,7 +31,7 @@ final class ManualClockRedis {
 
     static StoreUnderTest newStore(String prefix) {
         RedisConnectionFactory connections = RealRedis.connections();
-        String clock = prefix + ":clock";
+        String clockKey = prefix + ":clock";
         StringRedisTemplate redis = new StringRedisTemplate(connections);
         RedisWakeUps wakeUps = new RedisWakeUps(connections, prefix, new ProcessId("test", 1));
         // Messages published before the subscription is active are lost
@@ -39,13 +39,13 @@ final class ManualClockRedis {
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> redis.convertAndSend(RedisLeaseStore.wakeUpChannel(prefix), "hello") == 1);
         return new BlockingStoreUnderTest(
-                new RedisLeaseStore(withTime(connections, "{0, redis.call('GET', '" + clock + "')}"), prefix, 0),
+                new RedisLeaseStore(withTime(connections, "{0, redis.call('GET', '" + clockKey + "')}"), prefix, 0),
                 wakeUps,
-                micros -> redis.opsForValue().set(clock, Long.toString(micros)));
+                micros -> redis.opsForValue().set(clockKey, Long.toString(micros)));
     }
 
     /** Returns a connection factory whose scripts read a different clock. */
-    private static RedisConnectionFactory withTime(RedisConnectionFactory connections, String time) {
+    private static RedisConnectionFactory withTime(RedisConnectionFactory connections, String timeExpression) {
         return proxy(RedisConnectionFactory.class, (method, arguments) -> {
             Object result = method.invoke(connections, arguments);
             return result instanceof RedisConnection connection
@@ -56,7 +56,7 @@ final class ManualClockRedis {
                         if (call.getName().equals("eval")) {
                             String script = new String((byte[]) values[0], StandardCharsets.UTF_8);
                             values[0] =
-                                    script.replace("redis.call('TIME')", time).getBytes(StandardCharsets.UTF_8);
+                                    script.replace("redis.call('TIME')", timeExpression).getBytes(StandardCharsets.UTF_8);
                         }
                         return call.invoke(connection, values);
                     })
@@ -64,11 +64,11 @@ final class ManualClockRedis {
         });
     }
 
-    private interface Call {
+    private interface MethodHandler {
         Object run(Method method, Object[] arguments) throws ReflectiveOperationException;
     }
 
-    private static <T> T proxy(Class<T> type, Call call) {
+    private static <T> T proxy(Class<T> type, MethodHandler call) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     try {

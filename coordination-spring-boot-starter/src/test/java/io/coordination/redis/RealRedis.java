@@ -12,7 +12,7 @@ import redis.embedded.core.RedisServerBuilder;
 
 /**
  * A real Redis server that is stopped when the tests end. Valkey is used instead if the installed servers
- * {@linkplain ServerProgram#areInUse are in use}.
+ * {@linkplain ServerProgram#isEnabled are in use}.
  */
 public final class RealRedis {
 
@@ -54,7 +54,7 @@ public final class RealRedis {
     /** Returns a builder for an additional server, which the caller must start and stop. */
     static RedisServerBuilder server(int port) throws IOException {
         RedisServerBuilder server = RedisServer.newRedisServer().port(port);
-        if (!ServerProgram.areInUse()) {
+        if (!ServerProgram.isEnabled()) {
             return server;
         }
         // By default, the server would save its keys next to the executable, and the next server would load them

@@ -50,7 +50,7 @@ class RedisDeploymentTests {
 
         new TransactionTemplate(new JdbcTransactionManager(dataSource)).executeWithoutResult(status -> {
             transactionalTemplate.opsForValue().set("set-ups:paid", order);
-            create();
+            createOrderState();
         });
 
         assertThat(states.load("order", order)).isNotNull();
@@ -62,7 +62,7 @@ class RedisDeploymentTests {
             @Override
             public <K, V> List<Object> execute(RedisOperations<K, V> session) throws DataAccessException {
                 session.multi();
-                create();
+                createOrderState();
                 return session.exec();
             }
         });
@@ -70,7 +70,7 @@ class RedisDeploymentTests {
         assertThat(states.load("order", order)).isNotNull();
     }
 
-    private void create() {
+    private void createOrderState() {
         assertThat(states.load("order", order)).isNull();
         assertThat(states.replace("order", order, "", new StoredState("paid", 1, 0, "t", "s", "d", null)))
                 .isTrue();

@@ -54,7 +54,7 @@ class RedisJobStoreContractTests extends JobStoreContract {
     }
 
     private static RedisConnectionFactory connect(Client client) {
-        RedisConnectionFactory created = switch (client) {
+        RedisConnectionFactory connectionFactory = switch (client) {
             case LETTUCE -> RealRedis.connections();
             case LETTUCE_CLUSTER -> RealRedis.cluster().connections();
             case JEDIS ->
@@ -62,8 +62,8 @@ class RedisJobStoreContractTests extends JobStoreContract {
             case JEDIS_CLUSTER ->
                 new JedisConnectionFactory(RealRedis.cluster().connections().getClusterConfiguration(), LONG_TIMEOUTS);
         };
-        ((SmartLifecycle) created).start();
-        return created;
+        ((SmartLifecycle) connectionFactory).start();
+        return connectionFactory;
     }
 
     @AfterEach

@@ -67,7 +67,7 @@ class RedisLeaseStoreTests {
     @Test
     void tokensIncreaseAfterRedisIsFlushed() {
         RedisLeaseStore store = new RedisLeaseStore(connections, "test", 0);
-        long before = ((AcquireAnswer.Granted) store.acquire(request(1))).tokenBase();
+        long tokenBaseBeforeFlush = ((AcquireAnswer.Granted) store.acquire(request(1))).tokenBase();
 
         new StringRedisTemplate(connections)
                 .getRequiredConnectionFactory()
@@ -76,7 +76,7 @@ class RedisLeaseStoreTests {
                 .flushAll();
 
         assertThat(((AcquireAnswer.Granted) store.acquire(request(2))).tokenBase())
-                .isGreaterThan(before);
+                .isGreaterThan(tokenBaseBeforeFlush);
     }
 
     @Test
@@ -161,10 +161,10 @@ class RedisLeaseStoreTests {
         assertThat(states.load("order", "17")).isNull();
 
         try (RedisConnection redis = connections.getConnection()) {
-            Properties used = Objects.requireNonNull(redis.serverCommands().info("memory"));
+            Properties memoryInfo = Objects.requireNonNull(redis.serverCommands().info("memory"));
             redis.serverCommands().setConfig("maxmemory-policy", "allkeys-random");
             redis.serverCommands()
-                    .setConfig("maxmemory", Long.toString(Long.parseLong(used.getProperty("used_memory")) + 1_000_000));
+                    .setConfig("maxmemory", Long.toString(Long.parseLong(memoryInfo.getProperty("used_memory")) + 1_000_000));
             for (int i = 0; i < 200; i++) {
                 redis.stringCommands().set(("filler" + i).getBytes(StandardCharsets.UTF_8), new byte[20_000]);
             }

@@ -43,7 +43,7 @@ class RedisLocksAutoConfigurationTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues("coordination.store=redis", "coordination.node-id=here", "spring.application.name=box")
             .withConfiguration(
                     AutoConfigurations.of(CoordinationAutoConfiguration.class, RedisLocksAutoConfiguration.class));
@@ -64,8 +64,8 @@ class RedisLocksAutoConfigurationTests {
     @ParameterizedTest
     @MethodSource("clients")
     void instancesSharingRedisExcludeEachOther(Supplier<RedisConnectionFactory> client) {
-        ApplicationContextRunner shared = context.withBean(RedisConnectionFactory.class, client);
-        shared.run(first -> shared.withPropertyValues("coordination.node-id=there")
+        ApplicationContextRunner runnerWithClient = contextRunner.withBean(RedisConnectionFactory.class, client);
+        runnerWithClient.run(first -> runnerWithClient.withPropertyValues("coordination.node-id=there")
                 .run(second -> {
                     DistributedLockManager otherLocks = second.getBean(DistributedLockManager.class);
                     assertThat(first.getBean(CoordinationNode.class).scope()).isEqualTo("keys coordination:box:*");
@@ -91,7 +91,7 @@ class RedisLocksAutoConfigurationTests {
     @ParameterizedTest
     @MethodSource("clients")
     void wakeUpsResumeAfterContextRestart(Supplier<RedisConnectionFactory> client) {
-        context.withBean(RedisConnectionFactory.class, client).run(started -> {
+        contextRunner.withBean(RedisConnectionFactory.class, client).run(started -> {
             List<Resource> received = new CopyOnWriteArrayList<>();
             started.getBean(RedisWakeUps.class).subscribe(received::add);
 
@@ -134,7 +134,7 @@ class RedisLocksAutoConfigurationTests {
 
     @Test
     void missingConnectionFactoryIsReported() {
-        context.run(failed -> assertThat(failed)
+        contextRunner.run(failed -> assertThat(failed)
                 .getFailure()
                 .rootCause()
                 .isInstanceOfSatisfying(

@@ -13,7 +13,7 @@ class AcknowledgementsTests {
     private static final String SUBSCRIBE_ALL =
             "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:s\n\n\0";
 
-    private final TestHub hub = TestHub.trusting();
+    private final TestHub hub = TestHub.acceptingAll();
 
     @AfterEach
     void close() {
@@ -21,57 +21,57 @@ class AcknowledgementsTests {
     }
 
     @Test
-    void controlAckCoversEarlierDataOfSubscriptionOnce() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+    void ackOfControlFrameCoversEarlierDataOnlyOnce() {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
             client.send(SUBSCRIBE_ALL).next();
             client.send("SUBSCRIBE\nid:1\ndestination:/coordination/other\nack:client\nreceipt:t\n\n\0")
                     .next();
-            TestEndpoint end = hub.nextEnd();
-            String beforeData = ackOf(client, end, new Frame.Ping(1));
-            String data = ackOf(client, end, TestEndpoint.message(1, "tell", "data"));
-            String otherSubscription = ackOf(client, end, TestEndpoint.message(0, "other", "control"));
-            String afterData = ackOf(client, end, TestEndpoint.message(0, "tell", "control"));
-            String laterData = ackOf(client, end, TestEndpoint.message(2, "tell", "data"));
-            String afterLaterData = ackOf(client, end, new Frame.Ping(2));
+            TestEndpoint endpoint = hub.nextEndpoint();
+            String ackBeforeData = sendAndGetAckId(client, endpoint, new Frame.Ping(1));
+            String dataAck = sendAndGetAckId(client, endpoint, TestEndpoint.message(1, "tell", "data"));
+            String otherSubscriptionAck = sendAndGetAckId(client, endpoint, TestEndpoint.message(0, "other", "control"));
+            String ackAfterData = sendAndGetAckId(client, endpoint, TestEndpoint.message(0, "tell", "control"));
+            String laterDataAck = sendAndGetAckId(client, endpoint, TestEndpoint.message(2, "tell", "data"));
+            String ackAfterLaterData = sendAndGetAckId(client, endpoint, new Frame.Ping(2));
 
-            assertThat(acknowledged(client, end, beforeData, otherSubscription)).isEmpty();
-            assertThat(acknowledged(client, end, afterData, afterData, data))
+            assertThat(acknowledge(client, endpoint, ackBeforeData, otherSubscriptionAck)).isEmpty();
+            assertThat(acknowledge(client, endpoint, ackAfterData, ackAfterData, dataAck))
                     .containsExactly(new Frame.Acknowledged(1));
-            assertThat(acknowledged(client, end, laterData, afterLaterData)).containsExactly(new Frame.Acknowledged(2));
+            assertThat(acknowledge(client, endpoint, laterDataAck, ackAfterLaterData)).containsExactly(new Frame.Acknowledged(2));
         }
     }
 
     @Test
     void bundleAckCoversItsData() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
-            String empty = client.send("SUBSCRIBE\nid:1\ndestination:" + Bundle.DESTINATION + "\nack:client\n\n\0")
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+            String emptyBundleAckId = client.send("SUBSCRIBE\nid:1\ndestination:" + Bundle.DESTINATION + "\nack:client\n\n\0")
                     .next()
                     .headers()
                     .get("ack");
-            TestEndpoint end = hub.nextEnd();
-            String bundle = ackOf(client, end, TestEndpoint.message(1, "tell", "data"));
+            TestEndpoint endpoint = hub.nextEndpoint();
+            String bundleAck = sendAndGetAckId(client, endpoint, TestEndpoint.message(1, "tell", "data"));
 
-            assertThat(acknowledged(client, end, empty)).isEmpty();
-            assertThat(acknowledged(client, end, bundle)).containsExactly(new Frame.Acknowledged(1));
+            assertThat(acknowledge(client, endpoint, emptyBundleAckId)).isEmpty();
+            assertThat(acknowledge(client, endpoint, bundleAck)).containsExactly(new Frame.Acknowledged(1));
             // The same acknowledgement, sent as an entry of a bundle
             client.send("SEND\ndestination:" + Bundle.DESTINATION + "\nreceipt:r\n\n\2\1\0")
                     .next();
-            assertThat(end.received).containsExactly(new Frame.Acknowledged(1));
+            assertThat(endpoint.received).containsExactly(new Frame.Acknowledged(1));
         }
     }
 
-    private static String ackOf(RawClient client, TestEndpoint end, Frame frame) {
-        end.send(frame);
+    private static String sendAndGetAckId(RawClient client, TestEndpoint endpoint, Frame frame) {
+        endpoint.send(frame);
         return client.next().headers().get("ack");
     }
 
     /** Acknowledges the given ids, and returns the frames that the link receives. */
-    private static List<Frame> acknowledged(RawClient client, TestEndpoint end, String... ids) {
-        end.received.clear();
+    private static List<Frame> acknowledge(RawClient client, TestEndpoint endpoint, String... ids) {
+        endpoint.received.clear();
         for (String id : ids) {
             assertThat(client.send("ACK\nid:" + id + "\nreceipt:r\n\n\0").next().command())
                     .isEqualTo("RECEIPT");
         }
-        return List.copyOf(end.received);
+        return List.copyOf(endpoint.received);
     }
 }

@@ -35,13 +35,13 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith(OutputCaptureExtension.class)
 class BadInputTests {
 
-    private final TestHub hub = TestHub.trusting();
+    private final TestHub hub = TestHub.acceptingAll();
     private final StompTransport dialer =
             new StompTransport(StompTransport.Settings.ofPort(0), (cause, reason, remote) -> {});
 
     @AfterEach
     void assertHubStillServesAndLoggedNoStackTrace(CapturedOutput output) {
-        hub.ends.clear();
+        hub.endpoints.clear();
         TestEndpoint validClient = TestEndpoint.dialing();
         dialer.dial(hub.address(), validClient);
         validClient.pipe();
@@ -67,20 +67,20 @@ class BadInputTests {
         return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
-    private URI http(String path) {
+    private URI httpUri(String path) {
         return URI.create("http://localhost:" + hub.transport.port() + path);
     }
 
     @Test
     void otherPathsReturnEmptyResponseWithoutServerName() throws Exception {
         for (String path : List.of("/", "/coordination/", "/coordination/x", "/index.html", "/COORDINATION")) {
-            HttpResponse<String> response = get(http(path));
+            HttpResponse<String> response = get(httpUri(path));
             assertThat(response.statusCode()).as(path).isEqualTo(404);
             assertThat(response.body()).as(path).isEmpty();
             assertThat(response.headers().map()).as(path).doesNotContainKeys("server", "x-powered-by", "set-cookie");
         }
-        assertThat(get(http("/coordination")).statusCode()).isEqualTo(426);
-        assertThat(get(http("/coordination")).body()).isEmpty();
+        assertThat(get(httpUri("/coordination")).statusCode()).isEqualTo(426);
+        assertThat(get(httpUri("/coordination")).body()).isEmpty();
     }
 
     @Test
@@ -107,27 +107,27 @@ class BadInputTests {
                         .newWebSocketBuilder()
                         .header("Origin", "http://localhost")
                         .subprotocols("v12.stomp")
-                        .buildAsync(hub.endpoint(), new WebSocket.Listener() {})
+                        .buildAsync(hub.webSocketUri(), new WebSocket.Listener() {})
                         .join())
                 .isInstanceOf(CompletionException.class)
                 .cause()
                 .isInstanceOfSatisfying(
                         WebSocketHandshakeException.class,
                         e -> assertThat(e.getResponse().statusCode()).isEqualTo(403));
-        assertThat(hub.refused).containsExactly(Cause.ORIGIN);
-        assertThat(hub.ends).isEmpty();
+        assertThat(hub.refusals).containsExactly(Cause.ORIGIN);
+        assertThat(hub.endpoints).isEmpty();
     }
 
     private void assertRefusedBeforeAcceptance(String frames, Cause cause) {
-        try (RawClient client = new RawClient(hub.endpoint())) {
+        try (RawClient client = new RawClient(hub.webSocketUri())) {
             client.send(frames);
             String response = client.next().content();
             while (!response.contains("ERROR\n")) {
                 response = client.next().content();
             }
-            TestEndpoint end = hub.nextEnd();
-            assertThat(end.nextViolation().cause()).isEqualTo(cause);
-            end.closeReason();
+            TestEndpoint endpoint = hub.nextEndpoint();
+            assertThat(endpoint.nextViolation().cause()).isEqualTo(cause);
+            endpoint.closeReason();
         }
     }
 
@@ -149,68 +149,68 @@ class BadInputTests {
     @Test
     void inputIsLimitedAfterAcceptance() {
         for (String frame : List.of(
-                "SEND\ndestination:/coordination/x\ncontent-length:" + (Limits.BODY_BYTES + 1) + "\n\n",
-                "SEND\ndestination:/coordination/x\n\n" + "y".repeat(Limits.BODY_BYTES + 1),
-                "SEND\nx:" + "y".repeat(Limits.HEAD_BYTES))) {
-            try (RawClient client = RawClient.accepted(hub.endpoint())) {
+                "SEND\ndestination:/coordination/x\ncontent-length:" + (Limits.MAX_BODY_BYTES + 1) + "\n\n",
+                "SEND\ndestination:/coordination/x\n\n" + "y".repeat(Limits.MAX_BODY_BYTES + 1),
+                "SEND\nx:" + "y".repeat(Limits.MAX_HEAD_BYTES))) {
+            try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
                 client.send(frame);
                 assertThat(client.next().command()).isEqualTo("ERROR");
-                assertThat(hub.nextEnd().nextViolation().cause()).isEqualTo(Cause.TOO_LARGE);
+                assertThat(hub.nextEndpoint().nextViolation().cause()).isEqualTo(Cause.TOO_LARGE);
             }
         }
     }
 
     @Test
     void truncatedFrameClosesPipeWithoutViolation() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
             client.send("SEND\ndestination:/coordination/x\ncontent-length:100\n\nhalf");
         }
-        TestEndpoint end = hub.nextEnd();
-        assertThat(end.closeReason()).startsWith("the connection broke");
-        assertThat(end.violations).isEmpty();
+        TestEndpoint endpoint = hub.nextEndpoint();
+        assertThat(endpoint.closeReason()).startsWith("the connection broke");
+        assertThat(endpoint.violations).isEmpty();
     }
 
     @Test
     void garbageAfterUpgradeClosesPipe() throws Exception {
         Random random = new Random(3);
         for (int i = 0; i < 30; i++) {
-            try (Socket socket = StuckClient.upgraded(hub.transport.port(), "")) {
+            try (Socket socket = NonReadingClient.openUpgradedSocket(hub.transport.port(), "")) {
                 byte[] garbage = new byte[300];
                 random.nextBytes(garbage);
                 OutputStream out = socket.getOutputStream();
                 out.write(garbage);
                 out.flush();
-                assertThat(hub.nextEnd().closeReason()).startsWith("the other end violated the WebSocket protocol");
+                assertThat(hub.nextEndpoint().closeReason()).startsWith("the other end violated the WebSocket protocol");
             }
         }
     }
 
     @Test
     void compressionIsNotNegotiated() throws Exception {
-        StuckClient.upgraded(hub.transport.port(), "Sec-WebSocket-Extensions: permessage-deflate\r\n")
+        NonReadingClient.openUpgradedSocket(hub.transport.port(), "Sec-WebSocket-Extensions: permessage-deflate\r\n")
                 .close();
     }
 
     @Test
     void hubLimitsPipesAndReusesSlotOfClosedPipe() throws Exception {
         List<RawClient> clients = new ArrayList<>();
-        for (int i = 0; i < Limits.LINKS; i++) {
-            clients.add(RawClient.accepted(hub.endpoint()));
+        for (int i = 0; i < Limits.MAX_LINKS; i++) {
+            clients.add(RawClient.connectAndHandshake(hub.webSocketUri()));
         }
-        assertIsFull();
+        assertHubIsFull();
 
-        TestEndpoint ended = hub.nextEnd();
+        TestEndpoint closedEndpoint = hub.nextEndpoint();
         clients.remove(0).close();
-        ended.closeReason();
-        ended.send(new Frame.Accepted());
+        closedEndpoint.closeReason();
+        closedEndpoint.send(new Frame.Accepted());
 
-        Awaitility.await().ignoreExceptions().until(() -> clients.add(RawClient.accepted(hub.endpoint())));
-        assertIsFull();
+        Awaitility.await().ignoreExceptions().until(() -> clients.add(RawClient.connectAndHandshake(hub.webSocketUri())));
+        assertHubIsFull();
         clients.forEach(RawClient::close);
     }
 
-    private void assertIsFull() {
-        assertThatThrownBy(() -> new RawClient(hub.endpoint()))
+    private void assertHubIsFull() {
+        assertThatThrownBy(() -> new RawClient(hub.webSocketUri()))
                 .cause()
                 .isInstanceOfSatisfying(
                         WebSocketHandshakeException.class,
@@ -219,14 +219,14 @@ class BadInputTests {
 
     @Test
     void clientThatReadsNoReceiptsIsDisconnected() throws Exception {
-        try (StuckClient client = new StuckClient(hub.transport.port())) {
+        try (NonReadingClient client = new NonReadingClient(hub.transport.port())) {
             String frames = ("SEND\ndestination:/coordination/x\nreceipt:" + "r".repeat(120) + "\n\n\0").repeat(300);
-            TestEndpoint end = hub.nextEnd();
-            while (end.violations.isEmpty()) {
+            TestEndpoint endpoint = hub.nextEndpoint();
+            while (endpoint.violations.isEmpty()) {
                 client.send(frames);
             }
-            assertThat(end.nextViolation().cause()).isEqualTo(Cause.TOO_MANY);
-            end.closeReason();
+            assertThat(endpoint.nextViolation().cause()).isEqualTo(Cause.TOO_MANY);
+            endpoint.closeReason();
         }
     }
 }

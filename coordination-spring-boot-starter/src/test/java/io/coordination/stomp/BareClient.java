@@ -29,7 +29,7 @@ final class BareClient implements AutoCloseable {
     }
 
     /** Sends the input, shuts down the output, and returns the hub's complete response. */
-    static String responseTo(int port, String input) throws IOException {
+    static String exchange(int port, String input) throws IOException {
         try (BareClient client = new BareClient(port, input)) {
             try {
                 client.socket.shutdownOutput();
@@ -47,15 +47,15 @@ final class BareClient implements AutoCloseable {
 
     /** Returns a WebSocket frame with the given first byte and an all-zero mask. */
     static String frame(int firstByte, String payload) {
-        ByteBuffer head = ByteBuffer.allocate(14).put((byte) firstByte);
+        ByteBuffer header = ByteBuffer.allocate(14).put((byte) firstByte);
         if (payload.length() < 126) {
-            head.put((byte) (0x80 | payload.length()));
+            header.put((byte) (0x80 | payload.length()));
         } else if (payload.length() <= 0xffff) {
-            head.put((byte) 0xfe).putShort((short) payload.length());
+            header.put((byte) 0xfe).putShort((short) payload.length());
         } else {
-            head.put((byte) 0xff).putLong(payload.length());
+            header.put((byte) 0xff).putLong(payload.length());
         }
-        return ISO_8859_1.decode(head.putInt(0).flip()) + payload;
+        return ISO_8859_1.decode(header.putInt(0).flip()) + payload;
     }
 
     /** Reads until the hub has closed or reset the connection. */

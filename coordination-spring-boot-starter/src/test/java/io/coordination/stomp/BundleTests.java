@@ -29,7 +29,7 @@ class BundleTests {
     private static final Destination MESSAGES = new Destination("messages");
 
     /** The bytes that instances of release 0.2 exchange. They must not change. */
-    private static final String GOLDEN = "0207" // acknowledges all messages up to 7
+    private static final String GOLDEN_HEX = "0207" // acknowledges all messages up to 7
             + "00066c656173657302686f" // control message for "leases"
             + "0101086d65737361676573026162" // data message 1 for "messages"
             + "01ac02000163"; // data message 300 for the same destination
@@ -44,8 +44,8 @@ class BundleTests {
     void encodingMatchesGoldenBytes() throws BadInputException {
         assertThat(HexFormat.of()
                         .formatHex(Bundle.write(FRAMES, new WireWriter()).bytes()))
-                .isEqualTo(GOLDEN);
-        assertThat(Bundle.read(Body.of(HexFormat.of().parseHex(GOLDEN)))).isEqualTo(FRAMES);
+                .isEqualTo(GOLDEN_HEX);
+        assertThat(Bundle.read(Body.of(HexFormat.of().parseHex(GOLDEN_HEX)))).isEqualTo(FRAMES);
     }
 
     @Test
@@ -53,39 +53,39 @@ class BundleTests {
         String subscribe = "SUBSCRIBE\nid:1\ndestination:/coordination/links/bundle\nack:client\n\n\0";
         String agreement =
                 "MESSAGE\ndestination:/coordination/links/bundle\nsubscription:1\nmessage-id:1\nack:1/0\ncontent-length:0\n\n\0";
-        String body = new String(HexFormat.of().parseHex(GOLDEN), StandardCharsets.ISO_8859_1);
+        String body = new String(HexFormat.of().parseHex(GOLDEN_HEX), StandardCharsets.ISO_8859_1);
         String fromDialer = "SEND\ndestination:/coordination/links/bundle\ncontent-length:33\n\n" + body + "\0";
         String fromHub =
                 "MESSAGE\ndestination:/coordination/links/bundle\nsubscription:1\nmessage-id:2\nack:2/300\ncontent-length:33\n\n"
                         + body + "\0";
         DialerConversation dialer = new DialerConversation("localhost");
         HubConversation hub = new HubConversation();
-        RecordingListener atDialer = new RecordingListener(dialer);
-        RecordingListener atHub = new RecordingListener(hub);
-        atHub.read(encode(dialer, new Frame.Hello(Greeting.of(Map.of())), new Proof("")));
+        RecordingListener dialerListener = new RecordingListener(dialer);
+        RecordingListener hubListener = new RecordingListener(hub);
+        hubListener.read(encode(dialer, new Frame.Hello(Greeting.of(Map.of())), new Proof("")));
 
-        atDialer.read(encode(hub, new Accepted()));
-        atHub.read(subscribe.getBytes(StandardCharsets.ISO_8859_1));
-        atDialer.read((agreement + fromHub).getBytes(StandardCharsets.ISO_8859_1));
-        atHub.read(fromDialer.getBytes(StandardCharsets.ISO_8859_1));
+        dialerListener.read(encode(hub, new Accepted()));
+        hubListener.read(subscribe.getBytes(StandardCharsets.ISO_8859_1));
+        dialerListener.read((agreement + fromHub).getBytes(StandardCharsets.ISO_8859_1));
+        hubListener.read(fromDialer.getBytes(StandardCharsets.ISO_8859_1));
 
         assertThat(List.of(
                         StandardCharsets.ISO_8859_1
-                                .decode(StompCodec.write(atDialer.replies.get(0)))
+                                .decode(StompCodec.write(dialerListener.replies.get(0)))
                                 .toString(),
                         StandardCharsets.ISO_8859_1
-                                .decode(StompCodec.write(atHub.replies.get(0)))
+                                .decode(StompCodec.write(hubListener.replies.get(0)))
                                 .toString(),
                         new String(encode(dialer, FRAMES.toArray(Frame[]::new)), StandardCharsets.ISO_8859_1),
                         new String(encode(hub, FRAMES.toArray(Frame[]::new)), StandardCharsets.ISO_8859_1)))
                 .containsExactly(subscribe, agreement, fromDialer, fromHub);
-        assertThat(atDialer.frames).endsWith(FRAMES.toArray(Frame[]::new));
-        assertThat(atHub.frames).endsWith(FRAMES.toArray(Frame[]::new));
+        assertThat(dialerListener.frames).endsWith(FRAMES.toArray(Frame[]::new));
+        assertThat(hubListener.frames).endsWith(FRAMES.toArray(Frame[]::new));
 
         // Bundles from release 0.2 have no ack header
-        atDialer.frames.clear();
-        atDialer.read(fromHub.replace("ack:2/300\n", "").getBytes(StandardCharsets.ISO_8859_1));
-        assertThat(atDialer.frames).isEqualTo(FRAMES);
+        dialerListener.frames.clear();
+        dialerListener.read(fromHub.replace("ack:2/300\n", "").getBytes(StandardCharsets.ISO_8859_1));
+        assertThat(dialerListener.frames).isEqualTo(FRAMES);
     }
 
     private static byte[] encode(Conversation conversation, Frame... frames) {
@@ -113,18 +113,18 @@ class BundleTests {
                 StompFrame.of(StompCommand.MESSAGE).with("destination", Bundle.DESTINATION),
                 new RecordingListener(dialer));
         HubConversation hub = new HubConversation();
-        RecordingListener atHub = new RecordingListener(hub);
+        RecordingListener hubListener = new RecordingListener(hub);
         hub.receive(StompFrame.of(StompCommand.CONNECT).with("accept-version", "1.2"), new RecordingListener(hub));
         for (StompFrame proof : dialer.toStomp(new Proof(""))) {
             hub.receive(proof, new RecordingListener(hub));
         }
         hub.toStomp(new Accepted());
-        for (MessagePacker.Packed message : new MessagePacker(dialer).pack(frames, false)) {
-            assertThat(message.bytes().remaining()).isLessThanOrEqualTo(Limits.HEAD_BYTES + Limits.BODY_BYTES);
-            atHub.read(RecordingListener.bytes(message));
+        for (MessagePacker.PackedMessage message : new MessagePacker(dialer).pack(frames, false)) {
+            assertThat(message.bytes().remaining()).isLessThanOrEqualTo(Limits.MAX_HEAD_BYTES + Limits.MAX_BODY_BYTES);
+            hubListener.read(RecordingListener.bytes(message));
         }
-        assertThat(atHub.errors).isEmpty();
-        return atHub.frames;
+        assertThat(hubListener.errors).isEmpty();
+        return hubListener.frames;
     }
 
     private static Frame randomFrame(Random random) {
@@ -139,10 +139,10 @@ class BundleTests {
 
     @Test
     void largestMessageIsNotBundled() {
-        Frame longest = new Message(1, MESSAGES, Body.of(new byte[Body.LONGEST]));
+        Frame largestMessage = new Message(1, MESSAGES, Body.of(new byte[Body.LONGEST]));
 
-        assertThat(Bundle.endIndex(List.of(longest, new Acknowledged(1)), 0)).isZero();
-        assertThat(Bundle.endIndex(List.of(new Acknowledged(1), longest), 0)).isOne();
+        assertThat(Bundle.endIndex(List.of(largestMessage, new Acknowledged(1)), 0)).isZero();
+        assertThat(Bundle.endIndex(List.of(new Acknowledged(1), largestMessage), 0)).isOne();
     }
 
     @ParameterizedTest(name = "{0}: {1}")

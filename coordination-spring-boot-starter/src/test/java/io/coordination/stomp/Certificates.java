@@ -47,14 +47,14 @@ public final class Certificates {
     }
 
     /** Returns a trust store that trusts the given certificates. */
-    public static KeyStore trusting(KeyStore... others) throws IOException, GeneralSecurityException {
-        KeyStore trust = KeyStore.getInstance("PKCS12");
-        trust.load(null, null);
-        for (KeyStore other : others) {
+    public static KeyStore createTrustStore(KeyStore... keyStores) throws IOException, GeneralSecurityException {
+        KeyStore trustStore = KeyStore.getInstance("PKCS12");
+        trustStore.load(null, null);
+        for (KeyStore other : keyStores) {
             String alias = other.aliases().nextElement();
-            trust.setCertificateEntry(alias, other.getCertificate(alias));
+            trustStore.setCertificateEntry(alias, other.getCertificate(alias));
         }
-        return trust;
+        return trustStore;
     }
 
     /** Returns the file of the key with the given name, for use in configuration. */
@@ -63,14 +63,14 @@ public final class Certificates {
     }
 
     /** Writes a trust store to a file. */
-    public Path save(String name, KeyStore trust) throws IOException, GeneralSecurityException {
+    public Path saveTrustStore(String name, KeyStore trustStore) throws IOException, GeneralSecurityException {
         try (OutputStream out = Files.newOutputStream(file(name))) {
-            trust.store(out, PASSWORD.toCharArray());
+            trustStore.store(out, PASSWORD.toCharArray());
         }
         return file(name);
     }
 
-    static SslBundle bundle(KeyStore key, KeyStore trust) {
-        return SslBundle.of(SslStoreBundle.of(key, PASSWORD, trust), SslBundleKey.of(PASSWORD));
+    static SslBundle bundle(KeyStore key, KeyStore trustStore) {
+        return SslBundle.of(SslStoreBundle.of(key, PASSWORD, trustStore), SslBundleKey.of(PASSWORD));
     }
 }

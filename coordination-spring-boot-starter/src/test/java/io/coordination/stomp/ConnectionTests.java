@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Tests writes over a real socket whose remote end reads only when the test decides. */
 class ConnectionTests {
 
-    private static final int LARGE = 1 << 20;
+    private static final int LARGE_MESSAGE_BYTES = 1 << 20;
 
     private final SocketLoop loop = new SocketLoop();
     private SocketChannel remote;
@@ -32,7 +32,7 @@ class ConnectionTests {
         public void read(ByteBuffer bytes) {}
 
         @Override
-        public void failed(IOException failure) {}
+        public void onFailure(IOException failure) {}
     }
 
     @BeforeEach
@@ -62,8 +62,8 @@ class ConnectionTests {
     }
 
     private void write(int number, int size, Runnable done) {
-        ByteBuffer head = ByteBuffer.allocate(2 * Integer.BYTES).putInt(number).putInt(size);
-        connection.write(List.of(head.flip(), ByteBuffer.allocate(size)), failure -> {
+        ByteBuffer header = ByteBuffer.allocate(2 * Integer.BYTES).putInt(number).putInt(size);
+        connection.write(List.of(header.flip(), ByteBuffer.allocate(size)), failure -> {
             assertThat(failure).isNull();
             done.run();
         });
@@ -72,9 +72,9 @@ class ConnectionTests {
     private List<Integer> read(int messages) throws IOException {
         List<Integer> numbers = new ArrayList<>();
         for (int i = 0; i < messages; i++) {
-            ByteBuffer head = read(ByteBuffer.allocate(2 * Integer.BYTES));
-            numbers.add(head.getInt());
-            read(ByteBuffer.allocate(head.getInt()));
+            ByteBuffer header = read(ByteBuffer.allocate(2 * Integer.BYTES));
+            numbers.add(header.getInt());
+            read(ByteBuffer.allocate(header.getInt()));
         }
         return numbers;
     }
@@ -91,7 +91,7 @@ class ConnectionTests {
         Queue<Integer> done = new ConcurrentLinkedQueue<>();
         for (int i = 0; i < 20; i++) {
             int number = i;
-            write(number, LARGE, () -> done.add(number));
+            write(number, LARGE_MESSAGE_BYTES, () -> done.add(number));
         }
         assertThat(done).hasSizeLessThan(20);
 

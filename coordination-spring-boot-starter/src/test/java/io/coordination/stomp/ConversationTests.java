@@ -26,36 +26,36 @@ class ConversationTests {
 
     private final Conversation dialer = new DialerConversation("localhost");
     private final Conversation hub = new HubConversation();
-    private final RecordingListener atHub = new RecordingListener(hub);
-    private final RecordingListener atDialer = new RecordingListener(dialer);
+    private final RecordingListener hubListener = new RecordingListener(hub);
+    private final RecordingListener dialerListener = new RecordingListener(dialer);
     private final Random random = new Random(7);
 
-    private void fromDialer(Frame... frames) {
-        transfer(dialer, atHub, List.of(frames));
+    private void sendFromDialer(Frame... frames) {
+        transfer(dialer, hubListener, List.of(frames));
     }
 
-    private void fromHub(Frame... frames) {
-        transfer(hub, atDialer, List.of(frames));
+    private void sendFromHub(Frame... frames) {
+        transfer(hub, dialerListener, List.of(frames));
     }
 
     private void transfer(Conversation from, RecordingListener to, List<Frame> frames) {
-        for (MessagePacker.Packed message : new MessagePacker(from).pack(frames, false)) {
+        for (MessagePacker.PackedMessage message : new MessagePacker(from).pack(frames, false)) {
             byte[] bytes = RecordingListener.bytes(message);
             int offset = 0;
             while (offset < bytes.length) {
-                int piece = Math.min(bytes.length - offset, 1 + random.nextInt(random.nextBoolean() ? 3 : 5_000));
-                to.read(java.util.Arrays.copyOfRange(bytes, offset, offset + piece));
-                offset += piece;
+                int chunkSize = Math.min(bytes.length - offset, 1 + random.nextInt(random.nextBoolean() ? 3 : 5_000));
+                to.read(java.util.Arrays.copyOfRange(bytes, offset, offset + chunkSize));
+                offset += chunkSize;
             }
         }
         assertThat(to.errors).isEmpty();
     }
 
-    private void accept() {
-        fromDialer(new Frame.Hello(Greeting.of(Map.of())));
-        fromHub(new Frame.Welcome(Greeting.of(Map.of()), ""));
-        fromDialer(new Frame.Proof(""));
-        fromHub(new Frame.Accepted());
+    private void completeHandshake() {
+        sendFromDialer(new Frame.Hello(Greeting.of(Map.of())));
+        sendFromHub(new Frame.Welcome(Greeting.of(Map.of()), ""));
+        sendFromDialer(new Frame.Proof(""));
+        sendFromHub(new Frame.Accepted());
     }
 
     @Test
@@ -72,12 +72,12 @@ class ConversationTests {
         Frame hello = new Frame.Hello(greeting);
         Frame welcome = new Frame.Welcome(greeting, "abc+/A==");
         Frame proof = new Frame.Proof("zzz+/A==");
-        fromDialer(hello);
-        fromHub(welcome);
-        fromDialer(proof);
-        fromHub(new Frame.Accepted());
-        assertThat(atHub.frames).containsExactly(hello, proof);
-        assertThat(atDialer.frames).containsExactly(welcome, new Frame.Accepted());
+        sendFromDialer(hello);
+        sendFromHub(welcome);
+        sendFromDialer(proof);
+        sendFromHub(new Frame.Accepted());
+        assertThat(hubListener.frames).containsExactly(hello, proof);
+        assertThat(dialerListener.frames).containsExactly(welcome, new Frame.Accepted());
     }
 
     @Test
@@ -90,20 +90,20 @@ class ConversationTests {
 
     @Test
     void allFramesArriveInOrderOnAcceptedLink() {
-        accept();
-        atHub.frames.clear();
-        atDialer.frames.clear();
-        List<Frame> up = new ArrayList<>();
-        List<Frame> down = new ArrayList<>();
+        completeHandshake();
+        hubListener.frames.clear();
+        dialerListener.frames.clear();
+        List<Frame> framesToHub = new ArrayList<>();
+        List<Frame> framesToDialer = new ArrayList<>();
         for (int i = 0; i < 3_000; i++) {
-            up.add(randomFrame());
-            down.add(randomFrame());
+            framesToHub.add(randomFrame());
+            framesToDialer.add(randomFrame());
         }
-        transfer(dialer, atHub, up);
-        transfer(hub, atDialer, down);
-        assertThat(atHub.frames).isEqualTo(up);
-        assertThat(atDialer.frames).isEqualTo(down);
-        assertThat(atHub.replies).isEmpty();
+        transfer(dialer, hubListener, framesToHub);
+        transfer(hub, dialerListener, framesToDialer);
+        assertThat(hubListener.frames).isEqualTo(framesToHub);
+        assertThat(dialerListener.frames).isEqualTo(framesToDialer);
+        assertThat(hubListener.replies).isEmpty();
     }
 
     private Frame randomFrame() {
@@ -125,36 +125,36 @@ class ConversationTests {
 
     @Test
     void largestMessageFits() {
-        accept();
-        fromDialer(new Frame.Message(Long.MAX_VALUE, new Destination("d".repeat(32)), Body.of(new byte[Body.LONGEST])));
-        fromHub(new Frame.Message(Long.MAX_VALUE, new Destination("d".repeat(32)), Body.of(new byte[Body.LONGEST])));
-        assertThat(atHub.frames).hasSize(3);
-        assertThat(atDialer.frames).hasSize(3);
+        completeHandshake();
+        sendFromDialer(new Frame.Message(Long.MAX_VALUE, new Destination("d".repeat(32)), Body.of(new byte[Body.LONGEST])));
+        sendFromHub(new Frame.Message(Long.MAX_VALUE, new Destination("d".repeat(32)), Body.of(new byte[Body.LONGEST])));
+        assertThat(hubListener.frames).hasSize(3);
+        assertThat(dialerListener.frames).hasSize(3);
     }
 
     @Test
     void longReasonIsTruncatedBeforeAcceptance() {
-        fromDialer(new Frame.Hello(Greeting.of(Map.of())));
-        fromHub(new Frame.Refused("\ud83d\ude00".repeat(5_000)));
-        assertThat(((Frame.Refused) atDialer.frames.get(0)).reason())
-                .isEqualTo("\ud83d\ude00".repeat(Limits.REASON_CHARACTERS / 2));
+        sendFromDialer(new Frame.Hello(Greeting.of(Map.of())));
+        sendFromHub(new Frame.Refused("\ud83d\ude00".repeat(5_000)));
+        assertThat(((Frame.Refused) dialerListener.frames.get(0)).reason())
+                .isEqualTo("\ud83d\ude00".repeat(Limits.MAX_REASON_LENGTH / 2));
     }
 
     @Test
     void framesAreCoalescedUpToTheSizeLimit() {
-        accept();
+        completeHandshake();
         List<Frame> frames = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             frames.add(new Frame.Message(0, new Destination("d"), Body.of(new byte[1_000])));
         }
         frames.add(new Frame.Message(0, new Destination("d"), Body.of(new byte[Body.LONGEST])));
         frames.add(new Frame.Ping(1));
-        List<MessagePacker.Packed> messages = new MessagePacker(dialer).pack(frames, false);
+        List<MessagePacker.PackedMessage> messages = new MessagePacker(dialer).pack(frames, false);
         assertThat(messages).hasSize(6);
         assertThat(messages.subList(0, messages.size() - 2))
                 .allSatisfy(
-                        message -> assertThat(message.bytes().remaining()).isLessThanOrEqualTo(Limits.MESSAGE_BYTES));
-        assertThat(messages.get(messages.size() - 2).bytes().remaining()).isGreaterThan(Limits.MESSAGE_BYTES);
+                        message -> assertThat(message.bytes().remaining()).isLessThanOrEqualTo(Limits.MAX_MESSAGE_BYTES));
+        assertThat(messages.get(messages.size() - 2).bytes().remaining()).isGreaterThan(Limits.MAX_MESSAGE_BYTES);
     }
 
     @ParameterizedTest
@@ -189,32 +189,32 @@ class ConversationTests {
 
     @Test
     void frameCountAndSizeAreLimitedBeforeAcceptance() {
-        fromDialer(new Frame.Hello(Greeting.of(Map.of())));
+        sendFromDialer(new Frame.Hello(Greeting.of(Map.of())));
         String send = "SEND\ndestination:/coordination/d\n\nx\0";
         for (int i = 2; i <= Limits.FRAMES_BEFORE_ACCEPTANCE; i++) {
-            atHub.read(bytes(send));
+            hubListener.read(bytes(send));
         }
-        assertThat(atHub.errors).isEmpty();
-        atHub.read(bytes(send + send));
-        assertThat(atHub.errors).hasSize(1).first().asString().startsWith(Cause.TOO_MANY.name());
+        assertThat(hubListener.errors).isEmpty();
+        hubListener.read(bytes(send + send));
+        assertThat(hubListener.errors).hasSize(1).first().asString().startsWith(Cause.TOO_MANY.name());
 
-        RecordingListener another = new RecordingListener(new HubConversation());
-        another.read(bytes("SEND\ndestination:/coordination/d\ncontent-length:8193\n\n"));
-        assertThat(another.errors).hasSize(1).first().asString().startsWith(Cause.TOO_LARGE.name());
+        RecordingListener secondListener = new RecordingListener(new HubConversation());
+        secondListener.read(bytes("SEND\ndestination:/coordination/d\ncontent-length:8193\n\n"));
+        assertThat(secondListener.errors).hasSize(1).first().asString().startsWith(Cause.TOO_LARGE.name());
 
-        RecordingListener third = new RecordingListener(new DialerConversation("x"));
-        third.read(bytes("ERROR\n\n" + "x".repeat(9_000)));
-        assertThat(third.errors).hasSize(1).first().asString().startsWith(Cause.TOO_LARGE.name());
+        RecordingListener thirdListener = new RecordingListener(new DialerConversation("x"));
+        thirdListener.read(bytes("ERROR\n\n" + "x".repeat(9_000)));
+        assertThat(thirdListener.errors).hasSize(1).first().asString().startsWith(Cause.TOO_LARGE.name());
     }
 
     @Test
     void readingStopsAfterMalformedInput() {
-        accept();
-        atHub.frames.clear();
-        atHub.read(bytes("NONSENSE\n\n\0SEND\ndestination:/coordination/d\n\nx\0"));
-        atHub.read(bytes("SEND\ndestination:/coordination/d\n\nx\0"));
-        assertThat(atHub.errors).hasSize(1);
-        assertThat(atHub.frames).isEmpty();
+        completeHandshake();
+        hubListener.frames.clear();
+        hubListener.read(bytes("NONSENSE\n\n\0SEND\ndestination:/coordination/d\n\nx\0"));
+        hubListener.read(bytes("SEND\ndestination:/coordination/d\n\nx\0"));
+        assertThat(hubListener.errors).hasSize(1);
+        assertThat(hubListener.frames).isEmpty();
     }
 
     @ParameterizedTest
@@ -232,36 +232,36 @@ class ConversationTests {
                 "SEND\ndestination:/coordination/d\n\n\0"
             })
     void dialerRejectsInvalidHubFrames(String frame) {
-        atDialer.read(bytes(frame));
-        assertThat(atDialer.errors).hasSize(1);
-        assertThat(atDialer.frames).isEmpty();
+        dialerListener.read(bytes(frame));
+        assertThat(dialerListener.errors).hasSize(1);
+        assertThat(dialerListener.frames).isEmpty();
     }
 
     @Test
     void errorWithoutBodyTakesReasonFromHeader() {
-        atDialer.read(bytes("ERROR\nmessage:one\\ntwo\n\n\0ERROR\n\n\0"));
-        assertThat(atDialer.frames)
+        dialerListener.read(bytes("ERROR\nmessage:one\\ntwo\n\n\0ERROR\n\n\0"));
+        assertThat(dialerListener.frames)
                 .containsExactly(new Frame.Refused("one?two"), new Frame.Refused("no reason was given"));
     }
 
     @Test
     void remoteReasonCannotForgeLogLine() {
-        accept();
+        completeHandshake();
         Frame forged = new Frame.Refused("bye\r\nERROR\u2028forged\u202e\0");
-        fromDialer(forged);
-        fromHub(forged);
+        sendFromDialer(forged);
+        sendFromHub(forged);
 
-        assertThat(atHub.frames).endsWith(new Frame.Refused("bye??ERROR?forged??"));
-        assertThat(atDialer.frames).endsWith(new Frame.Refused("bye??ERROR?forged??"));
+        assertThat(hubListener.frames).endsWith(new Frame.Refused("bye??ERROR?forged??"));
+        assertThat(dialerListener.frames).endsWith(new Frame.Refused("bye??ERROR?forged??"));
     }
 
     @Test
     void bundleBeforeAcceptanceIsRejected() {
-        fromDialer(new Frame.Hello(Greeting.of(Map.of())));
-        atHub.read(bytes("SEND\ndestination:" + Bundle.DESTINATION + "\n\n\0"));
-        atDialer.read(bytes("MESSAGE\ndestination:" + Bundle.DESTINATION + "\n\n\0"));
+        sendFromDialer(new Frame.Hello(Greeting.of(Map.of())));
+        hubListener.read(bytes("SEND\ndestination:" + Bundle.DESTINATION + "\n\n\0"));
+        dialerListener.read(bytes("MESSAGE\ndestination:" + Bundle.DESTINATION + "\n\n\0"));
 
-        assertThat(List.of(atHub.errors, atDialer.errors))
+        assertThat(List.of(hubListener.errors, dialerListener.errors))
                 .allSatisfy(
                         errors -> assertThat(errors).singleElement().asString().contains("A bundle must not"));
     }

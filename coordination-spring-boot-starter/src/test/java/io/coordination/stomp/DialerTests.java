@@ -46,38 +46,38 @@ class DialerTests {
     }
 
     private TestEndpoint dial(URI address) {
-        TestEndpoint end = TestEndpoint.dialing();
-        dialer.dial(address, end);
-        return end;
+        TestEndpoint endpoint = TestEndpoint.dialing();
+        dialer.dial(address, endpoint);
+        return endpoint;
     }
 
-    private TestEndpoint accepted(TestHub hub) {
-        TestEndpoint end = dial(hub.address());
-        end.pipe();
-        end.send(new Frame.Hello(Greeting.of(Map.of("node", "a"))));
-        assertThat(end.next()).isEqualTo(new Frame.Welcome(TestEndpoint.HUB, ""));
-        assertThat(end.next()).isEqualTo(new Frame.Accepted());
-        return end;
+    private TestEndpoint dialAndHandshake(TestHub hub) {
+        TestEndpoint endpoint = dial(hub.address());
+        endpoint.pipe();
+        endpoint.send(new Frame.Hello(Greeting.of(Map.of("node", "a"))));
+        assertThat(endpoint.next()).isEqualTo(new Frame.Welcome(TestEndpoint.HUB_GREETING, ""));
+        assertThat(endpoint.next()).isEqualTo(new Frame.Accepted());
+        return endpoint;
     }
 
     @Test
     void allFrameKindsArriveIntactAndInOrderBothWays() {
-        try (TestHub hub = TestHub.trusting()) {
-            TestEndpoint local = accepted(hub);
-            TestEndpoint remote = hub.nextEnd();
+        try (TestHub hub = TestHub.acceptingAll()) {
+            TestEndpoint local = dialAndHandshake(hub);
+            TestEndpoint remote = hub.nextEndpoint();
             remote.next();
             remote.next();
             Random random = new Random(11);
-            List<Frame> up = new ArrayList<>();
-            List<Frame> down = new ArrayList<>();
+            List<Frame> framesToHub = new ArrayList<>();
+            List<Frame> framesToDialer = new ArrayList<>();
             for (int i = 0; i < 500; i++) {
-                up.add(randomFrame(random));
-                down.add(randomFrame(random));
-                local.send(up.get(i));
-                remote.send(down.get(i));
+                framesToHub.add(randomFrame(random));
+                framesToDialer.add(randomFrame(random));
+                local.send(framesToHub.get(i));
+                remote.send(framesToDialer.get(i));
             }
-            up.forEach(frame -> assertThat(remote.next()).isEqualTo(frame));
-            down.forEach(frame -> assertThat(nextIgnoringAutoReplies(local)).isEqualTo(frame));
+            framesToHub.forEach(frame -> assertThat(remote.next()).isEqualTo(frame));
+            framesToDialer.forEach(frame -> assertThat(nextIgnoringAutoReplies(local)).isEqualTo(frame));
             assertThat(remote.violations).isEmpty();
             assertThat(local.violations).isEmpty();
         }
@@ -87,9 +87,9 @@ class DialerTests {
      * Returns the next frame, skipping the test hub's automatic replies to pings and data. They are recognized by their
      * content.
      */
-    private static Frame nextIgnoringAutoReplies(TestEndpoint end) {
+    private static Frame nextIgnoringAutoReplies(TestEndpoint endpoint) {
         while (true) {
-            Frame next = end.next();
+            Frame next = endpoint.next();
             boolean isAutoReply = next instanceof Frame.Pong pong && pong.wallMicros() == 7
                     || next instanceof Frame.Acknowledged acknowledged && acknowledged.number() < 1_000_000;
             if (!isAutoReply) {
@@ -116,7 +116,7 @@ class DialerTests {
     void slowDnsLookupDoesNotDelayOtherHosts() {
         CountDownLatch dnsResponds = new CountDownLatch(1);
         SocketLoop loop = new SocketLoop();
-        Dialer slow = new Dialer(
+        Dialer slowDialer = new Dialer(
                 () -> null,
                 host -> {
                     if (!host.equals("localhost")) {
@@ -127,59 +127,59 @@ class DialerTests {
                 },
                 new PendingConnections((cause, reason, remote) -> {}),
                 loop);
-        try (TestHub hub = TestHub.trusting()) {
+        try (TestHub hub = TestHub.acceptingAll()) {
             TestEndpoint unresolved = TestEndpoint.dialing();
             for (int i = 0; i < 4; i++) {
-                slow.dial(URI.create("ws://box-" + i + ":8090"), unresolved);
+                slowDialer.dial(URI.create("ws://box-" + i + ":8090"), unresolved);
             }
             TestEndpoint local = TestEndpoint.dialing();
-            slow.dial(hub.address(), local);
+            slowDialer.dial(hub.address(), local);
 
-            assertThat(local.pipe().remote()).isEqualTo(hub.endpoint().toString());
+            assertThat(local.pipe().remote()).isEqualTo(hub.webSocketUri().toString());
             dnsResponds.countDown();
             assertThat(unresolved.closeReason()).contains("there is no host named box-");
         } finally {
-            slow.close();
+            slowDialer.close();
             loop.close();
         }
     }
 
     @Test
     void bothEndsKnowTheRemoteAddress() {
-        try (TestHub hub = TestHub.trusting()) {
-            TestEndpoint local = accepted(hub);
-            assertThat(local.pipe().remote()).isEqualTo(hub.endpoint().toString());
-            assertThat(hub.nextEnd().pipe().remote()).startsWith("127.0.0.1:");
+        try (TestHub hub = TestHub.acceptingAll()) {
+            TestEndpoint local = dialAndHandshake(hub);
+            assertThat(local.pipe().remote()).isEqualTo(hub.webSocketUri().toString());
+            assertThat(hub.nextEndpoint().pipe().remote()).startsWith("127.0.0.1:");
             assertThat(local.pipe().isMutuallyAuthenticated()).isFalse();
         }
     }
 
     @Test
     void closeIsReportedOnceToBothEnds() {
-        try (TestHub hub = TestHub.trusting()) {
-            TestEndpoint local = accepted(hub);
-            TestEndpoint remote = hub.nextEnd();
+        try (TestHub hub = TestHub.acceptingAll()) {
+            TestEndpoint local = dialAndHandshake(hub);
+            TestEndpoint remote = hub.nextEndpoint();
             local.pipe().close();
             local.pipe().close();
             assertThat(local.closeReason()).isEqualTo("closed locally");
             assertThat(remote.closeReason()).isEqualTo("the other end closed it");
 
-            TestEndpoint second = accepted(hub);
-            TestEndpoint secondRemote = hub.nextEnd();
+            TestEndpoint second = dialAndHandshake(hub);
+            TestEndpoint secondRemote = hub.nextEndpoint();
             secondRemote.pipe().close();
             assertThat(secondRemote.closeReason()).isEqualTo("closed locally");
             assertThat(second.closeReason()).isEqualTo("the other end closed it");
 
             assertThat(List.of(local, remote, second, secondRemote))
-                    .allSatisfy(end -> assertThat(end.callbacksAfterClose).hasValue(0));
+                    .allSatisfy(endpoint -> assertThat(endpoint.callbacksAfterClose).hasValue(0));
         }
     }
 
     @Test
     void framesWrittenBeforeCloseArrive() {
-        try (TestHub hub = TestHub.trusting()) {
-            TestEndpoint local = accepted(hub);
-            TestEndpoint remote = hub.nextEnd();
+        try (TestHub hub = TestHub.acceptingAll()) {
+            TestEndpoint local = dialAndHandshake(hub);
+            TestEndpoint remote = hub.nextEndpoint();
             remote.next();
             remote.next();
             local.pipe()
@@ -195,9 +195,9 @@ class DialerTests {
 
     @Test
     void interruptedThreadCanStillWrite() {
-        try (TestHub hub = TestHub.trusting()) {
-            TestEndpoint local = accepted(hub);
-            TestEndpoint remote = hub.nextEnd();
+        try (TestHub hub = TestHub.acceptingAll()) {
+            TestEndpoint local = dialAndHandshake(hub);
+            TestEndpoint remote = hub.nextEndpoint();
             remote.next();
             remote.next();
             Thread.currentThread().interrupt();
@@ -211,42 +211,42 @@ class DialerTests {
 
     @Test
     void invalidFrameClosesPipeWithReasonAtBothEnds() {
-        try (TestHub hub = TestHub.trusting()) {
-            TestEndpoint local = accepted(hub);
+        try (TestHub hub = TestHub.acceptingAll()) {
+            TestEndpoint local = dialAndHandshake(hub);
             local.pipe().write(List.of(new Frame.Accepted()), () -> {});
             assertThat(local.closeReason()).contains("must not send Accepted");
-            assertThat(hub.nextEnd().closeReason()).contains("must not send Accepted");
+            assertThat(hub.nextEndpoint().closeReason()).contains("must not send Accepted");
         }
     }
 
     @Test
     void closingTransportClosesAllPipesAndIsIdempotent() {
-        TestHub hub = TestHub.trusting();
-        TestEndpoint local = accepted(hub);
-        TestEndpoint remote = hub.nextEnd();
+        TestHub hub = TestHub.acceptingAll();
+        TestEndpoint local = dialAndHandshake(hub);
+        TestEndpoint remote = hub.nextEndpoint();
         hub.close();
         hub.close();
         assertThat(remote.closeReason.isDone()).isTrue();
         local.closeReason();
-        assertThat(dial(hub.endpoint()).closeReason()).contains("nothing is listening at");
+        assertThat(dial(hub.webSocketUri()).closeReason()).contains("nothing is listening at");
     }
 
     @Test
     void closingDialerTransportClosesItsPipes() {
-        try (TestHub hub = TestHub.trusting()) {
-            TestEndpoint local = accepted(hub);
+        try (TestHub hub = TestHub.acceptingAll()) {
+            TestEndpoint local = dialAndHandshake(hub);
             dialer.close();
             assertThat(local.closeReason()).isEqualTo("closed locally");
-            assertThat(hub.nextEnd().closeReason()).isEqualTo("the other end closed it");
+            assertThat(hub.nextEndpoint().closeReason()).isEqualTo("the other end closed it");
             assertThat(dial(hub.address()).closeReason()).contains("transport is closed");
         }
     }
 
     @Test
     void customPathIsPreserved() {
-        try (TestHub hub = TestHub.trusting()) {
-            TestEndpoint end = dial(hub.address().resolve("/elsewhere"));
-            assertThat(end.closeReason())
+        try (TestHub hub = TestHub.acceptingAll()) {
+            TestEndpoint endpoint = dial(hub.address().resolve("/elsewhere"));
+            assertThat(endpoint.closeReason())
                     .contains("/elsewhere responded with 404: there is no hub at this address")
                     .contains("coordination.peers.port");
             assertThat(Dialer.target(URI.create("ws://h:1"))).hasToString("ws://h:1/coordination");
@@ -258,8 +258,8 @@ class DialerTests {
     @Test
     void unreachableAddressesAreExplained() throws IOException {
         int freePort;
-        try (ServerSocket taken = new ServerSocket(0)) {
-            freePort = taken.getLocalPort();
+        try (ServerSocket serverSocket = new ServerSocket(0)) {
+            freePort = serverSocket.getLocalPort();
         }
         assertThat(dial(URI.create("ws://localhost:" + freePort)).closeReason())
                 .contains("nothing is listening at ws://localhost:" + freePort)
@@ -286,13 +286,13 @@ class DialerTests {
             """)
     void responseFromNonHubIsExplained(String statusLine, String expectedMessage) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            TestEndpoint end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
+            TestEndpoint endpoint = dial(URI.create("ws://localhost:" + server.getLocalPort()));
             try (Socket socket = server.accept();
                     OutputStream out = socket.getOutputStream()) {
                 out.write((statusLine + "\r\nContent-Length: 0\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
                 out.flush();
-                assertThat(end.closeReason()).contains(expectedMessage).contains("localhost:" + server.getLocalPort());
-                assertThat(end.callbackCount).hasValue(1);
+                assertThat(endpoint.closeReason()).contains(expectedMessage).contains("localhost:" + server.getLocalPort());
+                assertThat(endpoint.callbackCount).hasValue(1);
             }
         }
     }
@@ -300,7 +300,7 @@ class DialerTests {
     @Test
     void webSocketWithoutStompIsExplained() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            TestEndpoint end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
+            TestEndpoint endpoint = dial(URI.create("ws://localhost:" + server.getLocalPort()));
             try (Socket socket = server.accept()) {
                 BufferedReader in =
                         new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
@@ -314,8 +314,8 @@ class DialerTests {
                 String response = "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
                         + "Sec-WebSocket-Accept: " + Base64.getEncoder().encodeToString(digest) + "\r\n\r\n";
                 socket.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
-                assertThat(end.closeReason()).contains("is a WebSocket endpoint, but does not support STOMP 1.2");
-                assertThat(end.callbackCount).hasValue(1);
+                assertThat(endpoint.closeReason()).contains("is a WebSocket endpoint, but does not support STOMP 1.2");
+                assertThat(endpoint.callbackCount).hasValue(1);
             }
         }
     }
@@ -323,15 +323,15 @@ class DialerTests {
     @Test
     void serverThatClosesTheConnectionIsExplained() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            Thread closer = new Thread(() -> hangUp(server));
+            Thread closer = new Thread(() -> closeAllConnections(server));
             closer.start();
-            TestEndpoint end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
-            assertThat(end.closeReason()).contains("did not respond like a hub");
+            TestEndpoint endpoint = dial(URI.create("ws://localhost:" + server.getLocalPort()));
+            assertThat(endpoint.closeReason()).contains("did not respond like a hub");
         }
     }
 
     /** Closes every connection, because the JDK retries. */
-    private static void hangUp(ServerSocket server) {
+    private static void closeAllConnections(ServerSocket server) {
         try {
             while (true) {
                 server.accept().close();
@@ -344,9 +344,9 @@ class DialerTests {
     @Test
     void unresponsiveServerTimesOut() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            TestEndpoint end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
+            TestEndpoint endpoint = dial(URI.create("ws://localhost:" + server.getLocalPort()));
             try (Socket silent = server.accept()) {
-                assertThat(end.closeReason()).contains("did not respond within 5 s");
+                assertThat(endpoint.closeReason()).contains("did not respond within 5 s");
                 silent.setSoTimeout(20_000);
                 assertThat(silent.getInputStream().readAllBytes())
                         .as("all data received before the dialer closed the socket")
@@ -370,13 +370,13 @@ class DialerTests {
 
     @Test
     void portInUseIsExplained() throws IOException {
-        try (ServerSocket taken = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+        try (ServerSocket serverSocket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 StompTransport transport = new StompTransport(
-                        new StompTransport.Settings(taken.getLocalPort(), InetAddress.getLoopbackAddress(), null),
+                        new StompTransport.Settings(serverSocket.getLocalPort(), InetAddress.getLoopbackAddress(), null),
                         (cause, reason, remote) -> {})) {
             assertThatThrownBy(() -> transport.listen(TestEndpoint::silent))
                     .isInstanceOf(LinkException.class)
-                    .hasMessageContaining("port " + taken.getLocalPort())
+                    .hasMessageContaining("port " + serverSocket.getLocalPort())
                     .hasMessageContaining("coordination.peers.port");
         }
     }

@@ -7,7 +7,7 @@ import io.coordination.ProcessId;
 import io.coordination.channel.Body;
 import io.coordination.channel.Destination;
 import io.coordination.channel.Frame;
-import io.coordination.channel.FrameBytes;
+import io.coordination.channel.FrameCodec;
 import io.coordination.channel.Greeting;
 import io.coordination.discovery.Discovery;
 import io.coordination.discovery.Mailbox;
@@ -54,24 +54,24 @@ class DiscoveryMemoryBoundTests {
 
     @Test
     void portAndStoreStayWithinMemoryBounds() throws Exception {
-        String largestAllowed = TlsMemoryBoundTests.hello(TlsMemoryBoundTests.AUTHORITIES, "00023000", 730);
-        String tooLarge = TlsMemoryBoundTests.hello(TlsMemoryBoundTests.AUTHORITIES, "00023000", 1_900);
+        String largestAllowed = TlsMemoryBoundTests.clientHello(TlsMemoryBoundTests.CERTIFICATE_AUTHORITIES_EXTENSION, "00023000", 730);
+        String tooLarge = TlsMemoryBoundTests.clientHello(TlsMemoryBoundTests.CERTIFICATE_AUTHORITIES_EXTENSION, "00023000", 1_900);
 
         try (SmallHeapHub instance = new SmallHeapHub(32, DiscoveredHub.class)) {
-            assertThat(BareClient.responseTo(instance.port, directHandshake(largestAllowed)))
+            assertThat(BareClient.exchange(instance.port, buildDirectHandshake(largestAllowed)))
                     .contains("/coordination/tls")
                     .doesNotContain("ERROR");
-            assertThat(BareClient.responseTo(instance.port, directHandshake(tooLarge)))
+            assertThat(BareClient.exchange(instance.port, buildDirectHandshake(tooLarge)))
                     .contains("more than 3500 bytes");
-            long idle = instance.retained();
-            long limit = idle + Limits.PENDING_CONNECTIONS * (MemoryBoundTests.CONNECTION_BYTES + HANDSHAKE_BYTES);
+            long idleBytes = instance.measureRetainedBytes();
+            long limit = idleBytes + Limits.MAX_PENDING_CONNECTIONS * (MemoryBoundTests.MAX_BYTES_PER_CONNECTION + HANDSHAKE_BYTES);
 
-            MemoryBoundTests.check(instance, limit, "the largest hello", i -> directHandshake(largestAllowed));
-            assertThat(retainedAfterPackets(instance, largestAllowed)).isLessThan(idle + STORE_BYTES);
+            MemoryBoundTests.assertWithinBound(instance, limit, "the largest hello", i -> buildDirectHandshake(largestAllowed));
+            assertThat(sendPacketsAndMeasureHeap(instance, largestAllowed)).isLessThan(idleBytes + STORE_BYTES);
         }
     }
 
-    private static String directHandshake(String hello) {
+    private static String buildDirectHandshake(String hello) {
         StringBuilder frames = new StringBuilder("CONNECT\naccept-version:1.2\n");
         GREETING.forEach((name, value) -> frames.append("coordination-" + name + ":" + value + "\n"));
         frames.append("\n\0SUBSCRIBE\nid:0\nack:client\ndestination:/coordination/*\n\n\0");
@@ -83,12 +83,12 @@ class DiscoveryMemoryBoundTests {
      * Opens many connections through the store, and returns the maximum retained heap. Each connection starts a
      * handshake, followed by a message that never ends. Together they send more data than the heap can hold.
      */
-    private static long retainedAfterPackets(SmallHeapHub instance, String hello) throws IOException {
-        byte[] first = FrameBytes.write(List.of(
+    private static long sendPacketsAndMeasureHeap(SmallHeapHub instance, String hello) throws IOException {
+        byte[] first = FrameCodec.write(List.of(
                 new Frame.Hello(Greeting.of(GREETING)),
                 new Frame.Message(0, new Destination("tls"), Body.of(hello.getBytes(ISO_8859_1)))));
         SplittableRandom random = new SplittableRandom(1);
-        long maximum = 0;
+        long maxRetainedBytes = 0;
         for (int round = 0; round < 4; round++) {
             for (int pipe = 0; pipe < 50; pipe++) {
                 String head = "%1$032x %1$032x1 ".formatted(50 * round + pipe);
@@ -98,12 +98,12 @@ class DiscoveryMemoryBoundTests {
                             head + number + " more " + Base64.getEncoder().encodeToString(new byte[PACKET_BYTES]));
                 }
             }
-            maximum = Math.max(maximum, instance.retained());
+            maxRetainedBytes = Math.max(maxRetainedBytes, instance.measureRetainedBytes());
         }
         LoggerFactory.getLogger(DiscoveryMemoryBoundTests.class)
-                .info("{} KiB are retained after packets", maximum >> 10);
+                .info("{} KiB are retained after packets", maxRetainedBytes >> 10);
         assertThat(instance.log).anyMatch(line -> line.contains("too many links through the store"));
-        return maximum;
+        return maxRetainedBytes;
     }
 
     /** An instance whose mailbox is its standard input. */

@@ -37,16 +37,16 @@ class FuzzTests {
 
     private static final Logger LOG = LoggerFactory.getLogger(FuzzTests.class);
 
-    private static final int INPUTS = Integer.getInteger("coordination.fuzz.inputs", 40_000);
+    private static final int INPUT_COUNT = Integer.getInteger("coordination.fuzz.inputs", 40_000);
     private static final long SEED = Long.getLong("coordination.fuzz.seed", 20_261_124);
 
     private static final int SMALL_OBJECTS_BYTES = 8 * 1024;
 
     private static final String CONNECT = "CONNECT\naccept-version:1.2\nhost:x\n\n\0";
-    private static final String PROVE = "SEND\ndestination:/coordination/proof\nreceipt:proof\n\n\0"
+    private static final String PROOF_AND_SUBSCRIBE = "SEND\ndestination:/coordination/proof\nreceipt:proof\n\n\0"
             + "SUBSCRIBE\nid:s\ndestination:/coordination/*\nack:client\n\n\0";
 
-    private final List<byte[]> corpus = NastyFrames.loadAll();
+    private final List<byte[]> corpus = MalformedFrames.loadAll();
     private final Map<String, Integer> eventCounts = new TreeMap<>();
 
     /** Reads input, and records all resulting events. */
@@ -70,12 +70,12 @@ class FuzzTests {
 
         void checkRetainedMemory() {
             // The size of the buffer for the largest frame is a power of two
-            int frame = conversation.isAccepted() ? 3 * Limits.BODY_BYTES : 2 * Limits.BYTES_BEFORE_ACCEPTANCE;
+            int frame = conversation.isAccepted() ? 3 * Limits.MAX_BODY_BYTES : 2 * Limits.BYTES_BEFORE_ACCEPTANCE;
             assertThat(ReachableObjects.from(reader, this).bytes()).isLessThan(frame + SMALL_OBJECTS_BYTES);
         }
 
         @Override
-        public void malformed(Cause cause, String reason) {
+        public void onMalformed(Cause cause, String reason) {
             assertThat(hasStopped)
                     .as("an error was reported after a fatal error")
                     .isFalse();
@@ -90,7 +90,7 @@ class FuzzTests {
         }
 
         @Override
-        public void received(List<Frame> frames) {
+        public void onReceived(List<Frame> frames) {
             assertThat(hasStopped).isFalse();
             frames.forEach(frame -> {
                 if (frame instanceof Frame.Refused refused) {
@@ -112,7 +112,7 @@ class FuzzTests {
         }
 
         @Override
-        public void disconnected() {
+        public void onDisconnected() {
             events.add("goodbye");
         }
     }
@@ -121,9 +121,9 @@ class FuzzTests {
         return new RecordingReader(new HubConversation());
     }
 
-    private RecordingReader acceptedHub() {
+    private RecordingReader newAcceptedHubReader() {
         RecordingReader hub = hub();
-        byte[] handshake = (CONNECT + PROVE).getBytes(StandardCharsets.UTF_8);
+        byte[] handshake = (CONNECT + PROOF_AND_SUBSCRIBE).getBytes(StandardCharsets.UTF_8);
         hub.read(handshake, 0, handshake.length);
         hub.conversation.toStomp(new Frame.Accepted());
         return hub;
@@ -133,36 +133,36 @@ class FuzzTests {
         return new RecordingReader(new DialerConversation("x"));
     }
 
-    private RecordingReader acceptedDialer() {
+    private RecordingReader newAcceptedDialerReader() {
         RecordingReader dialer = dialer();
         byte[] receipt = "RECEIPT\nreceipt-id:proof\n\n\0".getBytes(StandardCharsets.UTF_8);
         dialer.read(receipt, 0, receipt.length);
         return dialer;
     }
 
-    private final List<Supplier<RecordingReader>> states =
-            List.of(this::hub, this::acceptedHub, this::dialer, this::acceptedDialer);
+    private final List<Supplier<RecordingReader>> readerFactories =
+            List.of(this::hub, this::newAcceptedHubReader, this::dialer, this::newAcceptedDialerReader);
 
     @Test
     void malformedFramesParseTheSameInAnyFragmentation() {
         Random random = new Random(SEED);
-        corpus.forEach(input -> states.forEach(state -> check(input, state, random)));
+        corpus.forEach(input -> readerFactories.forEach(readerFactory -> check(input, readerFactory, random)));
     }
 
     @Test
     void mutatedInputParsesTheSameInAnyFragmentation() {
         Random random = new Random(SEED);
-        for (int i = 0; i < INPUTS; i++) {
+        for (int i = 0; i < INPUT_COUNT; i++) {
             byte[] input = input(random);
-            Supplier<RecordingReader> state = states.get(random.nextInt(states.size()));
+            Supplier<RecordingReader> readerFactory = readerFactories.get(random.nextInt(readerFactories.size()));
             try {
-                check(input, state, random);
+                check(input, readerFactory, random);
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(
                         "Input " + i + " of seed " + SEED + ": " + new String(input, StandardCharsets.ISO_8859_1), e);
             }
         }
-        LOG.info("{} inputs produced {}", INPUTS, eventCounts);
+        LOG.info("{} inputs produced {}", INPUT_COUNT, eventCounts);
         // Fuzzing that always fails at the first byte would find nothing
         assertThat(eventCounts.keySet())
                 .contains("Message", "Hello", "Refused", "Acknowledged", "Ping", "Pong", "Welcome");
@@ -177,26 +177,26 @@ class FuzzTests {
             InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             Hub hub =
                     new Hub(address, () -> null, TestEndpoint::silent, ignored, new PendingConnections(ignored), loop);
-            for (int round = 0; round < INPUTS / 2_000; round++) {
+            for (int round = 0; round < INPUT_COUNT / 2_000; round++) {
                 List<BareClient> clients = new ArrayList<>();
-                for (int i = 1; i < Limits.PENDING_CONNECTIONS; i++) {
-                    clients.add(new BareClient(hub.port, connectionInput(random)));
+                for (int i = 1; i < Limits.MAX_PENDING_CONNECTIONS; i++) {
+                    clients.add(new BareClient(hub.port, randomConnectionInput(random)));
                 }
                 // The hub accepts connections in order, so it has read all earlier connections when it responds to this
                 // request
-                BareClient.responseTo(hub.port, "GET / HTTP/1.1\r\n\r\n");
-                assertThat(onLoop(loop, () -> sizesOfConnections(hub, loop)))
+                BareClient.exchange(hub.port, "GET / HTTP/1.1\r\n\r\n");
+                assertThat(callOnLoop(loop, () -> measureConnections(hub, loop)))
                         .as("round %d of seed %d", round, SEED)
-                        .allMatch(bytes -> bytes < MemoryBoundTests.CONNECTION_BYTES);
+                        .allMatch(bytes -> bytes < MemoryBoundTests.MAX_BYTES_PER_CONNECTION);
                 for (BareClient client : clients) {
                     client.close();
                 }
                 Supplier<List<Connection>> retained =
-                        () -> ReachableObjects.from(hub).all(Connection.class);
+                        () -> ReachableObjects.from(hub).ofType(Connection.class);
                 Awaitility.await()
                         .pollInterval(Duration.ofMillis(1))
-                        .until(() -> onLoop(loop, retained).stream().allMatch(Connection::isClosed));
-                assertThat(onLoop(loop, retained))
+                        .until(() -> callOnLoop(loop, retained).stream().allMatch(Connection::isClosed));
+                assertThat(callOnLoop(loop, retained))
                         .as("round %d of seed %d", round, SEED)
                         .isEmpty();
             }
@@ -204,53 +204,53 @@ class FuzzTests {
         }
     }
 
-    private static List<Long> sizesOfConnections(Hub hub, SocketLoop loop) {
+    private static List<Long> measureConnections(Hub hub, SocketLoop loop) {
         ReachableObjects reachable = ReachableObjects.from(hub);
-        assertThat(reachable.all(ByteBuffer.class))
+        assertThat(reachable.ofType(ByteBuffer.class))
                 .filteredOn(ByteBuffer::isDirect)
                 .as("the loop's buffer")
                 .hasSize(1);
-        return reachable.all(Connection.class).stream()
+        return reachable.ofType(Connection.class).stream()
                 .map(connection -> ReachableObjects.from(connection, hub, loop).bytes())
                 .toList();
     }
 
     /** Runs a query on the loop, after all pending tasks. */
-    private static <T> T onLoop(SocketLoop loop, Supplier<T> query) {
+    private static <T> T callOnLoop(SocketLoop loop, Supplier<T> query) {
         return CompletableFuture.supplyAsync(query, loop).join();
     }
 
     /** Returns an upgrade request followed by messages, each of which may be corrupted. */
-    private String connectionInput(Random random) {
+    private String randomConnectionInput(Random random) {
         String headers = IntStream.range(0, random.nextInt(1_200))
                 .mapToObj(i -> Integer.toString(i, 36) + ":1\r\n")
                 .collect(Collectors.joining());
         String request = BareClient.UPGRADE.replace("Host", headers + "Host");
         String connect = random.nextBoolean() ? "CONNECT\naccept-version:1.2\nheart-beat:0,60000\n\n\0" : "";
         String message = BareClient.message(connect + new String(input(random), StandardCharsets.ISO_8859_1));
-        return sometimesMutated(request, random) + sometimesMutated(message, random);
+        return maybeMutate(request, random) + maybeMutate(message, random);
     }
 
-    private String sometimesMutated(String bytes, Random random) {
+    private String maybeMutate(String bytes, Random random) {
         return random.nextInt(3) > 0
                 ? bytes
-                : new String(mutated(bytes.getBytes(StandardCharsets.ISO_8859_1), random), StandardCharsets.ISO_8859_1);
+                : new String(mutate(bytes.getBytes(StandardCharsets.ISO_8859_1), random), StandardCharsets.ISO_8859_1);
     }
 
-    private void check(byte[] input, Supplier<RecordingReader> state, Random random) {
-        RecordingReader whole = state.get();
-        whole.read(input, 0, input.length);
-        RecordingReader pieces = state.get();
+    private void check(byte[] input, Supplier<RecordingReader> readerFactory, Random random) {
+        RecordingReader wholeInputReader = readerFactory.get();
+        wholeInputReader.read(input, 0, input.length);
+        RecordingReader chunkedReader = readerFactory.get();
         int maxPieceSize = 1 + random.nextInt(40);
         for (int at = 0; at < input.length; ) {
             int end = Math.min(input.length, at + 1 + random.nextInt(maxPieceSize));
-            pieces.read(input, at, end);
+            chunkedReader.read(input, at, end);
             at = end;
         }
-        pieces.checkRetainedMemory();
-        assertThat(pieces.events).isEqualTo(whole.events);
-        whole.events.forEach(this::count);
-        whole.events.forEach(this::assertRoundTrip);
+        chunkedReader.checkRetainedMemory();
+        assertThat(chunkedReader.events).isEqualTo(wholeInputReader.events);
+        wholeInputReader.events.forEach(this::count);
+        wholeInputReader.events.forEach(this::assertRoundTrip);
     }
 
     private void count(Object event) {
@@ -265,20 +265,20 @@ class FuzzTests {
     /** Verifies that a parsed frame can be encoded, and is then parsed as the same frame. */
     private void assertRoundTrip(Object event) {
         if (event instanceof Frame.Message || event instanceof Frame.Ping || event instanceof Frame.Pong) {
-            RecordingReader reread = acceptedHub();
+            RecordingReader reread = newAcceptedHubReader();
             reread.events.clear();
-            for (MessagePacker.Packed message :
+            for (MessagePacker.PackedMessage message :
                     new MessagePacker(new DialerConversation("x")).pack(List.of((Frame) event), false)) {
                 reread.read(RecordingListener.bytes(message), 0, message.bytes().limit());
             }
             assertThat(reread.events).containsExactly(event);
         } else if (event instanceof Frame.Hello hello) {
             StompFrame connect = FrameMapper.withGreeting(StompFrame.of(StompCommand.CONNECT), hello.greeting());
-            assertThat(greetingIn(connect)).isEqualTo(hello.greeting());
+            assertThat(readGreeting(connect)).isEqualTo(hello.greeting());
         }
     }
 
-    private static Greeting greetingIn(StompFrame frame) {
+    private static Greeting readGreeting(StompFrame frame) {
         try {
             return FrameMapper.readGreeting(frame);
         } catch (BadInputException e) {
@@ -293,14 +293,14 @@ class FuzzTests {
             byte[] part = corpus.get(random.nextInt(corpus.size()));
             int mutations = random.nextInt(4);
             for (int m = 0; m < mutations; m++) {
-                part = mutated(part, random);
+                part = mutate(part, random);
             }
             parts.writeBytes(part);
         }
         return parts.toByteArray();
     }
 
-    private byte[] mutated(byte[] part, Random random) {
+    private byte[] mutate(byte[] part, Random random) {
         if (part.length == 0) {
             return new byte[] {(byte) random.nextInt(256)};
         }
@@ -317,7 +317,7 @@ class FuzzTests {
                 return changed;
             }
             case 2 -> {
-                return spliced(part, at, new byte[0], Math.min(part.length, at + 1 + random.nextInt(6)));
+                return splice(part, at, new byte[0], Math.min(part.length, at + 1 + random.nextInt(6)));
             }
             case 3 -> {
                 return Arrays.copyOf(part, at);
@@ -326,13 +326,13 @@ class FuzzTests {
                 byte[] other = corpus.get(random.nextInt(corpus.size()));
                 int from = random.nextInt(other.length);
                 byte[] piece = Arrays.copyOfRange(other, from, Math.min(other.length, from + random.nextInt(60)));
-                return spliced(part, at, piece, at);
+                return splice(part, at, piece, at);
             }
             case 5 -> {
                 byte[] header = ("h" + random.nextInt(9) + ":" + "v".repeat(random.nextInt(400)) + "\n")
                         .getBytes(StandardCharsets.UTF_8);
                 int line = indexOf(part, (byte) '\n') + 1;
-                return spliced(part, line, header, line);
+                return splice(part, line, header, line);
             }
             default -> {
                 byte[] body = new byte[random.nextInt(random.nextInt(50) == 0 ? 70_000 : 200)];
@@ -347,7 +347,7 @@ class FuzzTests {
         }
     }
 
-    private static byte[] spliced(byte[] part, int head, byte[] piece, int tail) {
+    private static byte[] splice(byte[] part, int head, byte[] piece, int tail) {
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
         joined.write(part, 0, head);
         joined.writeBytes(piece);

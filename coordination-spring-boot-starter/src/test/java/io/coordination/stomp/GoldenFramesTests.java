@@ -42,10 +42,10 @@ class GoldenFramesTests {
     private static final Body BYTES = Body.of(new byte[] {0, 1, 10, 13, 58, 92, -1});
 
     /** Releases 0.1 and 0.2 send this header only with data, and ignore it in all frames. */
-    private static final String ADDED_ACK = "ack:[0-9]+/[0-9]+\\\\0a";
+    private static final String ACK_HEADER_PATTERN = "ack:[0-9]+/[0-9]+\\\\0a";
 
     /** The frames of the dialer (client), in the order in which it sends them. */
-    private static final Map<String, Frame> DIALER = inOrder(
+    private static final Map<String, Frame> DIALER_FRAMES = framesByName(
             new Hello(GREETING),
             new Proof("cHJvb2Y="),
             new Message(0, new Destination("leases"), BYTES),
@@ -56,7 +56,7 @@ class GoldenFramesTests {
             new Pong(123, 1_795_500_000_000_000L),
             new Refused("it is shutting down: \u00e9"));
 
-    private static final Map<String, Frame> HUB = inOrder(
+    private static final Map<String, Frame> HUB_FRAMES = framesByName(
             new Welcome(GREETING, "cHJvb2Y="),
             new Accepted(),
             new Message(0, new Destination("leases"), BYTES),
@@ -69,10 +69,10 @@ class GoldenFramesTests {
 
     @Test
     void encodingMatchesGoldenFrames() throws Exception {
-        Map<String, String> written = written();
-        Map<String, String> golden = golden();
-        assertThat(written).containsOnlyKeys(golden.keySet());
-        golden.forEach((name, frame) -> assertThat(written.get(name).replaceFirst(ADDED_ACK, ""))
+        Map<String, String> encodedFrames = encodedFrames();
+        Map<String, String> goldenFrames = goldenFrames();
+        assertThat(encodedFrames).containsOnlyKeys(goldenFrames.keySet());
+        goldenFrames.forEach((name, frame) -> assertThat(encodedFrames.get(name).replaceFirst(ACK_HEADER_PATTERN, ""))
                 .as(
                         "The frame \"%s\" has changed. Released instances read only version 1: add a"
                                 + " version 2 alongside it.",
@@ -82,27 +82,27 @@ class GoldenFramesTests {
 
     @Test
     void framesOfEarlierReleasesAreRead() throws Exception {
-        Map<String, String> golden = golden();
-        List<Frame> receivedByHub = decodeAll(golden, "dialer", new HubConversation());
-        List<Frame> receivedByDialer = decodeAll(golden, "hub", new DialerConversation("localhost"));
+        Map<String, String> goldenFrames = goldenFrames();
+        List<Frame> receivedByHub = decodeAll(goldenFrames, "dialer", new HubConversation());
+        List<Frame> receivedByDialer = decodeAll(goldenFrames, "hub", new DialerConversation("localhost"));
 
-        assertThat(receivedByHub).containsExactlyElementsOf(DIALER.values());
-        assertThat(receivedByDialer).containsExactlyElementsOf(HUB.values());
+        assertThat(receivedByHub).containsExactlyElementsOf(DIALER_FRAMES.values());
+        assertThat(receivedByDialer).containsExactlyElementsOf(HUB_FRAMES.values());
     }
 
-    private Map<String, String> written() throws Exception {
+    private Map<String, String> encodedFrames() throws Exception {
         DialerConversation dialer = new DialerConversation("localhost");
         HubConversation hub = new HubConversation();
-        Map<String, String> written = new LinkedHashMap<>();
+        Map<String, String> encodedFrames = new LinkedHashMap<>();
         // The hub must have received the subscription and the proof before it can respond to them
-        for (Frame frame : DIALER.values()) {
+        for (Frame frame : DIALER_FRAMES.values()) {
             decode(hub, encode(dialer, frame), new ArrayList<>());
-            written.put("dialer " + name(frame, written, "dialer "), escaped(encode(dialer, frame)));
+            encodedFrames.put("dialer " + name(frame, encodedFrames, "dialer "), escape(encode(dialer, frame)));
         }
-        for (Frame frame : HUB.values()) {
-            written.put("hub " + name(frame, written, "hub "), escaped(encode(hub, frame)));
+        for (Frame frame : HUB_FRAMES.values()) {
+            encodedFrames.put("hub " + name(frame, encodedFrames, "hub "), escape(encode(hub, frame)));
         }
-        return written;
+        return encodedFrames;
     }
 
     private byte[] encode(Conversation conversation, Frame frame) {
@@ -113,11 +113,11 @@ class GoldenFramesTests {
         return bytes.toByteArray();
     }
 
-    private List<Frame> decodeAll(Map<String, String> golden, String sender, Conversation conversation) {
+    private List<Frame> decodeAll(Map<String, String> goldenFrames, String sender, Conversation conversation) {
         List<Frame> received = new ArrayList<>();
-        golden.forEach((name, text) -> {
+        goldenFrames.forEach((name, text) -> {
             if (name.startsWith(sender)) {
-                decode(conversation, unescaped(text), received);
+                decode(conversation, unescape(text), received);
             }
         });
         return received;
@@ -130,51 +130,51 @@ class GoldenFramesTests {
         received.addAll(listener.frames);
     }
 
-    private static Map<String, Frame> inOrder(Frame... frames) {
-        Map<String, Frame> inOrder = new LinkedHashMap<>();
+    private static Map<String, Frame> framesByName(Frame... frames) {
+        Map<String, Frame> framesByName = new LinkedHashMap<>();
         for (Frame frame : frames) {
-            inOrder.put(name(frame, inOrder, ""), frame);
+            framesByName.put(name(frame, framesByName, ""), frame);
         }
-        return inOrder;
+        return framesByName;
     }
 
-    private static String name(Frame frame, Map<String, ?> taken, String prefix) {
+    private static String name(Frame frame, Map<String, ?> usedNames, String prefix) {
         String name = frame.getClass().getSimpleName();
         int number = 1;
-        while (taken.containsKey(prefix + name + (number == 1 ? "" : number))) {
+        while (usedNames.containsKey(prefix + name + (number == 1 ? "" : number))) {
             number++;
         }
         return name + (number == 1 ? "" : number);
     }
 
-    private static Map<String, String> golden() throws IOException {
-        Map<String, String> golden = new LinkedHashMap<>();
+    private static Map<String, String> goldenFrames() throws IOException {
+        Map<String, String> goldenFrames = new LinkedHashMap<>();
         try (InputStream file = GoldenFramesTests.class.getResourceAsStream("frames-version-1.txt")) {
             new String(Objects.requireNonNull(file).readAllBytes(), ISO_8859_1)
                     .lines()
                     .filter(line -> !line.startsWith("#") && !line.isBlank())
                     .forEach(line -> {
                         int colon = line.indexOf(": ");
-                        golden.put(line.substring(0, colon), line.substring(colon + 2));
+                        goldenFrames.put(line.substring(0, colon), line.substring(colon + 2));
                     });
         }
-        return golden;
+        return goldenFrames;
     }
 
     /** Keeps printable characters except the backslash, and writes all other bytes in hexadecimal. */
-    private static String escaped(byte[] bytes) {
-        StringBuilder escaped = new StringBuilder();
+    private static String escape(byte[] bytes) {
+        StringBuilder escape = new StringBuilder();
         for (byte b : bytes) {
             if (b >= ' ' && b < 127 && b != '\\') {
-                escaped.append((char) b);
+                escape.append((char) b);
             } else {
-                escaped.append(String.format("\\%02x", b));
+                escape.append(String.format("\\%02x", b));
             }
         }
-        return escaped.toString();
+        return escape.toString();
     }
 
-    private static byte[] unescaped(String text) {
+    private static byte[] unescape(String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) == '\\') {

@@ -27,7 +27,7 @@ class HubConformanceTests {
 
     @BeforeAll
     static void start() {
-        hub = TestHub.trusting();
+        hub = TestHub.acceptingAll();
     }
 
     @AfterAll
@@ -36,14 +36,14 @@ class HubConformanceTests {
     }
 
     @BeforeEach
-    void clearEnds() {
-        hub.ends.clear();
+    void clearEndpoints() {
+        hub.endpoints.clear();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1.2", "1.0,1.1,1.2", "1.2,2.0", "1.1, 1.2"})
     void clientAcceptingVersion12IsConnected(String versions) {
-        try (RawClient client = new RawClient(hub.endpoint())) {
+        try (RawClient client = new RawClient(hub.webSocketUri())) {
             ReceivedMessage response = client.send("CONNECT\naccept-version:" + versions + "\nhost:x\n\n\0")
                     .next();
             assertThat(response.command()).isEqualTo("CONNECTED");
@@ -57,7 +57,7 @@ class HubConformanceTests {
 
     @Test
     void stompCommandConnects() {
-        try (RawClient client = new RawClient(hub.endpoint())) {
+        try (RawClient client = new RawClient(hub.webSocketUri())) {
             assertThat(client.send("STOMP\naccept-version:1.2\nhost:x\n\n\0")
                             .next()
                             .command())
@@ -68,20 +68,20 @@ class HubConformanceTests {
     @ParameterizedTest
     @ValueSource(strings = {"accept-version:1.1\n", "accept-version:1.0,1.1\n", ""})
     void unsupportedVersionErrorNamesSupportedVersion(String header) {
-        try (RawClient client = new RawClient(hub.endpoint())) {
+        try (RawClient client = new RawClient(hub.webSocketUri())) {
             ReceivedMessage response =
                     client.send("CONNECT\n" + header + "host:x\n\n\0").next();
             assertThat(response.command()).isEqualTo("ERROR");
             assertThat(response.headers()).containsEntry("version", "1.2");
             assertThat(response.headers().get("message")).contains("supports STOMP 1.2");
-            assertThat(client.closeCode()).isEqualTo(1000);
-            assertThat(hub.nextEnd().nextViolation().cause()).isEqualTo(Cause.VERSION);
+            assertThat(client.awaitCloseCode()).isEqualTo(1000);
+            assertThat(hub.nextEndpoint().nextViolation().cause()).isEqualTo(Cause.VERSION);
         }
     }
 
     @Test
     void linesMayEndWithCarriageReturns() {
-        try (RawClient client = new RawClient(hub.endpoint())) {
+        try (RawClient client = new RawClient(hub.webSocketUri())) {
             assertThat(client.send("CONNECT\r\naccept-version:1.2\r\nhost:x\r\n\r\n\0\r\n")
                             .next()
                             .command())
@@ -91,7 +91,7 @@ class HubConformanceTests {
 
     @Test
     void receiptIsSentForEachFrameThatRequestsOne() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
             assertThat(client.send(SUBSCRIBE_ALL).next())
                     .isEqualTo(new ReceivedMessage("RECEIPT\nreceipt-id:s\n\n\0", false));
             client.send("SEND\ndestination:/coordination/tell\nreceipt:a-1\n\nhello\0");
@@ -102,29 +102,29 @@ class HubConformanceTests {
             assertThat(client.next().headers()).containsEntry("receipt-id", "a-3");
             client.send("DISCONNECT\nreceipt:a-4\n\n\0");
             assertThat(client.next().headers()).containsEntry("receipt-id", "a-4");
-            assertThat(client.closeCode()).isEqualTo(1000);
+            assertThat(client.awaitCloseCode()).isEqualTo(1000);
         }
-        assertThat(hub.nextEnd().closeReason()).isEqualTo("the other end disconnected");
+        assertThat(hub.nextEndpoint().closeReason()).isEqualTo("the other end disconnected");
     }
 
     @Test
     void dataIsAcknowledgedByNumberedReceipt() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
             client.send("SEND\ndestination:/coordination/tell\ncoordination-number:41\nreceipt:41\n\nhello\0");
             assertThat(client.next().content()).isEqualTo("RECEIPT\nreceipt-id:41\n\n\0");
-            TestEndpoint end = hub.nextEnd();
-            end.next();
-            end.next();
-            assertThat(end.next()).isEqualTo(TestEndpoint.message(41, "tell", "hello"));
+            TestEndpoint endpoint = hub.nextEndpoint();
+            endpoint.next();
+            endpoint.next();
+            assertThat(endpoint.next()).isEqualTo(TestEndpoint.message(41, "tell", "hello"));
         }
     }
 
     @Test
     void messagesCarrySubscriptionAndAckHeaders() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
             client.send(SUBSCRIBE_ALL).next();
-            TestEndpoint end = hub.nextEnd();
-            end.send(
+            TestEndpoint endpoint = hub.nextEndpoint();
+            endpoint.send(
                     TestEndpoint.message(5, "tell", "hello"),
                     TestEndpoint.message(0, "tell", "control"),
                     new Frame.Ping(9));
@@ -135,36 +135,36 @@ class HubConformanceTests {
                             + "MESSAGE\ndestination:/coordination/tell\nsubscription:0\nmessage-id:2\nack:2/5\ncontent-length:7\n\ncontrol\0"
                             + "MESSAGE\ndestination:/coordination/ping\ncoordination-stamp:9\nsubscription:0\nmessage-id:3\nack:3/5\n"
                             + "content-length:0\n\n\0");
-            end.received.clear();
+            endpoint.received.clear();
             client.send("ACK\nid:5\n\n\0");
-            assertThat(end.next()).isEqualTo(new Frame.Acknowledged(5));
+            assertThat(endpoint.next()).isEqualTo(new Frame.Acknowledged(5));
         }
     }
 
     @Test
     void specificSubscriptionTakesPrecedenceOverWildcard() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
             client.send(SUBSCRIBE_ALL).next();
             client.send("SUBSCRIBE\nid:one\ndestination:/coordination/tell\nack:client\nreceipt:t\n\n\0")
                     .next();
-            TestEndpoint end = hub.nextEnd();
-            end.send(TestEndpoint.message(0, "tell", "x"));
+            TestEndpoint endpoint = hub.nextEndpoint();
+            endpoint.send(TestEndpoint.message(0, "tell", "x"));
             assertThat(client.next().headers()).containsEntry("subscription", "one");
-            end.send(TestEndpoint.message(0, "other", "x"));
+            endpoint.send(TestEndpoint.message(0, "other", "x"));
             assertThat(client.next().headers()).containsEntry("subscription", "0");
         }
     }
 
     @Test
-    void withoutSubscriptionControlIsDroppedAndDataFails() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
-            TestEndpoint end = hub.nextEnd();
-            end.send(TestEndpoint.message(0, "tell", "control"));
-            end.send(TestEndpoint.message(1, "tell", "data"));
+    void missingSubscriptionDropsControlFramesAndFailsData() {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+            TestEndpoint endpoint = hub.nextEndpoint();
+            endpoint.send(TestEndpoint.message(0, "tell", "control"));
+            endpoint.send(TestEndpoint.message(1, "tell", "data"));
             ReceivedMessage response = client.next();
             assertThat(response.command()).isEqualTo("ERROR");
             assertThat(response.body()).contains("/coordination/tell").contains("Subscribe to /coordination/*");
-            assertThat(end.closeReason()).contains("has not subscribed");
+            assertThat(endpoint.closeReason()).contains("has not subscribed");
         }
     }
 
@@ -214,30 +214,30 @@ class HubConformanceTests {
                 "SEND\ndestination:/coordination/tell\0"
             })
     void invalidFrameGetsErrorAndClosesLink(String frame) {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
             client.send(SUBSCRIBE_ALL).next();
             ReceivedMessage response = client.send(frame).next();
             assertThat(response.command()).isEqualTo("ERROR");
             assertThat(response.headers().get("message")).isNotEmpty();
             assertThat(response.body()).isNotEmpty();
-            assertThat(client.closeCode()).isEqualTo(1000);
-            TestEndpoint end = hub.nextEnd();
-            assertThat(end.nextViolation().cause()).isIn(Cause.MALFORMED, Cause.TOO_LARGE);
-            end.closeReason();
-            assertThat(end.callbacksAfterClose).hasValue(0);
+            assertThat(client.awaitCloseCode()).isEqualTo(1000);
+            TestEndpoint endpoint = hub.nextEndpoint();
+            assertThat(endpoint.nextViolation().cause()).isIn(Cause.MALFORMED, Cause.TOO_LARGE);
+            endpoint.closeReason();
+            assertThat(endpoint.callbacksAfterClose).hasValue(0);
         }
     }
 
     @Test
     void webSocketPingsAreAnswered() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
             assertThat(client.ping("there?")).isEqualTo("there?");
         }
     }
 
     @Test
     void errorIncludesReceiptIdOfFailedFrame() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
             assertThat(client.send("BEGIN\ntransaction:t\nreceipt:b-1\n\n\0")
                             .next()
                             .headers())
@@ -247,7 +247,7 @@ class HubConformanceTests {
 
     @Test
     void oversizedReceiptIsNotEchoed() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
             client.send("BEGIN\ntransaction:t\nreceipt:" + "\\\\".repeat(4_000) + "\n\n\0");
             assertThat(client.next().headers()).doesNotContainKey("receipt-id");
         }
@@ -255,7 +255,7 @@ class HubConformanceTests {
 
     @Test
     void frameBeforeConnectIsRejected() {
-        try (RawClient client = new RawClient(hub.endpoint())) {
+        try (RawClient client = new RawClient(hub.webSocketUri())) {
             assertThat(client.send(SUBSCRIBE_ALL).next().headers().get("message"))
                     .contains("before CONNECT");
         }
@@ -263,51 +263,51 @@ class HubConformanceTests {
 
     @Test
     void unknownDestinationIsReportedWithoutClosingLink() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
             client.send("SEND\ndestination:/topic/prices\n\nx\0SEND\ndestination:/coordination/No\n\nx\0"
                     + "SUBSCRIBE\nid:5\ndestination:/topic/prices\nack:client\n\n\0"
                     + "SEND\ndestination:/coordination/tell\nreceipt:still\n\nx\0");
             assertThat(client.next().headers()).containsEntry("receipt-id", "still");
-            TestEndpoint end = hub.nextEnd();
-            assertThat(List.of(end.nextViolation(), end.nextViolation(), end.nextViolation()))
+            TestEndpoint endpoint = hub.nextEndpoint();
+            assertThat(List.of(endpoint.nextViolation(), endpoint.nextViolation(), endpoint.nextViolation()))
                     .allSatisfy(violation -> assertThat(violation.cause()).isEqualTo(Cause.DESTINATION));
         }
     }
 
     @Test
     void subscriptionsAreBounded() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
-            for (int i = 0; i < Limits.SUBSCRIPTIONS; i++) {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+            for (int i = 0; i < Limits.MAX_SUBSCRIPTIONS; i++) {
                 client.send(
                         "SUBSCRIBE\nid:" + i + "\ndestination:/coordination/d" + i + "\nack:client\nreceipt:r\n\n\0");
                 assertThat(client.next().command()).isEqualTo("RECEIPT");
             }
             client.send("SUBSCRIBE\nid:more\ndestination:/coordination/more\nack:client\n\n\0");
             assertThat(client.next().command()).isEqualTo("ERROR");
-            assertThat(hub.nextEnd().nextViolation().cause()).isEqualTo(Cause.TOO_MANY);
+            assertThat(hub.nextEndpoint().nextViolation().cause()).isEqualTo(Cause.TOO_MANY);
         }
     }
 
     @Test
     void bodyEndsAtContentLengthOrFirstNul() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
-            TestEndpoint end = hub.nextEnd();
-            end.next();
-            end.next();
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
+            TestEndpoint endpoint = hub.nextEndpoint();
+            endpoint.next();
+            endpoint.next();
             client.send("SEND\ndestination:/coordination/tell\ncontent-length:5\n\na\0b\0\n\0"
                     + "SEND\ndestination:/coordination/tell\n\nab\0\n\n"
                     + "SEND\ndestination:/coordination/tell\ncontent-length:0\n\n\0"
                     + "SEND\ndestination:/coordination/tell\ncontent-length:1\ncontent-length:9\n\nz\0");
-            assertThat(end.next()).isEqualTo(TestEndpoint.message(0, "tell", "a\0b\0\n"));
-            assertThat(end.next()).isEqualTo(TestEndpoint.message(0, "tell", "ab"));
-            assertThat(end.next()).isEqualTo(TestEndpoint.message(0, "tell", ""));
-            assertThat(end.next()).isEqualTo(TestEndpoint.message(0, "tell", "z"));
+            assertThat(endpoint.next()).isEqualTo(TestEndpoint.message(0, "tell", "a\0b\0\n"));
+            assertThat(endpoint.next()).isEqualTo(TestEndpoint.message(0, "tell", "ab"));
+            assertThat(endpoint.next()).isEqualTo(TestEndpoint.message(0, "tell", ""));
+            assertThat(endpoint.next()).isEqualTo(TestEndpoint.message(0, "tell", "z"));
         }
     }
 
     @Test
     void headerEscapesAreDecoded() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
             client.send("SEND\ndestination:/coordination/tell\nreceipt:a\\cb\\nc\\\\d\\r\u00fc\n\n\0");
             assertThat(client.next().headers()).containsEntry("receipt-id", "a\\cb\\nc\\\\d\\r\u00fc");
         }
@@ -315,7 +315,7 @@ class HubConformanceTests {
 
     @Test
     void firstOfRepeatedHeadersIsUsed() {
-        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+        try (RawClient client = RawClient.connectAndHandshake(hub.webSocketUri())) {
             client.send("SEND\ndestination:/coordination/tell\nreceipt:first\nreceipt:second\n\n\0");
             assertThat(client.next().headers()).containsEntry("receipt-id", "first");
         }
@@ -323,7 +323,7 @@ class HubConformanceTests {
 
     @Test
     void framesMayBeSplitAcrossMessagesByteByByte() {
-        try (RawClient client = new RawClient(hub.endpoint())) {
+        try (RawClient client = new RawClient(hub.webSocketUri())) {
             String frames = "CONNECT\naccept-version:1.2\nhost:x\n\n\0\n"
                     + "SEND\ndestination:/coordination/proof\nreceipt:p\n\n\0";
             for (byte singleByte : frames.getBytes(StandardCharsets.UTF_8)) {
@@ -336,7 +336,7 @@ class HubConformanceTests {
 
     @Test
     void textClientGetsTextExceptForFramesWithBody() {
-        try (RawClient client = new RawClient(hub.endpoint())) {
+        try (RawClient client = new RawClient(hub.webSocketUri())) {
             assertThat(client.sendText("CONNECT\naccept-version:1.2\nhost:x\n\n\0")
                             .next()
                             .text())
@@ -363,13 +363,13 @@ class HubConformanceTests {
         listener.read(connect.getBytes(StandardCharsets.UTF_8));
         assertThat(listener.heartbeatIntervals).containsExactly(Limits.MIN_HEART_BEAT);
 
-        try (RawClient client = new RawClient(hub.endpoint())) {
+        try (RawClient client = new RawClient(hub.webSocketUri())) {
             assertThat(client.send(connect).next().headers())
                     .as("the interval is raised to the minimum")
                     .containsEntry("heart-beat", Limits.MIN_HEART_BEAT.toMillis() + ",0");
 
             // Shorten the interval, because the minimum that a client can request is several seconds
-            ((StompPipe) hub.nextEnd().pipe()).startHeartbeats(Duration.ofMillis(10));
+            ((StompPipe) hub.nextEndpoint().pipe()).startHeartbeats(Duration.ofMillis(10));
             for (int i = 0; i < 3; i++) {
                 assertThat(client.next().content()).isEqualTo("\n");
             }
@@ -379,7 +379,7 @@ class HubConformanceTests {
     @ParameterizedTest
     @ValueSource(strings = {"x", "1", "1,2,3", "-1,5", "1;2", "99999999999,1"})
     void malformedHeartBeatHeaderIsRejected(String value) {
-        try (RawClient client = new RawClient(hub.endpoint())) {
+        try (RawClient client = new RawClient(hub.webSocketUri())) {
             assertThat(client.send("CONNECT\naccept-version:1.2\nhost:x\nheart-beat:" + value + "\n\n\0")
                             .next()
                             .headers()

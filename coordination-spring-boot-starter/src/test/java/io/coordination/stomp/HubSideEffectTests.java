@@ -27,7 +27,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith(OutputCaptureExtension.class)
 class HubSideEffectTests {
 
-    private static Set<String> temporaryFolders() throws IOException {
+    private static Set<String> listTempDirectories() throws IOException {
         try (Stream<Path> files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
             return files.map(Path::toString)
                     .filter(path -> path.contains(
@@ -36,7 +36,7 @@ class HubSideEffectTests {
         }
     }
 
-    private static Set<Thread> threads() {
+    private static Set<Thread> hubThreads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().startsWith("coordination-")
                         || thread.getName().startsWith("http-nio-127.0.0.1-")
@@ -46,9 +46,9 @@ class HubSideEffectTests {
 
     @Test
     void hubLogsNoWarnings(CapturedOutput output) {
-        try (TestHub hub = TestHub.trusting()) {
+        try (TestHub hub = TestHub.acceptingAll()) {
             for (int i = 0; i < 20; i++) {
-                RawClient.accepted(hub.endpoint()).close();
+                RawClient.connectAndHandshake(hub.webSocketUri()).close();
             }
         }
         assertThat(output.getAll())
@@ -60,12 +60,12 @@ class HubSideEffectTests {
     @Test
     void hubLeavesNoPropertiesFilesOrThreads() throws IOException {
         Set<String> properties = System.getProperties().stringPropertyNames();
-        Set<String> folders = temporaryFolders();
-        Set<Thread> threads = threads();
-        try (TestHub hub = TestHub.trusting()) {
-            RawClient.accepted(hub.endpoint()).close();
-            assertThat(threads())
-                    .filteredOn(thread -> !threads.contains(thread))
+        Set<String> tempDirectories = listTempDirectories();
+        Set<Thread> hubThreads = hubThreads();
+        try (TestHub hub = TestHub.acceptingAll()) {
+            RawClient.connectAndHandshake(hub.webSocketUri()).close();
+            assertThat(hubThreads())
+                    .filteredOn(thread -> !hubThreads.contains(thread))
                     .isNotEmpty()
                     .allMatch(Thread::isDaemon);
             try (Stream<Path> content = Files.walk(Path.of("."), 1)) {
@@ -73,8 +73,8 @@ class HubSideEffectTests {
             }
         }
         assertThat(System.getProperties().stringPropertyNames()).isEqualTo(properties);
-        assertThat(temporaryFolders()).isEqualTo(folders);
-        Awaitility.await().atMost(java.time.Duration.ofSeconds(60)).until(() -> threads.containsAll(threads()));
+        assertThat(listTempDirectories()).isEqualTo(tempDirectories);
+        Awaitility.await().atMost(java.time.Duration.ofSeconds(60)).until(() -> hubThreads.containsAll(hubThreads()));
     }
 
     @ParameterizedTest
@@ -100,8 +100,8 @@ class HubSideEffectTests {
             if (args[0].equals("before")) {
                 URL.setURLStreamHandlerFactory(protocol -> null);
             }
-            try (TestHub hub = TestHub.trusting()) {
-                RawClient.accepted(hub.endpoint()).close();
+            try (TestHub hub = TestHub.acceptingAll()) {
+                RawClient.connectAndHandshake(hub.webSocketUri()).close();
             }
             if (args[0].equals("after")) {
                 URL.setURLStreamHandlerFactory(protocol -> null);
@@ -111,23 +111,23 @@ class HubSideEffectTests {
 
     @Test
     void pipeClosesEvenIfRemoteEndDoesNotRead() throws Exception {
-        try (TestHub hub = TestHub.trusting();
-                StuckClient stuck = new StuckClient(hub.transport.port())) {
-            TestEndpoint end = hub.nextEnd();
-            end.next();
-            end.next();
+        try (TestHub hub = TestHub.acceptingAll();
+                NonReadingClient stuck = new NonReadingClient(hub.transport.port())) {
+            TestEndpoint hubEndpoint = hub.nextEndpoint();
+            hubEndpoint.next();
+            hubEndpoint.next();
             for (int i = 0; i < 400; i++) {
-                end.send(new Frame.Message(0, new Destination("d"), Body.of(new byte[Body.LONGEST])));
+                hubEndpoint.send(new Frame.Message(0, new Destination("d"), Body.of(new byte[Body.LONGEST])));
             }
-            end.pipe().close();
-            assertThat(end.closeReason()).isEqualTo("closed locally");
+            hubEndpoint.pipe().close();
+            assertThat(hubEndpoint.closeReason()).isEqualTo("closed locally");
             assertThat(stuck.readToEnd()).isLessThan(400L * Body.LONGEST);
-            TestEndpoint other = TestEndpoint.dialing();
-            hub.transport.dial(hub.address(), other);
-            other.pipe();
-            other.send(new Frame.Hello(Greeting.of(Map.of())));
-            other.next();
-            assertThat(other.next()).isEqualTo(new Frame.Accepted());
+            TestEndpoint dialerEndpoint = TestEndpoint.dialing();
+            hub.transport.dial(hub.address(), dialerEndpoint);
+            dialerEndpoint.pipe();
+            dialerEndpoint.send(new Frame.Hello(Greeting.of(Map.of())));
+            dialerEndpoint.next();
+            assertThat(dialerEndpoint.next()).isEqualTo(new Frame.Accepted());
         }
     }
 }

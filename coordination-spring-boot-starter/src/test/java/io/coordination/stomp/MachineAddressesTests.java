@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MachineAddressesTests {
-    private static MachineAddresses machine(String addresses) throws UnknownHostException {
+    private static MachineAddresses machineWith(String addresses) throws UnknownHostException {
         List<InetAddress> parsed = new ArrayList<>();
         for (String literal : addresses.split(" ")) {
             parsed.add(InetAddress.getByName(literal));
@@ -30,10 +30,10 @@ class MachineAddressesTests {
         "127.0.0.1, 127.0.0.1, 127.0.0.1"
     })
     void onlyPlausibleRemoteAddressesAreDialed(String local, String remote, String dialed) throws UnknownHostException {
-        List<URI> registered = machine(remote).toRegister().stream()
+        List<URI> registered = machineWith(remote).hostsToRegister().stream()
                 .map(host -> URI.create("ws://" + host + ":1"))
                 .toList();
-        assertThat(machine(local).toDial(registered)).extracting(URI::getHost).containsExactly(dialed.split(" "));
+        assertThat(machineWith(local).addressesToDial(registered)).extracting(URI::getHost).containsExactly(dialed.split(" "));
     }
 
     @ParameterizedTest

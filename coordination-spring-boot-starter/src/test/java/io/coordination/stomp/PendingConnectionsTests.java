@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class PendingConnectionsTests {
 
-    private final TestHub hub = TestHub.trusting();
+    private final TestHub hub = TestHub.acceptingAll();
     private final StompTransport dialer =
             new StompTransport(StompTransport.Settings.ofPort(0), (cause, reason, remote) -> {});
     private final List<BareClient> clients = new ArrayList<>();
@@ -41,68 +41,68 @@ class PendingConnectionsTests {
         }
     }
 
-    private TestEndpoint dial(StompTransport from, URI address) {
-        TestEndpoint end = TestEndpoint.dialing();
-        from.dial(address, end);
-        return end;
+    private TestEndpoint dial(StompTransport transport, URI address) {
+        TestEndpoint endpoint = TestEndpoint.dialing();
+        transport.dial(address, endpoint);
+        return endpoint;
     }
 
-    private static void link(TestEndpoint end) {
-        end.pipe();
-        end.send(new Frame.Hello(Greeting.of(Map.of())));
-        end.next();
-        assertThat(end.next()).isEqualTo(new Frame.Accepted());
+    private static void completeHandshake(TestEndpoint endpoint) {
+        endpoint.pipe();
+        endpoint.send(new Frame.Hello(Greeting.of(Map.of())));
+        endpoint.next();
+        assertThat(endpoint.next()).isEqualTo(new Frame.Accepted());
     }
 
     @Test
-    void newConnectionEvictsTheOldestPendingOneNotALink() throws IOException {
+    void oldestPendingConnectionIsEvictedButLinksSurvive() throws IOException {
         TestEndpoint linked = dial(dialer, hub.address());
-        link(linked);
-        hub.nextEnd();
-        connect(Limits.PENDING_CONNECTIONS, UPGRADE);
-        Awaitility.await().until(() -> hub.ends.size() == Limits.PENDING_CONNECTIONS);
-        assertThat(hub.refused).isEmpty();
+        completeHandshake(linked);
+        hub.nextEndpoint();
+        connect(Limits.MAX_PENDING_CONNECTIONS, UPGRADE);
+        Awaitility.await().until(() -> hub.endpoints.size() == Limits.MAX_PENDING_CONNECTIONS);
+        assertThat(hub.refusals).isEmpty();
 
-        link(dial(dialer, hub.address()));
+        completeHandshake(dial(dialer, hub.address()));
 
         assertThat(clients.get(0).readToEnd()).startsWith("HTTP/1.1 101 ");
-        assertThat(hub.ends.stream().filter(end -> end.closeReason.isDone()).map(TestEndpoint::closeReason))
+        assertThat(hub.endpoints.stream().filter(endpoint -> endpoint.closeReason.isDone()).map(TestEndpoint::closeReason))
                 .singleElement()
                 .asString()
                 .contains("more than 64 connections are waiting for authentication");
-        assertThat(hub.refused).containsOnly(Cause.TOO_MANY);
+        assertThat(hub.refusals).containsOnly(Cause.TOO_MANY);
         linked.send(TestEndpoint.message(1, "tell", "x"));
         assertThat(linked.next()).isEqualTo(new Frame.Acknowledged(1));
     }
 
     @Test
     void idleAndRefusedConnectionsAreAlsoEvicted() throws IOException {
-        connect(Limits.PENDING_CONNECTIONS, "");
-        connect(Limits.PENDING_CONNECTIONS, "GET / HTTP/1.1\r\n\r\n");
+        connect(Limits.MAX_PENDING_CONNECTIONS, "");
+        connect(Limits.MAX_PENDING_CONNECTIONS, "GET / HTTP/1.1\r\n\r\n");
 
-        link(dial(dialer, hub.address()));
+        completeHandshake(dial(dialer, hub.address()));
 
         assertThat(clients.get(0).readToEnd()).isEmpty();
-        assertThat(hub.refused).contains(Cause.TOO_MANY);
+        assertThat(hub.refusals).contains(Cause.TOO_MANY);
     }
 
     @Test
     void fiftyConcurrentDialsAreAccepted() {
-        Stream.generate(() -> dial(dialer, hub.address())).limit(50).toList().forEach(PendingConnectionsTests::link);
+        Stream.generate(() -> dial(dialer, hub.address())).limit(50).toList().forEach(PendingConnectionsTests::completeHandshake);
 
-        assertThat(hub.refused).isEmpty();
+        assertThat(hub.refusals).isEmpty();
     }
 
     @Test
     void dialsToAnUnresponsiveServerAreAlsoBounded() throws IOException {
-        try (ServerSocket silent = new ServerSocket(0, 100, InetAddress.getLoopbackAddress())) {
-            List<TestEndpoint> ends = Stream.generate(
-                            () -> dial(hub.transport, URI.create("ws://localhost:" + silent.getLocalPort())))
-                    .limit(Limits.PENDING_CONNECTIONS + 1)
+        try (ServerSocket unresponsiveServer = new ServerSocket(0, 100, InetAddress.getLoopbackAddress())) {
+            List<TestEndpoint> endpoints = Stream.generate(
+                            () -> dial(hub.transport, URI.create("ws://localhost:" + unresponsiveServer.getLocalPort())))
+                    .limit(Limits.MAX_PENDING_CONNECTIONS + 1)
                     .toList();
 
-            Awaitility.await().until(() -> ends.stream().anyMatch(end -> end.closeReason.isDone()));
-            assertThat(hub.refused).containsExactly(Cause.TOO_MANY);
+            Awaitility.await().until(() -> endpoints.stream().anyMatch(endpoint -> endpoint.closeReason.isDone()));
+            assertThat(hub.refusals).containsExactly(Cause.TOO_MANY);
         }
     }
 
@@ -112,11 +112,11 @@ class PendingConnectionsTests {
         Optional<InetAddress> firstAddress = Optional.of(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
         Optional<InetAddress> secondAddress = Optional.of(InetAddress.getByAddress(new byte[] {127, 0, 0, 2}));
 
-        assertThat(PendingConnections.indexToClose(List.of(firstAddress, secondAddress, secondAddress)))
+        assertThat(PendingConnections.indexToEvict(List.of(firstAddress, secondAddress, secondAddress)))
                 .isEqualTo(1);
-        assertThat(PendingConnections.indexToClose(List.of(dialed, dialed, secondAddress, firstAddress)))
+        assertThat(PendingConnections.indexToEvict(List.of(dialed, dialed, secondAddress, firstAddress)))
                 .isEqualTo(2);
-        assertThat(PendingConnections.indexToClose(List.of(dialed, dialed))).isZero();
+        assertThat(PendingConnections.indexToEvict(List.of(dialed, dialed))).isZero();
     }
 
     @Test
@@ -124,9 +124,9 @@ class PendingConnectionsTests {
         for (String input : List.of(BareClient.frame(0x89, "x".repeat(100)), BareClient.message("\n".repeat(100)))) {
             connect(1, UPGRADE + input.repeat(Limits.TOTAL_BYTES_BEFORE_ACCEPTANCE / 100));
 
-            TestEndpoint end = hub.nextEnd();
-            assertThat(end.nextViolation().cause()).isEqualTo(Cause.TOO_LARGE);
-            assertThat(end.closeReason()).contains("before the link was accepted");
+            TestEndpoint endpoint = hub.nextEndpoint();
+            assertThat(endpoint.nextViolation().cause()).isEqualTo(Cause.TOO_LARGE);
+            assertThat(endpoint.closeReason()).contains("before the link was accepted");
         }
     }
 
@@ -140,8 +140,8 @@ class PendingConnectionsTests {
                                 + "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\n\n\0" + send.repeat(4)
                                 + "SEND\ndestination:/coordination/proof\nreceipt:proof\n\n\0"));
 
-        TestEndpoint end = hub.nextEnd();
-        assertThat(Stream.generate(end::next).limit(6)).endsWith(new Frame.Proof(""));
-        assertThat(end.violations).isEmpty();
+        TestEndpoint endpoint = hub.nextEndpoint();
+        assertThat(Stream.generate(endpoint::next).limit(6)).endsWith(new Frame.Proof(""));
+        assertThat(endpoint.violations).isEmpty();
     }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 /** A WebSocket client that sends arbitrary test input and parses STOMP with its own reader. */
 final class RawClient implements WebSocket.Listener, AutoCloseable {
 
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private static final HttpClient HTTP_CLIENT = HttpClient.newHttpClient();
     private static final int TIMEOUT_SECONDS = 20;
 
     /** A WebSocket message as received. */
@@ -52,14 +52,14 @@ final class RawClient implements WebSocket.Listener, AutoCloseable {
     private final WebSocket socket;
 
     RawClient(URI endpoint) {
-        socket = HTTP.newWebSocketBuilder()
+        socket = HTTP_CLIENT.newWebSocketBuilder()
                 .subprotocols("v12.stomp")
                 .buildAsync(endpoint, this)
                 .join();
     }
 
     /** Returns a client that is connected to the hub (the WebSocket server) and has completed the link handshake. */
-    static RawClient accepted(URI endpoint) {
+    static RawClient connectAndHandshake(URI endpoint) {
         RawClient client = new RawClient(endpoint);
         client.send("CONNECT\naccept-version:1.2\nhost:x\n\n\0");
         assertThat(client.next().command()).isEqualTo("CONNECTED");
@@ -99,7 +99,7 @@ final class RawClient implements WebSocket.Listener, AutoCloseable {
         }
     }
 
-    int closeCode() {
+    int awaitCloseCode() {
         return closed.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 

@@ -21,7 +21,7 @@ final class ReachableObjects {
     /** The estimated size of an object's header and fields, plus its entry in a collection. */
     private static final int OBJECT_BYTES = 64;
 
-    private final Set<Object> found = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private ReachableObjects() {}
 
@@ -31,20 +31,20 @@ final class ReachableObjects {
      */
     static ReachableObjects from(Object root, Object... excluded) {
         ReachableObjects reachable = new ReachableObjects();
-        Collections.addAll(reachable.found, excluded);
+        Collections.addAll(reachable.visited, excluded);
         reachable.visit(root);
         for (Object other : excluded) {
-            reachable.found.remove(other);
+            reachable.visited.remove(other);
         }
         return reachable;
     }
 
-    <T> List<T> all(Class<T> type) {
-        return found.stream().filter(type::isInstance).map(type::cast).toList();
+    <T> List<T> ofType(Class<T> type) {
+        return visited.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     long bytes() {
-        return found.stream()
+        return visited.stream()
                 .mapToLong(object -> OBJECT_BYTES + contentBytes(object))
                 .sum();
     }
@@ -61,7 +61,7 @@ final class ReachableObjects {
     }
 
     private void visit(Object object) {
-        if (object == null || !found.add(object)) {
+        if (object == null || !visited.add(object)) {
             return;
         } else if (object instanceof Collection<?> collection) {
             collection.forEach(this::visit);

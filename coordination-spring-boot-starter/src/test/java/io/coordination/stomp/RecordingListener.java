@@ -25,12 +25,12 @@ final class RecordingListener implements Conversation.Listener {
     }
 
     @Override
-    public void received(List<Frame> received) {
+    public void onReceived(List<Frame> received) {
         frames.addAll(received);
     }
 
     @Override
-    public void malformed(Cause cause, String reason) {
+    public void onMalformed(Cause cause, String reason) {
         errors.add(cause + " " + reason);
     }
 
@@ -45,9 +45,9 @@ final class RecordingListener implements Conversation.Listener {
     }
 
     @Override
-    public void disconnected() {}
+    public void onDisconnected() {}
 
-    static byte[] bytes(MessagePacker.Packed message) {
+    static byte[] bytes(MessagePacker.PackedMessage message) {
         byte[] bytes = new byte[message.bytes().remaining()];
         message.bytes().get(0, bytes);
         return bytes;

@@ -75,7 +75,7 @@ final class SmallHeapHub implements AutoCloseable {
     }
 
     /** {@return the bytes of heap and direct memory that are in use after a garbage collection} */
-    long retained() throws IOException {
+    long measureRetainedBytes() throws IOException {
         send("");
         return nextResponse();
     }
@@ -107,7 +107,7 @@ final class SmallHeapHub implements AutoCloseable {
         SslBundle tls = null;
         if (keyStore.length > 0) {
             KeyStore key = KeyStore.getInstance(new File(keyStore[0]), Certificates.PASSWORD.toCharArray());
-            tls = Certificates.bundle(key, Certificates.trusting(key));
+            tls = Certificates.bundle(key, Certificates.createTrustStore(key));
         }
         AtomicReference<PeerChannel> channel = new AtomicReference<>();
         StompTransport transport = new StompTransport(
@@ -123,13 +123,13 @@ final class SmallHeapHub implements AutoCloseable {
     }
 
     /** Responds to each empty line with the memory in use, and passes all other lines to the consumer. */
-    static void serve(int port, Consumer<String> lines) throws IOException {
+    static void serve(int port, Consumer<String> lineHandler) throws IOException {
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.INFO);
         System.out.println(RESPONSE_PREFIX + port);
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             if (!line.isEmpty()) {
-                lines.accept(line);
+                lineHandler.accept(line);
                 continue;
             }
             System.gc();

@@ -66,7 +66,7 @@ class SpringClientTests {
         }
     }
 
-    private final TestHub hub = TestHub.trusting();
+    private final TestHub hub = TestHub.acceptingAll();
     private final ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
     private final WebSocketStompClient client = new WebSocketStompClient(new StandardWebSocketClient());
     private final Handler handler = new Handler();
@@ -80,7 +80,7 @@ class SpringClientTests {
         client.start();
         StompHeaders connect = new StompHeaders();
         connect.set("coordination-node", "spring");
-        session = client.connectAsync(hub.endpoint(), new WebSocketHttpHeaders(), connect, handler)
+        session = client.connectAsync(hub.webSocketUri(), new WebSocketHttpHeaders(), connect, handler)
                 .get(20, TimeUnit.SECONDS);
         session.setAutoReceipt(true);
     }
@@ -138,14 +138,14 @@ class SpringClientTests {
         session.send(data, new byte[] {1});
         ReceivedFrame echoed = handler.next();
         assertThat(echoed.headers().getFirst("ack")).isEqualTo("1");
-        TestEndpoint end = hub.nextEnd();
-        end.next();
-        end.next();
-        end.next();
+        TestEndpoint hubEndpoint = hub.nextEndpoint();
+        hubEndpoint.next();
+        hubEndpoint.next();
+        hubEndpoint.next();
         StompHeaders acknowledge = new StompHeaders();
         acknowledge.setId("1");
         session.acknowledge(acknowledge, true);
-        assertThat(end.next()).isEqualTo(new io.coordination.channel.Frame.Acknowledged(1));
+        assertThat(hubEndpoint.next()).isEqualTo(new io.coordination.channel.Frame.Acknowledged(1));
     }
 
     @Test
@@ -156,13 +156,13 @@ class SpringClientTests {
         session.acknowledge(nack, false);
         ReceivedFrame error = handler.next();
         assertThat(error.headers().getFirst("message")).contains("NACK is not supported");
-        assertThat(hub.nextEnd().nextViolation().cause()).isEqualTo(Cause.MALFORMED);
+        assertThat(hub.nextEndpoint().nextViolation().cause()).isEqualTo(Cause.MALFORMED);
         assertThat(handler.transportError.get(20, TimeUnit.SECONDS)).isInstanceOf(ConnectionLostException.class);
     }
 
     @Test
     void clientDisconnects() {
         session.disconnect();
-        assertThat(hub.nextEnd().closeReason()).isEqualTo("the other end disconnected");
+        assertThat(hub.nextEndpoint().closeReason()).isEqualTo("the other end disconnected");
     }
 }

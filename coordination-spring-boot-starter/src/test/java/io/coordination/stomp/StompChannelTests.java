@@ -28,7 +28,7 @@ class StompChannelTests extends ChannelContract {
     private static final class WebSockets implements ChannelsUnderTest {
 
         private final SystemTimeSource time = new SystemTimeSource();
-        private final SystemScheduler timer = new SystemScheduler(time);
+        private final SystemScheduler systemScheduler = new SystemScheduler(time);
         private final Map<String, Integer> ports = new ConcurrentHashMap<>();
         private final Map<String, List<BreakableTransport>> transports = new ConcurrentHashMap<>();
 
@@ -55,7 +55,7 @@ class StompChannelTests extends ChannelContract {
 
         @Override
         public Scheduler scheduler() {
-            return timer;
+            return systemScheduler;
         }
 
         @Override
@@ -73,7 +73,7 @@ class StompChannelTests extends ChannelContract {
 
         @Override
         public void close() {
-            timer.close();
+            systemScheduler.close();
         }
 
         private int port(String node) {

@@ -29,7 +29,7 @@ final class TestEndpoint implements Pipe.Listener {
 
     record Violation(Cause cause, String reason) {}
 
-    static final Greeting HUB = Greeting.of(Map.of("node", "hub", "versions", "1"));
+    static final Greeting HUB_GREETING = Greeting.of(Map.of("node", "hub", "versions", "1"));
 
     private static final int TIMEOUT_SECONDS = 20;
 
@@ -58,10 +58,10 @@ final class TestEndpoint implements Pipe.Listener {
      * Creates an endpoint that acts as the server: it accepts any authentication proof, acknowledges data, and returns
      * messages sent to "echo" unchanged.
      */
-    static TestEndpoint trusting() {
+    static TestEndpoint acceptingAll() {
         return new TestEndpoint(frame -> {
             if (frame instanceof Frame.Hello) {
-                return List.of(new Frame.Welcome(HUB, ""));
+                return List.of(new Frame.Welcome(HUB_GREETING, ""));
             } else if (frame instanceof Frame.Proof) {
                 return List.of(new Frame.Accepted());
             } else if (frame instanceof Frame.Ping ping) {

@@ -19,42 +19,42 @@ import org.springframework.boot.ssl.SslBundle;
  */
 final class TestHub implements AutoCloseable {
 
-    final Queue<Cause> refused = new ConcurrentLinkedQueue<>();
-    final BlockingQueue<TestEndpoint> ends = new LinkedBlockingQueue<>();
+    final Queue<Cause> refusals = new ConcurrentLinkedQueue<>();
+    final BlockingQueue<TestEndpoint> endpoints = new LinkedBlockingQueue<>();
     final StompTransport transport;
 
     private final boolean secure;
 
-    TestHub(Supplier<TestEndpoint> endFactory, SslBundle tls) {
+    TestHub(Supplier<TestEndpoint> endpointFactory, SslBundle tls) {
         this.secure = tls != null;
         this.transport = new StompTransport(
                 new StompTransport.Settings(0, InetAddress.getLoopbackAddress(), tls),
-                (cause, reason, remote) -> refused.add(cause));
+                (cause, reason, remote) -> refusals.add(cause));
         transport.listen(() -> {
-            TestEndpoint end = endFactory.get();
-            ends.add(end);
-            return end;
+            TestEndpoint accepted = endpointFactory.get();
+            endpoints.add(accepted);
+            return accepted;
         });
     }
 
-    static TestHub trusting() {
-        return new TestHub(TestEndpoint::trusting, null);
+    static TestHub acceptingAll() {
+        return new TestHub(TestEndpoint::acceptingAll, null);
     }
 
     URI address() {
         return URI.create((secure ? "wss" : "ws") + "://localhost:" + transport.port());
     }
 
-    URI endpoint() {
+    URI webSocketUri() {
         return address().resolve("/coordination");
     }
 
     /** Returns the endpoint of the next accepted connection. */
-    TestEndpoint nextEnd() {
+    TestEndpoint nextEndpoint() {
         try {
-            TestEndpoint end = ends.poll(20, TimeUnit.SECONDS);
-            assertThat(end).as("an accepted connection at the hub").isNotNull();
-            return end;
+            TestEndpoint accepted = endpoints.poll(20, TimeUnit.SECONDS);
+            assertThat(accepted).as("an accepted connection at the hub").isNotNull();
+            return accepted;
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

@@ -11,7 +11,7 @@ class TextsTests {
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "\u00fc", "\u20ac", "\ud83d\ude00", "a\ud83d\ude00", "a\nb\0"})
     void closeReasonIsTruncatedAtACharacterBoundary(String part) {
-        String reason = Texts.closeReason(part.repeat(200));
+        String reason = TextSanitizer.closeReason(part.repeat(200));
         byte[] bytes = reason.getBytes(StandardCharsets.UTF_8);
         assertThat(bytes).hasSizeLessThanOrEqualTo(123);
         assertThat(reason).doesNotContain("\ufffd").isEqualTo(new String(bytes, StandardCharsets.UTF_8));

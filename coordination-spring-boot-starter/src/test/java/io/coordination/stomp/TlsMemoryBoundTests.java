@@ -1,6 +1,6 @@
 package io.coordination.stomp;
 
-import static io.coordination.stomp.MemoryBoundTests.check;
+import static io.coordination.stomp.MemoryBoundTests.assertWithinBound;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,10 +27,10 @@ class TlsMemoryBoundTests {
      * The approximate number of bytes that the JDK retains per byte of a ClientHello that lists empty names, the worst
      * known input.
      */
-    private static final int EXPANSION = 32;
+    private static final int EXPANSION_FACTOR = 32;
 
-    static final int AUTHORITIES = 47;
-    private static final int KEY_SHARES = 51;
+    static final int CERTIFICATE_AUTHORITIES_EXTENSION = 47;
+    private static final int KEY_SHARE_EXTENSION = 51;
     private static final int RECORD_BYTES = 16 * 1024;
 
     private static Path keyFile;
@@ -41,43 +41,43 @@ class TlsMemoryBoundTests {
         Certificates certificates = new Certificates(folder);
         KeyStore key = certificates.key("hub");
         keyFile = certificates.file("hub");
-        bundle = Certificates.bundle(key, Certificates.trusting(key));
+        bundle = Certificates.bundle(key, Certificates.createTrustStore(key));
     }
 
     @Test
     void unfinishedHandshakesStayWithinTheBound() throws Exception {
-        String hello = hello(AUTHORITIES, "00023000", 1);
-        String authorities = hello(AUTHORITIES, "00023000", 7_500);
-        String fewAuthorities = hello(AUTHORITIES, "00023000", 900);
-        String keyShares = hello(KEY_SHARES, "0100000100", 6_000);
+        String clientHello = clientHello(CERTIFICATE_AUTHORITIES_EXTENSION, "00023000", 1);
+        String authorities = clientHello(CERTIFICATE_AUTHORITIES_EXTENSION, "00023000", 7_500);
+        String fewAuthorities = clientHello(CERTIFICATE_AUTHORITIES_EXTENSION, "00023000", 900);
+        String keyShares = clientHello(KEY_SHARE_EXTENSION, "0100000100", 6_000);
 
         try (SmallHeapHub hub = new SmallHeapHub(32, keyFile.toString())) {
-            assertThat(BareClient.responseTo(hub.port, hello))
+            assertThat(BareClient.exchange(hub.port, clientHello))
                     .as("a ServerHello")
                     .startsWith("\26");
-            long limit = hub.retained()
-                    + Limits.PENDING_CONNECTIONS * MemoryBoundTests.CONNECTION_BYTES
-                    + EXPANSION * Limits.TLS_HANDSHAKE_BYTES;
+            long limit = hub.measureRetainedBytes()
+                    + Limits.MAX_PENDING_CONNECTIONS * MemoryBoundTests.MAX_BYTES_PER_CONNECTION
+                    + EXPANSION_FACTOR * Limits.MAX_TLS_HANDSHAKE_BYTES;
 
-            check(hub, limit, "plain HTTP", i -> BareClient.UPGRADE);
-            check(hub, limit, "a record that is too long", i -> "\26\3\3\177\0" + "\1".repeat(20_000));
-            check(hub, limit, "half a hello", i -> authorities.substring(0, 30_000));
-            check(hub, limit, "a hello", i -> hello);
-            check(hub, limit, "many authorities", i -> authorities);
-            check(hub, limit, "few authorities", i -> fewAuthorities);
-            check(hub, limit, "many key shares", i -> keyShares);
+            assertWithinBound(hub, limit, "plain HTTP", i -> BareClient.UPGRADE);
+            assertWithinBound(hub, limit, "a record that is too long", i -> "\26\3\3\177\0" + "\1".repeat(20_000));
+            assertWithinBound(hub, limit, "half a hello", i -> authorities.substring(0, 30_000));
+            assertWithinBound(hub, limit, "a hello", i -> clientHello);
+            assertWithinBound(hub, limit, "many authorities", i -> authorities);
+            assertWithinBound(hub, limit, "few authorities", i -> fewAuthorities);
+            assertWithinBound(hub, limit, "many key shares", i -> keyShares);
         }
     }
 
     @Test
     void oversizedHandshakesAreClosedWithoutBlockingLinks() throws Exception {
-        String large = hello(AUTHORITIES, "00023000", 7_500);
+        String large = clientHello(CERTIFICATE_AUTHORITIES_EXTENSION, "00023000", 7_500);
         List<BareClient> clients = new ArrayList<>();
-        try (TestHub hub = new TestHub(TestEndpoint::trusting, bundle)) {
-            for (int i = 0; i <= Limits.TLS_HANDSHAKE_BYTES / large.length(); i++) {
+        try (TestHub hub = new TestHub(TestEndpoint::acceptingAll, bundle)) {
+            for (int i = 0; i <= Limits.MAX_TLS_HANDSHAKE_BYTES / large.length(); i++) {
                 clients.add(new BareClient(hub.transport.port(), large));
             }
-            Awaitility.await().until(() -> hub.refused.contains(Cause.TOO_LARGE));
+            Awaitility.await().until(() -> hub.refusals.contains(Cause.TOO_LARGE));
 
             TestEndpoint end = TestEndpoint.dialing();
             hub.transport.dial(hub.address(), end);
@@ -92,35 +92,35 @@ class TlsMemoryBoundTests {
     /**
      * Returns the records of the JDK's ClientHello, with {@code count} additional entries in the list of one extension.
      */
-    static String hello(int extension, String entryInHex, int count) throws Exception {
-        ByteBuffer hello = jdkClientHello();
+    static String clientHello(int extension, String entryInHex, int count) throws Exception {
+        ByteBuffer clientHello = jdkClientHello();
         // Skip the record and message headers, version and random, and then the session id, cipher suites and
         // compression methods
         int offset = 5 + 4 + 2 + 32;
-        offset += 1 + hello.get(offset);
-        offset += 2 + hello.getShort(offset);
-        offset += 1 + hello.get(offset);
-        String bytes = ISO_8859_1.decode(hello.duplicate()).toString();
+        offset += 1 + clientHello.get(offset);
+        offset += 2 + clientHello.getShort(offset);
+        offset += 1 + clientHello.get(offset);
+        String bytes = ISO_8859_1.decode(clientHello.duplicate()).toString();
         StringBuilder otherExtensions = new StringBuilder();
         // A server responds only if the list contains the issuer of its certificate
-        String list = extension == AUTHORITIES
-                ? withLength(new String(new X500Principal("CN=hub").getEncoded(), ISO_8859_1))
+        String list = extension == CERTIFICATE_AUTHORITIES_EXTENSION
+                ? withLengthPrefix(new String(new X500Principal("CN=hub").getEncoded(), ISO_8859_1))
                 : "";
         for (int next = offset + 2, end; next < bytes.length(); next = end) {
-            end = next + 4 + hello.getShort(next + 2);
-            if (hello.getShort(next) == extension) {
+            end = next + 4 + clientHello.getShort(next + 2);
+            if (clientHello.getShort(next) == extension) {
                 list = bytes.substring(next + 6, end);
             } else {
                 otherExtensions.append(bytes, next, end);
             }
         }
         list += new String(HexFormat.of().parseHex(entryInHex), ISO_8859_1).repeat(count);
-        String extensions = otherExtensions + "\0" + (char) extension + withLength(withLength(list));
-        String message = "\1\0" + withLength(bytes.substring(5 + 4, offset) + withLength(extensions));
+        String extensions = otherExtensions + "\0" + (char) extension + withLengthPrefix(withLengthPrefix(list));
+        String message = "\1\0" + withLengthPrefix(bytes.substring(5 + 4, offset) + withLengthPrefix(extensions));
         StringBuilder records = new StringBuilder();
         for (int i = 0; i < message.length(); i += RECORD_BYTES) {
             records.append("\26\3\3")
-                    .append(withLength(message.substring(i, Math.min(message.length(), i + RECORD_BYTES))));
+                    .append(withLengthPrefix(message.substring(i, Math.min(message.length(), i + RECORD_BYTES))));
         }
         return records.toString();
     }
@@ -128,12 +128,12 @@ class TlsMemoryBoundTests {
     private static ByteBuffer jdkClientHello() throws Exception {
         SSLEngine engine = SSLContext.getDefault().createSSLEngine();
         engine.setUseClientMode(true);
-        ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
-        engine.wrap(ByteBuffer.allocate(0), hello);
-        return hello.flip();
+        ByteBuffer clientHello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+        engine.wrap(ByteBuffer.allocate(0), clientHello);
+        return clientHello.flip();
     }
 
-    private static String withLength(String bytes) {
+    private static String withLengthPrefix(String bytes) {
         return "" + (char) (bytes.length() >> 8) + (char) (bytes.length() & 0xff) + bytes;
     }
 }

@@ -34,7 +34,7 @@ class TlsTests {
         Certificates certificates = new Certificates(folder);
         firstKey = certificates.key("one");
         secondKey = certificates.key("two");
-        hub = new TestHub(TestEndpoint::trusting, Certificates.bundle(firstKey, Certificates.trusting(secondKey)));
+        hub = new TestHub(TestEndpoint::acceptingAll, Certificates.bundle(firstKey, Certificates.createTrustStore(secondKey)));
     }
 
     @AfterAll
@@ -46,85 +46,85 @@ class TlsTests {
         return new StompTransport(new StompTransport.Settings(0, null, bundle), (cause, reason, remote) -> {});
     }
 
-    private static String failure(SslBundle bundle, URI address) {
+    private static String dialAndAwaitFailure(SslBundle bundle, URI address) {
         try (StompTransport dialer = transport(bundle)) {
-            TestEndpoint end = TestEndpoint.dialing();
-            dialer.dial(address, end);
-            return end.closeReason();
+            TestEndpoint endpoint = TestEndpoint.dialing();
+            dialer.dial(address, endpoint);
+            return endpoint.closeReason();
         }
     }
 
     @Test
     void matchingCertificatesAuthenticateBothEnds() throws Exception {
-        try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.trusting(firstKey)))) {
-            hub.ends.clear();
-            TestEndpoint end = TestEndpoint.dialing();
-            dialer.dial(hub.address(), end);
-            assertThat(end.pipe().isMutuallyAuthenticated()).isTrue();
-            end.send(new Frame.Hello(Greeting.of(Map.of())));
-            end.next();
-            assertThat(end.next()).isEqualTo(new Frame.Accepted());
-            assertThat(hub.nextEnd().pipe().isMutuallyAuthenticated()).isTrue();
+        try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)))) {
+            hub.endpoints.clear();
+            TestEndpoint endpoint = TestEndpoint.dialing();
+            dialer.dial(hub.address(), endpoint);
+            assertThat(endpoint.pipe().isMutuallyAuthenticated()).isTrue();
+            endpoint.send(new Frame.Hello(Greeting.of(Map.of())));
+            endpoint.next();
+            assertThat(endpoint.next()).isEqualTo(new Frame.Accepted());
+            assertThat(hub.nextEndpoint().pipe().isMutuallyAuthenticated()).isTrue();
             Frame large = new Frame.Message(0, new Destination("echo"), Body.of(new byte[Body.LONGEST]));
-            end.send(large);
-            assertThat(end.next()).isEqualTo(large);
+            endpoint.send(large);
+            assertThat(endpoint.next()).isEqualTo(large);
         }
     }
 
     @Test
     void untrustedHubIsRejected() throws Exception {
-        assertThat(failure(Certificates.bundle(secondKey, Certificates.trusting(secondKey)), hub.address()))
+        assertThat(dialAndAwaitFailure(Certificates.bundle(secondKey, Certificates.createTrustStore(secondKey)), hub.address()))
                 .contains("the TLS connection to wss://localhost")
                 .contains("trusts the other's certificate");
-        assertThat(failure(null, hub.address())).contains("the TLS connection to wss://localhost");
+        assertThat(dialAndAwaitFailure(null, hub.address())).contains("the TLS connection to wss://localhost");
     }
 
     @Test
     void untrustedDialerIsRejected() throws Exception {
-        hub.ends.clear();
-        assertThat(failure(Certificates.bundle(firstKey, Certificates.trusting(firstKey)), hub.address()))
+        hub.endpoints.clear();
+        assertThat(dialAndAwaitFailure(Certificates.bundle(firstKey, Certificates.createTrustStore(firstKey)), hub.address()))
                 .contains("trusts the other's certificate");
         HttpClient withoutCertificate = HttpClient.newBuilder()
-                .sslContext(Certificates.bundle(null, Certificates.trusting(firstKey))
+                .sslContext(Certificates.bundle(null, Certificates.createTrustStore(firstKey))
                         .createSslContext())
                 .build();
         assertThatThrownBy(() -> withoutCertificate
                         .newWebSocketBuilder()
-                        .buildAsync(hub.endpoint(), new WebSocket.Listener() {})
+                        .buildAsync(hub.webSocketUri(), new WebSocket.Listener() {})
                         .join())
                 .hasRootCauseInstanceOf(IOException.class);
-        assertThat(hub.ends).isEmpty();
+        assertThat(hub.endpoints).isEmpty();
     }
 
     @Test
     void renewedCertificatesAreUsedForNewLinksAtBothEnds() throws Exception {
-        try (TestHub renewing = new TestHub(
-                        TestEndpoint::trusting, Certificates.bundle(firstKey, Certificates.trusting(secondKey)));
-                StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.trusting(firstKey)))) {
-            TestEndpoint before = TestEndpoint.dialing();
-            dialer.dial(renewing.address(), before);
-            before.send(new Frame.Hello(Greeting.of(Map.of())));
-            before.next();
-            before.next();
+        try (TestHub renewingHub = new TestHub(
+                        TestEndpoint::acceptingAll, Certificates.bundle(firstKey, Certificates.createTrustStore(secondKey)));
+                StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)))) {
+            TestEndpoint beforeRenewal = TestEndpoint.dialing();
+            dialer.dial(renewingHub.address(), beforeRenewal);
+            beforeRenewal.send(new Frame.Hello(Greeting.of(Map.of())));
+            beforeRenewal.next();
+            beforeRenewal.next();
 
-            renewing.transport.renew(Certificates.bundle(secondKey, Certificates.trusting(firstKey)));
-            assertThat(failure(Certificates.bundle(secondKey, Certificates.trusting(firstKey)), renewing.address()))
+            renewingHub.transport.renew(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)));
+            assertThat(dialAndAwaitFailure(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)), renewingHub.address()))
                     .contains("trusts the other's certificate");
-            dialer.renew(Certificates.bundle(firstKey, Certificates.trusting(secondKey)));
+            dialer.renew(Certificates.bundle(firstKey, Certificates.createTrustStore(secondKey)));
 
-            TestEndpoint after = TestEndpoint.dialing();
-            dialer.dial(renewing.address(), after);
-            assertThat(after.pipe().isMutuallyAuthenticated()).isTrue();
+            TestEndpoint afterRenewal = TestEndpoint.dialing();
+            dialer.dial(renewingHub.address(), afterRenewal);
+            assertThat(afterRenewal.pipe().isMutuallyAuthenticated()).isTrue();
             Frame echo = new Frame.Message(0, new Destination("echo"), Body.of(new byte[1]));
-            before.send(echo);
-            assertThat(before.next()).isEqualTo(echo);
+            beforeRenewal.send(echo);
+            assertThat(beforeRenewal.next()).isEqualTo(echo);
         }
     }
 
     @Test
     void bundleRequiresAKeystoreAndATruststore() throws Exception {
         SslBundle noTruststore = Certificates.bundle(firstKey, null);
-        SslBundle noKey = Certificates.bundle(null, Certificates.trusting(firstKey));
+        SslBundle noKey = Certificates.bundle(null, Certificates.createTrustStore(firstKey));
         assertThatThrownBy(() -> transport(noTruststore))
                 .isInstanceOf(LinkException.class)
                 .hasMessageContaining("truststore");
@@ -135,10 +135,10 @@ class TlsTests {
 
     @Test
     void unknownCipherIsReportedAtStartup() throws Exception {
-        SslBundle good = Certificates.bundle(firstKey, Certificates.trusting(secondKey));
-        SslBundle unknown =
-                SslBundle.of(good.getStores(), good.getKey(), SslOptions.of(Set.of("TLS_OF_TOMORROW"), null));
-        assertThatThrownBy(() -> transport(unknown))
+        SslBundle validBundle = Certificates.bundle(firstKey, Certificates.createTrustStore(secondKey));
+        SslBundle unknownCipherBundle =
+                SslBundle.of(validBundle.getStores(), validBundle.getKey(), SslOptions.of(Set.of("TLS_OF_TOMORROW"), null));
+        assertThatThrownBy(() -> transport(unknownCipherBundle))
                 .isInstanceOf(LinkException.class)
                 .hasMessageContaining("TLS_OF_TOMORROW");
     }
@@ -146,22 +146,22 @@ class TlsTests {
     /** Sends more than the socket buffers can hold, so that the TLS layer must buffer encrypted bytes. */
     @Test
     void largeBurstIsDeliveredCompletely() throws Exception {
-        try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.trusting(firstKey)))) {
-            hub.ends.clear();
-            TestEndpoint end = TestEndpoint.dialing();
-            dialer.dial(hub.address(), end);
-            end.pipe();
-            end.send(new Frame.Hello(Greeting.of(Map.of())));
-            end.next();
-            assertThat(end.next()).isEqualTo(new Frame.Accepted());
-            TestEndpoint hubEnd = hub.nextEnd();
-            hubEnd.next();
-            hubEnd.next();
+        try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)))) {
+            hub.endpoints.clear();
+            TestEndpoint endpoint = TestEndpoint.dialing();
+            dialer.dial(hub.address(), endpoint);
+            endpoint.pipe();
+            endpoint.send(new Frame.Hello(Greeting.of(Map.of())));
+            endpoint.next();
+            assertThat(endpoint.next()).isEqualTo(new Frame.Accepted());
+            TestEndpoint hubEndpoint = hub.nextEndpoint();
+            hubEndpoint.next();
+            hubEndpoint.next();
             for (int i = 0; i < 300; i++) {
-                end.send(new Frame.Message(0, new Destination("d"), Body.of(new byte[Body.LONGEST - i])));
+                endpoint.send(new Frame.Message(0, new Destination("d"), Body.of(new byte[Body.LONGEST - i])));
             }
             for (int i = 0; i < 300; i++) {
-                assertThat(hubEnd.next())
+                assertThat(hubEndpoint.next())
                         .isEqualTo(new Frame.Message(0, new Destination("d"), Body.of(new byte[Body.LONGEST - i])));
             }
         }
@@ -169,18 +169,18 @@ class TlsTests {
 
     @Test
     void mismatchBetweenTlsAndPlaintextIsExplained() throws Exception {
-        assertThat(failure(null, URI.create("ws://localhost:" + hub.transport.port())))
+        assertThat(dialAndAwaitFailure(null, URI.create("ws://localhost:" + hub.transport.port())))
                 .contains("whether it expects wss or ws");
-        try (TestHub plain = TestHub.trusting()) {
-            assertThat(failure(
-                            Certificates.bundle(secondKey, Certificates.trusting(firstKey)),
-                            URI.create("wss://localhost:" + plain.transport.port())))
+        try (TestHub plaintextHub = TestHub.acceptingAll()) {
+            assertThat(dialAndAwaitFailure(
+                            Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)),
+                            URI.create("wss://localhost:" + plaintextHub.transport.port())))
                     .contains("the TLS connection to")
                     .contains("that the port uses TLS");
-            try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.trusting(firstKey)))) {
-                TestEndpoint end = TestEndpoint.dialing();
-                dialer.dial(plain.address(), end);
-                assertThat(end.pipe().isMutuallyAuthenticated()).isFalse();
+            try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.createTrustStore(firstKey)))) {
+                TestEndpoint endpoint = TestEndpoint.dialing();
+                dialer.dial(plaintextHub.address(), endpoint);
+                assertThat(endpoint.pipe().isMutuallyAuthenticated()).isFalse();
             }
         }
     }

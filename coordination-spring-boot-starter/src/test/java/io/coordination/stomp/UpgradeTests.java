@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the opening and closing handshakes of RFC 6455 at both ends. Each row replaces one part of a valid message. */
 class UpgradeTests {
 
-    private final TestHub hub = TestHub.trusting();
+    private final TestHub hub = TestHub.acceptingAll();
 
     @AfterEach
     void close() {
@@ -28,10 +28,10 @@ class UpgradeTests {
     }
 
     private String responseTo(String input) throws IOException {
-        return BareClient.responseTo(hub.transport.port(), input);
+        return BareClient.exchange(hub.transport.port(), input);
     }
 
-    private static String replaced(String valid, String part, String replacement) {
+    private static String replacePart(String valid, String part, String replacement) {
         assertThat(valid).contains(part.translateEscapes());
         return valid.replace(part.translateEscapes(), replacement.translateEscapes());
     }
@@ -66,9 +66,9 @@ class UpgradeTests {
             v12.stomp      | v12 stomp
             """)
     void invalidRequestIsRejectedAndCounted(String part, String replacement) throws IOException {
-        assertThat(responseTo(replaced(UPGRADE, part, replacement))).startsWith("HTTP/1.1 400 ");
-        assertThat(hub.refused).containsExactly(Cause.MALFORMED);
-        assertThat(hub.ends).isEmpty();
+        assertThat(responseTo(replacePart(UPGRADE, part, replacement))).startsWith("HTTP/1.1 400 ");
+        assertThat(hub.refusals).containsExactly(Cause.MALFORMED);
+        assertThat(hub.endpoints).isEmpty();
     }
 
     @ParameterizedTest
@@ -79,7 +79,7 @@ class UpgradeTests {
             Connection: Upgrade | Connection: close
             """)
     void otherProtocolGetsUpgradeRequiredWithTheVersion(String part, String replacement) throws IOException {
-        assertThat(responseTo(replaced(UPGRADE, part, replacement)))
+        assertThat(responseTo(replacePart(UPGRADE, part, replacement)))
                 .startsWith("HTTP/1.1 426 ")
                 .contains("Sec-WebSocket-Version: 13");
     }
@@ -95,17 +95,17 @@ class UpgradeTests {
             \\r\\n              | \\n
             """)
     void validRequestOpensAWebSocket(String part, String replacement) throws IOException {
-        assertThat(responseTo(replaced(UPGRADE, part, replacement)))
+        assertThat(responseTo(replacePart(UPGRADE, part, replacement)))
                 .startsWith("HTTP/1.1 101 ")
                 .contains("Sec-WebSocket-Protocol: v12.stomp");
-        assertThat(hub.refused).isEmpty();
+        assertThat(hub.refusals).isEmpty();
     }
 
     @Test
     void oversizedRequestIsRejectedAndCounted() throws IOException {
-        assertThat(responseTo("GET / HTTP/1.1\r\nName: " + "x".repeat(Limits.HEAD_BYTES)))
+        assertThat(responseTo("GET / HTTP/1.1\r\nName: " + "x".repeat(Limits.MAX_HEAD_BYTES)))
                 .startsWith("HTTP/1.1 400 ");
-        assertThat(hub.refused).containsExactly(Cause.TOO_LARGE);
+        assertThat(hub.refusals).containsExactly(Cause.TOO_LARGE);
     }
 
     @ParameterizedTest
@@ -121,23 +121,23 @@ class UpgradeTests {
             v12.stomp           | v12.stomp, chat                                    | does not support STOMP
             """)
     void dialerRejectsAnInvalidResponse(String part, String replacement, String expectedMessage) throws Exception {
-        TestEndpoint end = dialAndRespond(part, replacement);
-        assertThat(end.closeReason()).contains(expectedMessage);
-        assertThat(end.pipe).isNotDone();
+        TestEndpoint endpoint = dialAndRespond(part, replacement);
+        assertThat(endpoint.closeReason()).contains(expectedMessage);
+        assertThat(endpoint.pipe).isNotDone();
     }
 
     @Test
     void dialerAcceptsTheTomcatResponseOfRelease01() throws Exception {
-        TestEndpoint end = dialAndRespond(
+        TestEndpoint endpoint = dialAndRespond(
                 "Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade",
                 "\r\nUpgrade: websocket\r\nConnection: upgrade\r\nDate: Sat, 26 Dec 2026 16:00:00 GMT");
-        assertThat(end.pipe()).isNotNull();
+        assertThat(endpoint.pipe()).isNotNull();
     }
 
     private TestEndpoint dialAndRespond(String part, String replacement) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            TestEndpoint end = TestEndpoint.silent();
-            hub.transport.dial(URI.create("ws://localhost:" + server.getLocalPort()), end);
+            TestEndpoint endpoint = TestEndpoint.silent();
+            hub.transport.dial(URI.create("ws://localhost:" + server.getLocalPort()), endpoint);
             try (Socket socket = server.accept()) {
                 HttpHead.Reader reader = new HttpHead.Reader();
                 HttpHead request = null;
@@ -145,10 +145,10 @@ class UpgradeTests {
                     request = reader.read(ByteBuffer.wrap(
                             new byte[] {(byte) socket.getInputStream().read()}));
                 }
-                String response = replaced(HttpUpgrade.response(request), part, replacement);
+                String response = replacePart(HttpUpgrade.response(request), part, replacement);
                 socket.getOutputStream().write(response.getBytes(ISO_8859_1));
             }
-            return end;
+            return endpoint;
         }
     }
 
@@ -160,7 +160,7 @@ class UpgradeTests {
         ByteBuffer close = ISO_8859_1.encode(response.substring(response.indexOf("\r\n\r\n") + 4));
         assertThat(close.get(0)).isEqualTo((byte) 0x88);
         assertThat(close.getShort(2)).isEqualTo((short) expectedCode);
-        assertThat(hub.nextEnd().nextViolation().cause()).isEqualTo(Cause.MALFORMED);
+        assertThat(hub.nextEndpoint().nextViolation().cause()).isEqualTo(Cause.MALFORMED);
     }
 
     @Test

@@ -27,7 +27,7 @@ class WebSocketCodecTests {
         private boolean isText;
 
         @Override
-        public void data(ByteBuffer bytes, boolean text) {
+        public void onData(ByteBuffer bytes, boolean text) {
             isText = text;
             while (bytes.hasRemaining()) {
                 data.write(bytes.get());
@@ -35,12 +35,12 @@ class WebSocketCodecTests {
         }
 
         @Override
-        public void ping(byte[] payload) {
+        public void onPing(byte[] payload) {
             events.add("ping " + new String(payload, StandardCharsets.UTF_8));
         }
 
         @Override
-        public void closed(String reason) {
+        public void onClosed(String reason) {
             events.add(reason);
         }
 
@@ -49,8 +49,8 @@ class WebSocketCodecTests {
         }
     }
 
-    private static byte[] frame(int first, byte[] payload, int key) {
-        ByteBuffer frame = ByteBuffer.allocate(payload.length + 14).put((byte) first);
+    private static byte[] frame(int firstByte, byte[] payload, int maskingKey) {
+        ByteBuffer frame = ByteBuffer.allocate(payload.length + 14).put((byte) firstByte);
         if (payload.length < 126) {
             frame.put((byte) (0x80 | payload.length));
         } else if (payload.length < 65_536) {
@@ -58,9 +58,9 @@ class WebSocketCodecTests {
         } else {
             frame.put((byte) 0xff).putLong(payload.length);
         }
-        frame.putInt(key);
+        frame.putInt(maskingKey);
         for (int i = 0; i < payload.length; i++) {
-            frame.put((byte) (payload[i] ^ key >>> 8 * (3 - i % 4)));
+            frame.put((byte) (payload[i] ^ maskingKey >>> 8 * (3 - i % 4)));
         }
         byte[] bytes = new byte[frame.flip().remaining()];
         frame.get(bytes);
@@ -69,11 +69,11 @@ class WebSocketCodecTests {
 
     private static RecordingListener read(byte[] bytes, int chunkSize) throws ProtocolException {
         RecordingListener listener = new RecordingListener();
-        WebSocketCodec reader = new WebSocketCodec(true, listener);
+        WebSocketCodec codec = new WebSocketCodec(true, listener);
         for (int from = 0; from < bytes.length; from += chunkSize) {
             int size = Math.min(chunkSize, bytes.length - from);
             ByteBuffer next = ByteBuffer.allocate(size).put(bytes, from, size).flip();
-            reader.read(next);
+            codec.read(next);
             assertThat(next.hasRemaining()).isFalse();
         }
         return listener;
@@ -95,11 +95,11 @@ class WebSocketCodecTests {
     @ValueSource(ints = {1, 2, 3, 5, 1_000})
     void textCanBeSplitMidCharacterAroundAPing(int chunkSize) throws Exception {
         byte[] text = "a\u00fc\u20ac\ud83d\ude00z".getBytes(StandardCharsets.UTF_8);
-        for (int cut = 0; cut <= text.length; cut++) {
+        for (int splitIndex = 0; splitIndex <= text.length; splitIndex++) {
             ByteArrayOutputStream frames = new ByteArrayOutputStream();
-            frames.writeBytes(frame(0x01, java.util.Arrays.copyOfRange(text, 0, cut), 0x01020304));
+            frames.writeBytes(frame(0x01, java.util.Arrays.copyOfRange(text, 0, splitIndex), 0x01020304));
             frames.writeBytes(frame(0x89, "hello".getBytes(StandardCharsets.UTF_8), 5));
-            frames.writeBytes(frame(0x80, java.util.Arrays.copyOfRange(text, cut, text.length), 0x7f000001));
+            frames.writeBytes(frame(0x80, java.util.Arrays.copyOfRange(text, splitIndex, text.length), 0x7f000001));
             frames.writeBytes(frame(0x88, new byte[] {3, (byte) 0xe8, 'b', 'y', 'e'}, 9));
             RecordingListener listener = read(frames.toByteArray(), chunkSize);
             assertThat(listener.data()).isEqualTo("text a\u00fc\u20ac\ud83d\ude00z");
@@ -169,8 +169,8 @@ class WebSocketCodecTests {
 
     @Test
     void maskedServerFrameIsRejected() {
-        WebSocketCodec reader = new WebSocketCodec(false, new RecordingListener());
-        assertThatThrownBy(() -> reader.read(ByteBuffer.wrap(frame(0x82, new byte[1], 1))))
+        WebSocketCodec codec = new WebSocketCodec(false, new RecordingListener());
+        assertThatThrownBy(() -> codec.read(ByteBuffer.wrap(frame(0x82, new byte[1], 1))))
                 .hasMessage("a server frame is masked");
     }
 }

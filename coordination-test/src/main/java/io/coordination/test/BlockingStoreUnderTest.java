@@ -32,7 +32,7 @@ public final class BlockingStoreUnderTest implements StoreUnderTest {
 
     private final VirtualTime time = new VirtualTime();
     private final AtomicInteger inFlight = new AtomicInteger();
-    private final LongConsumer clock;
+    private final LongConsumer clockSetter;
     private final @Nullable WakeUps wakeUps;
     private final LeaseStore store;
 
@@ -41,13 +41,13 @@ public final class BlockingStoreUnderTest implements StoreUnderTest {
      *
      * @param store the store under test
      * @param wakeUps the store's wake-ups, or null if it provides none
-     * @param clock sets the store's clock, in microseconds since 1970
+     * @param clockSetter sets the store's clock, in microseconds since 1970
      */
-    public BlockingStoreUnderTest(BlockingLeaseStore store, @Nullable WakeUps wakeUps, LongConsumer clock) {
-        this.clock = clock;
+    public BlockingStoreUnderTest(BlockingLeaseStore store, @Nullable WakeUps wakeUps, LongConsumer clockSetter) {
+        this.clockSetter = clockSetter;
         this.wakeUps = wakeUps;
         this.store = new CountingLeaseStore(new ThreadedLeaseStore(store, "store", Duration.ofSeconds(60), time, time));
-        clock.accept(time.now().micros());
+        clockSetter.accept(time.now().micros());
     }
 
     @Override
@@ -76,7 +76,7 @@ public final class BlockingStoreUnderTest implements StoreUnderTest {
             Duration step = remaining.compareTo(STEP) < 0 ? remaining : STEP;
             awaitPendingCalls();
             // Advance the store first, because its clock must never be behind that of its clients
-            clock.accept(time.now().micros() + step.toNanos() / 1_000);
+            clockSetter.accept(time.now().micros() + step.toNanos() / 1_000);
             time.advance(step);
             remaining = remaining.minus(step);
         }
@@ -104,20 +104,20 @@ public final class BlockingStoreUnderTest implements StoreUnderTest {
 
         @Override
         public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-            delegate.acquire(request, counted(reply));
+            delegate.acquire(request, trackInFlight(reply));
         }
 
         @Override
         public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-            delegate.renew(request, counted(reply));
+            delegate.renew(request, trackInFlight(reply));
         }
 
         @Override
         public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-            delegate.release(resource, ticket, counted(reply));
+            delegate.release(resource, ticket, trackInFlight(reply));
         }
 
-        private <A> Consumer<A> counted(Consumer<? super A> reply) {
+        private <A> Consumer<A> trackInFlight(Consumer<? super A> reply) {
             inFlight.incrementAndGet();
             return answer -> {
                 try {

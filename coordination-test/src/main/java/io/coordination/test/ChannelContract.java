@@ -77,9 +77,9 @@ public abstract class ChannelContract {
                 from.send(to, Lane.CONTROL, "c" + i);
                 from.send(to, Lane.DATA, "d" + i);
             });
-            network.await("all messages arrive", () -> to.received.size() == 1_000);
-            assertThat(to.receivedWithPrefix("c")).isEqualTo(numbered("c", 500));
-            assertThat(to.receivedWithPrefix("d")).isEqualTo(numbered("d", 500));
+            network.await("all messages arrive", () -> to.receivedMessages.size() == 1_000);
+            assertThat(to.receivedWithPrefix("c")).isEqualTo(numberedMessages("c", 500));
+            assertThat(to.receivedWithPrefix("d")).isEqualTo(numberedMessages("d", 500));
             assertThat(to.senders).containsOnly(from.id);
         }
     }
@@ -159,7 +159,7 @@ public abstract class ChannelContract {
                 () -> a.channel.counts().opened() == 2 && b.channel.counts().opened() == 2);
         network.await("messages are delivered", () -> {
             a.send(b, Lane.CONTROL, "again");
-            return b.received.contains("again");
+            return b.receivedMessages.contains("again");
         });
         assertThat(b.member("a").process()).isEqualTo(a.id);
     }
@@ -273,7 +273,7 @@ public abstract class ChannelContract {
             return b.channel.counts().refused(Cause.DESTINATION) >= 1;
         });
         a.send(b, Lane.CONTROL, "still here");
-        network.await("messages are delivered", () -> b.received.contains("still here"));
+        network.await("messages are delivered", () -> b.receivedMessages.contains("still here"));
 
         assertThat(a.changes.size() + b.changes.size()).isEqualTo(changes);
     }
@@ -299,15 +299,15 @@ public abstract class ChannelContract {
         a.channel.send("b", Lane.CONTROL, new Destination("fails"), Body.of(new byte[0]));
         a.send(b, Lane.CONTROL, "after it");
 
-        network.await("the next message arrives", () -> b.received.contains("after it"));
+        network.await("the next message arrives", () -> b.receivedMessages.contains("after it"));
     }
 
     @Test
     void pingsMeasureRoundTripAndClockDifference() {
         Duration clockOffset = Duration.ofMinutes(1);
-        Consumer<PeerChannelBuilder> tolerant = builder -> builder.maxClockDifference(clockOffset.multipliedBy(2));
-        ContractNode a = node("a", 1, tolerant);
-        ContractNode b = node("b", 1, clockAheadBy(clockOffset), tolerant);
+        Consumer<PeerChannelBuilder> allowClockSkew = builder -> builder.maxClockDifference(clockOffset.multipliedBy(2));
+        ContractNode a = node("a", 1, allowClockSkew);
+        ContractNode b = node("b", 1, clockAheadBy(clockOffset), allowClockSkew);
         awaitLinked(b, a);
 
         for (ContractNode node : List.of(a, b)) {
@@ -376,13 +376,13 @@ public abstract class ChannelContract {
     private void awaitLinked(ContractNode node, ContractNode... others) {
         for (ContractNode other : others) {
             network.await(other.id + " is up for " + node.id, () -> {
-                Member member = node.find(other.id.nodeId());
+                Member member = node.findMember(other.id.nodeId());
                 return member != null && member.state() == MemberState.UP && other.id.equals(member.process());
             });
         }
     }
 
-    private static List<String> numbered(String prefix, int count) {
+    private static List<String> numberedMessages(String prefix, int count) {
         return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
     }
 }

@@ -24,7 +24,7 @@ final class ContractNode {
 
     final ProcessId id;
     final PeerChannel channel;
-    final Queue<String> received = new ConcurrentLinkedQueue<>();
+    final Queue<String> receivedMessages = new ConcurrentLinkedQueue<>();
     final Queue<Body> bodies = new ConcurrentLinkedQueue<>();
     final Queue<ProcessId> senders = new ConcurrentLinkedQueue<>();
     final Queue<MemberChange> changes = new ConcurrentLinkedQueue<>();
@@ -35,7 +35,7 @@ final class ContractNode {
         channel.receive(TEST_DESTINATION, (from, body) -> {
             senders.add(from);
             bodies.add(body);
-            received.add(new String(body.bytes(), UTF_8));
+            receivedMessages.add(new String(body.bytes(), UTF_8));
         });
         Channel.Subscription unused = channel.watch(changes::add);
     }
@@ -45,17 +45,17 @@ final class ContractNode {
     }
 
     List<String> receivedWithPrefix(String prefix) {
-        return received.stream().filter(text -> text.startsWith(prefix)).toList();
+        return receivedMessages.stream().filter(text -> text.startsWith(prefix)).toList();
     }
 
     Member member(String node) {
-        Member member = find(node);
+        Member member = findMember(node);
         assertThat(member).as("member " + node).isNotNull();
         return Objects.requireNonNull(member);
     }
 
     @Nullable
-    Member find(String node) {
+    Member findMember(String node) {
         return channel.members().stream()
                 .filter(member -> member.node().equals(node))
                 .findFirst()

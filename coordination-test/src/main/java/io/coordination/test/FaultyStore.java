@@ -28,7 +28,7 @@ public final class FaultyStore implements LeaseStore {
         SILENT
     }
 
-    private final LeaseStore target;
+    private final LeaseStore delegate;
     private final AtomicInteger acquisitions = new AtomicInteger();
     private final AtomicInteger renewals = new AtomicInteger();
     private final AtomicInteger releases = new AtomicInteger();
@@ -39,10 +39,10 @@ public final class FaultyStore implements LeaseStore {
     /**
      * Creates a store that delegates all calls until a fault is set.
      *
-     * @param target the store to delegate to
+     * @param delegate the store to delegate to
      */
-    public FaultyStore(LeaseStore target) {
-        this.target = target;
+    public FaultyStore(LeaseStore delegate) {
+        this.delegate = delegate;
     }
 
     /**
@@ -91,26 +91,26 @@ public final class FaultyStore implements LeaseStore {
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
         acquisitions.incrementAndGet();
         FaultyStore.<AcquireAnswer>inject(
-                onAcquire, out -> target.acquire(request, out), reply, new AcquireAnswer.Unknown(cause()));
+                onAcquire, callback -> delegate.acquire(request, callback), reply, new AcquireAnswer.Unknown(injectedFailure()));
     }
 
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
         renewals.incrementAndGet();
         FaultyStore.<RenewAnswer>inject(
-                onRenew, out -> target.renew(request, out), reply, new RenewAnswer.Unknown(cause()));
+                onRenew, callback -> delegate.renew(request, callback), reply, new RenewAnswer.Unknown(injectedFailure()));
     }
 
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
         releases.incrementAndGet();
         FaultyStore.<ReleaseAnswer>inject(
-                onRelease, out -> target.release(resource, ticket, out), reply, new ReleaseAnswer.Unknown(cause()));
+                onRelease, callback -> delegate.release(resource, ticket, callback), reply, new ReleaseAnswer.Unknown(injectedFailure()));
     }
 
     @Override
     public Duration longestLease() {
-        return target.longestLease();
+        return delegate.longestLease();
     }
 
     private static <A> void inject(
@@ -124,7 +124,7 @@ public final class FaultyStore implements LeaseStore {
         }
     }
 
-    private static Throwable cause() {
+    private static Throwable injectedFailure() {
         return new IllegalStateException("injected: the store does not answer");
     }
 }

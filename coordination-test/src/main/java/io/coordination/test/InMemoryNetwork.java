@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 public final class InMemoryNetwork {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
-    private static final int FRAME_BYTES = 128;
+    private static final int FRAME_OVERHEAD_BYTES = 128;
 
     /** The number of bytes that a sender can write without waiting, like a socket's send buffer. */
     private static final int SEND_BUFFER_BYTES = 1 << 20;
@@ -37,7 +37,7 @@ public final class InMemoryNetwork {
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<URI, Endpoint> endpoints = new HashMap<>();
     private final Set<InMemoryPipe> pipes = new HashSet<>();
-    private final Set<String> unplugged = new HashSet<>();
+    private final Set<String> unpluggedNodes = new HashSet<>();
 
     /**
      * Creates an empty network.
@@ -78,26 +78,26 @@ public final class InMemoryNetwork {
      * @param node the node id
      */
     public void breakPipes(String node) {
-        snapshot(pipe -> pipe.involves(node)).forEach(pipe -> pipe.end("the connection was reset."));
+        findPipes(pipe -> pipe.involves(node)).forEach(pipe -> pipe.end("the connection was reset."));
     }
 
     /** Silently drops all data from and to the instance with the given node id. */
     public void unplug(String node) {
-        locked(() -> unplugged.add(node));
+        withLock(() -> unpluggedNodes.add(node));
     }
 
     /** Reconnects the instance with the given node id. Data sent in the meantime is lost. */
     public void plugIn(String node) {
-        locked(() -> unplugged.remove(node));
+        withLock(() -> unpluggedNodes.remove(node));
     }
 
-    private List<InMemoryPipe> snapshot(Predicate<InMemoryPipe> filter) {
+    private List<InMemoryPipe> findPipes(Predicate<InMemoryPipe> filter) {
         List<InMemoryPipe> found = new ArrayList<>();
-        locked(() -> pipes.stream().filter(filter).forEach(found::add));
+        withLock(() -> pipes.stream().filter(filter).forEach(found::add));
         return found;
     }
 
-    private void locked(Runnable action) {
+    private void withLock(Runnable action) {
         lock.lock();
         try {
             action.run();
@@ -122,7 +122,7 @@ public final class InMemoryNetwork {
 
         @Override
         public void listen(Acceptor acceptor) {
-            locked(() -> endpoints.put(address(node), new Endpoint(node, acceptor)));
+            withLock(() -> endpoints.put(address(node), new Endpoint(node, acceptor)));
         }
 
         @Override
@@ -130,16 +130,16 @@ public final class InMemoryNetwork {
             long arrival = time.now().nanos() + delay;
             schedule(
                     arrival,
-                    () -> locked(() -> {
+                    () -> withLock(() -> {
                         Endpoint remote = endpoints.get(address);
-                        if (remote == null || unplugged.contains(node) || unplugged.contains(remote.node)) {
+                        if (remote == null || unpluggedNodes.contains(node) || unpluggedNodes.contains(remote.node)) {
                             schedule(arrival, () -> listener.closed("nothing is listening at " + address + "."));
                             return;
                         }
                         InMemoryPipe dialer = new InMemoryPipe(node, remote.node, listener);
                         InMemoryPipe acceptor = new InMemoryPipe(remote.node, node, remote.acceptor.accept());
-                        dialer.other = acceptor;
-                        acceptor.other = dialer;
+                        dialer.remoteEnd = acceptor;
+                        acceptor.remoteEnd = dialer;
                         pipes.add(dialer);
                         pipes.add(acceptor);
                         schedule(arrival, () -> acceptor.listener.opened(acceptor));
@@ -149,11 +149,11 @@ public final class InMemoryNetwork {
 
         @Override
         public void close() {
-            locked(() -> endpoints.remove(address(node)));
+            withLock(() -> endpoints.remove(address(node)));
             // Close after the write in progress, which a link's closing frame may be waiting for
-            snapshot(pipe -> pipe.localNode.equals(node))
+            findPipes(pipe -> pipe.localNode.equals(node))
                     .forEach(pipe ->
-                            locked(() -> schedule(Math.max(time.now().nanos(), pipe.wireFreeAt), pipe::close)));
+                            withLock(() -> schedule(Math.max(time.now().nanos(), pipe.transmissionEndsAt), pipe::close)));
         }
     }
 
@@ -162,8 +162,8 @@ public final class InMemoryNetwork {
         private final String localNode;
         private final String remote;
         private final Listener listener;
-        private InMemoryPipe other = this;
-        private long wireFreeAt;
+        private InMemoryPipe remoteEnd = this;
+        private long transmissionEndsAt;
         private boolean ended;
 
         InMemoryPipe(String localNode, String remote, Listener listener) {
@@ -178,13 +178,13 @@ public final class InMemoryNetwork {
 
         @Override
         public void write(List<Frame> frames, Runnable written) {
-            locked(() -> {
+            withLock(() -> {
                 long now = time.now().nanos();
                 for (Frame frame : frames) {
-                    wireFreeAt = Math.max(wireFreeAt, now) + nanos(size(frame));
-                    schedule(wireFreeAt + delay, () -> other.arrive(frame));
+                    transmissionEndsAt = Math.max(transmissionEndsAt, now) + transmissionNanos(size(frame));
+                    schedule(transmissionEndsAt + delay, () -> remoteEnd.deliver(frame));
                 }
-                schedule(Math.max(now, wireFreeAt - nanos(SEND_BUFFER_BYTES)), written);
+                schedule(Math.max(now, transmissionEndsAt - transmissionNanos(SEND_BUFFER_BYTES)), written);
             });
         }
 
@@ -203,14 +203,14 @@ public final class InMemoryNetwork {
             return remote;
         }
 
-        private void arrive(Frame frame) {
-            if (!ended && !unplugged.contains(localNode) && !unplugged.contains(remote)) {
+        private void deliver(Frame frame) {
+            if (!ended && !unpluggedNodes.contains(localNode) && !unpluggedNodes.contains(remote)) {
                 listener.received(frame);
             }
         }
 
         private void end(String reason) {
-            locked(() -> {
+            withLock(() -> {
                 if (ended) {
                     return;
                 }
@@ -218,19 +218,19 @@ public final class InMemoryNetwork {
                 pipes.remove(this);
                 long now = time.now().nanos();
                 schedule(now, () -> listener.closed(reason));
-                if (!unplugged.contains(localNode) && !unplugged.contains(remote)) {
+                if (!unpluggedNodes.contains(localNode) && !unpluggedNodes.contains(remote)) {
                     schedule(
-                            Math.max(now, wireFreeAt) + delay, () -> other.end("the other end closed the connection."));
+                            Math.max(now, transmissionEndsAt) + delay, () -> remoteEnd.end("the other end closed the connection."));
                 }
             });
         }
 
-        private long nanos(long bytes) {
+        private long transmissionNanos(long bytes) {
             return bytes * NANOS_PER_SECOND / bytesPerSecond;
         }
 
         private static int size(Frame frame) {
-            return FRAME_BYTES
+            return FRAME_OVERHEAD_BYTES
                     + (frame instanceof Frame.Message message ? message.body().length() : 0);
         }
     }

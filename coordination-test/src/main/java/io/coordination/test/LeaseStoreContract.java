@@ -33,7 +33,7 @@ public abstract class LeaseStoreContract {
     private static final ProcessId A = new ProcessId("a", 1);
     private static final ProcessId B = new ProcessId("b", 1);
 
-    private final AtomicLong micros = new AtomicLong(1_700_000_000_000_000L);
+    private final AtomicLong ticketClock = new AtomicLong(1_700_000_000_000_000L);
 
     private StoreUnderTest fixture;
 
@@ -48,9 +48,9 @@ public abstract class LeaseStoreContract {
     @Test
     void grantsFreeResourceAndRefusesHeldResource() {
         Resource seat = Resource.of("seat", "free");
-        granted(acquire(seat, ticket(A), LEASE));
+        expectGranted(acquire(seat, ticket(A), LEASE));
 
-        AcquireAnswer.Busy busy = busy(acquire(seat, ticket(B), LEASE));
+        AcquireAnswer.Busy busy = expectBusy(acquire(seat, ticket(B), LEASE));
 
         assertThat(busy.remaining()).isPositive().isLessThanOrEqualTo(LEASE.plus(fixture.slack()));
     }
@@ -59,7 +59,7 @@ public abstract class LeaseStoreContract {
     void leaseStartsNoLaterThanRequestWasSent() {
         LeaseRequest request = request(Resource.of("seat", "counts"), ticket(A), LEASE);
         AcquireAnswer.Granted granted =
-                granted(this.<AcquireAnswer>reply(callback -> fixture.store().acquire(request, callback)));
+                expectGranted(this.<AcquireAnswer>reply(callback -> fixture.store().acquire(request, callback)));
         assertThat(granted.countsFrom().nanos())
                 .isLessThanOrEqualTo(request.sentAt().nanos());
     }
@@ -68,75 +68,75 @@ public abstract class LeaseStoreContract {
     void grantsReleasedResource() {
         Resource seat = Resource.of("seat", "released");
         Ticket first = ticket(A);
-        granted(acquire(seat, first, LEASE));
+        expectGranted(acquire(seat, first, LEASE));
         release(seat, first);
-        granted(acquire(seat, ticket(B), LEASE));
+        expectGranted(acquire(seat, ticket(B), LEASE));
     }
 
     @Test
     void leaseExpiresAfterRequestedDuration() {
         Resource shortLived = Resource.of("seat", "brief");
         Resource longLived = Resource.of("seat", "lasting");
-        granted(acquire(shortLived, ticket(A), Duration.ofMillis(200)));
-        granted(acquire(longLived, ticket(A), Duration.ofSeconds(60)));
+        expectGranted(acquire(shortLived, ticket(A), Duration.ofMillis(200)));
+        expectGranted(acquire(longLived, ticket(A), Duration.ofSeconds(60)));
 
         fixture.pass(Duration.ofMillis(400).plus(fixture.slack()));
 
-        granted(acquire(shortLived, ticket(B), LEASE));
-        busy(acquire(longLived, ticket(B), LEASE));
+        expectGranted(acquire(shortLived, ticket(B), LEASE));
+        expectBusy(acquire(longLived, ticket(B), LEASE));
     }
 
     @Test
     void tokenBasesIncreaseAcrossReleasesAndExpiry() {
         Resource seat = Resource.of("seat", "bases");
-        List<Long> bases = new ArrayList<>();
+        List<Long> tokenBases = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             Ticket ticket = ticket(i % 2 == 0 ? A : B);
-            bases.add(granted(acquire(seat, ticket, LEASE)).tokenBase());
+            tokenBases.add(expectGranted(acquire(seat, ticket, LEASE)).tokenBase());
             release(seat, ticket);
         }
-        bases.add(granted(acquire(seat, ticket(A), Duration.ofMillis(100))).tokenBase());
+        tokenBases.add(expectGranted(acquire(seat, ticket(A), Duration.ofMillis(100))).tokenBase());
         fixture.pass(Duration.ofMillis(200).plus(fixture.slack()));
         for (int i = 0; i < 200; i++) {
             Resource other = Resource.of("one-off", Integer.toString(i));
             Ticket ticket = ticket(A);
-            granted(acquire(other, ticket, LEASE));
+            expectGranted(acquire(other, ticket, LEASE));
             release(other, ticket);
         }
-        bases.add(granted(acquire(seat, ticket(B), LEASE)).tokenBase());
-        assertThat(bases).isSorted().doesNotHaveDuplicates();
+        tokenBases.add(expectGranted(acquire(seat, ticket(B), LEASE)).tokenBase());
+        assertThat(tokenBases).isSorted().doesNotHaveDuplicates();
     }
 
     @Test
     void repeatedAcquireKeepsTokenBaseAndExtendsLease() {
         Resource seat = Resource.of("seat", "repeated");
         Ticket ticket = ticket(A);
-        long base = granted(acquire(seat, ticket, LEASE)).tokenBase();
+        long tokenBase = expectGranted(acquire(seat, ticket, LEASE)).tokenBase();
         fixture.pass(LEASE.dividedBy(2));
-        assertThat(granted(acquire(seat, ticket, LEASE)).tokenBase()).isEqualTo(base);
+        assertThat(expectGranted(acquire(seat, ticket, LEASE)).tokenBase()).isEqualTo(tokenBase);
         fixture.pass(LEASE.dividedBy(2).plus(LEASE.dividedBy(4)));
-        busy(acquire(seat, ticket(B), LEASE));
+        expectBusy(acquire(seat, ticket(B), LEASE));
     }
 
     @Test
     void renewalExtendsLease() {
         Resource seat = Resource.of("seat", "renewed");
         Ticket ticket = ticket(A);
-        granted(acquire(seat, ticket, LEASE));
+        expectGranted(acquire(seat, ticket, LEASE));
         fixture.pass(LEASE.dividedBy(2));
         assertThat(renew(seat, ticket, LEASE)).isInstanceOf(RenewAnswer.Renewed.class);
         fixture.pass(LEASE.dividedBy(2).plus(LEASE.dividedBy(4)));
-        busy(acquire(seat, ticket(B), LEASE));
+        expectBusy(acquire(seat, ticket(B), LEASE));
     }
 
     @Test
     void renewalNeverShortensLease() {
         Resource seat = Resource.of("seat", "not-shortened");
         Ticket ticket = ticket(A);
-        granted(acquire(seat, ticket, LEASE));
+        expectGranted(acquire(seat, ticket, LEASE));
         assertThat(renew(seat, ticket, Duration.ofMillis(100))).isInstanceOf(RenewAnswer.Renewed.class);
         fixture.pass(Duration.ofMillis(200).plus(fixture.slack()));
-        busy(acquire(seat, ticket(B), LEASE));
+        expectBusy(acquire(seat, ticket(B), LEASE));
     }
 
     @Test
@@ -148,32 +148,32 @@ public abstract class LeaseStoreContract {
         Duration shortLived = Duration.ofMillis(100);
         Ticket ticket = ticket(A);
         Ticket next = ticket(B);
-        granted(acquire(seat, ticket, shortLived));
+        expectGranted(acquire(seat, ticket, shortLived));
         assertThat(renew(seat, ticket, LockOptions.LONGEST)).isInstanceOf(RenewAnswer.Renewed.class);
         assertThat(renew(seat, ticket, shortLived)).isInstanceOf(RenewAnswer.Renewed.class);
         fixture.pass(shortLived.multipliedBy(2).plus(fixture.slack()));
-        busy(acquire(seat, next, shortLived));
+        expectBusy(acquire(seat, next, shortLived));
 
         release(seat, ticket);
-        granted(acquire(seat, next, shortLived));
+        expectGranted(acquire(seat, next, shortLived));
         fixture.pass(shortLived.multipliedBy(2).plus(fixture.slack()));
-        granted(acquire(seat, ticket(A), LEASE));
+        expectGranted(acquire(seat, ticket(A), LEASE));
     }
 
     @Test
     void staleHolderCannotRenewOrReleaseSuccessor() {
         Resource seat = Resource.of("seat", "stale");
         Ticket stale = ticket(A);
-        granted(acquire(seat, stale, Duration.ofMillis(100)));
+        expectGranted(acquire(seat, stale, Duration.ofMillis(100)));
         fixture.pass(Duration.ofMillis(200).plus(fixture.slack()));
         // The successor runs in the same process, so matching the process id alone must not be enough
         Ticket successor = ticket(A);
-        granted(acquire(seat, successor, Duration.ofSeconds(60)));
+        expectGranted(acquire(seat, successor, Duration.ofSeconds(60)));
 
         assertThat(renew(seat, stale, LEASE)).isInstanceOf(RenewAnswer.NotHeld.class);
         release(seat, stale);
 
-        busy(acquire(seat, ticket(B), LEASE));
+        expectBusy(acquire(seat, ticket(B), LEASE));
         assertThat(renew(seat, successor, Duration.ofSeconds(60))).isInstanceOf(RenewAnswer.Renewed.class);
     }
 
@@ -181,9 +181,9 @@ public abstract class LeaseStoreContract {
     void expiredLeaseCannotBeRenewedAfterTakeover() {
         Resource seat = Resource.of("seat", "taken");
         Ticket late = ticket(A);
-        granted(acquire(seat, late, Duration.ofMillis(100)));
+        expectGranted(acquire(seat, late, Duration.ofMillis(100)));
         fixture.pass(Duration.ofMillis(200).plus(fixture.slack()));
-        granted(acquire(seat, ticket(B), Duration.ofSeconds(60)));
+        expectGranted(acquire(seat, ticket(B), Duration.ofSeconds(60)));
         assertThat(renew(seat, late, LEASE)).isInstanceOf(RenewAnswer.NotHeld.class);
     }
 
@@ -194,11 +194,11 @@ public abstract class LeaseStoreContract {
 
     @Test
     void namesAndKeysNeverCollide() {
-        granted(acquire(Resource.of("ab", "c"), ticket(A), LEASE));
-        granted(acquire(Resource.of("a", "bc"), ticket(A), LEASE));
-        granted(acquire(Resource.of("a:b", "c"), ticket(A), LEASE));
-        granted(acquire(Resource.of("a", "b:c"), ticket(A), LEASE));
-        granted(acquire(Resource.named("a:b:c"), ticket(A), LEASE));
+        expectGranted(acquire(Resource.of("ab", "c"), ticket(A), LEASE));
+        expectGranted(acquire(Resource.of("a", "bc"), ticket(A), LEASE));
+        expectGranted(acquire(Resource.of("a:b", "c"), ticket(A), LEASE));
+        expectGranted(acquire(Resource.of("a", "b:c"), ticket(A), LEASE));
+        expectGranted(acquire(Resource.named("a:b:c"), ticket(A), LEASE));
     }
 
     @Test
@@ -212,13 +212,13 @@ public abstract class LeaseStoreContract {
                 "x".repeat(512))) {
             Ticket ticket = ticket(A);
             Ticket next = ticket(B);
-            granted(acquire(Resource.named(name), ticket, LEASE));
-            busy(acquire(Resource.named(name), next, LEASE));
+            expectGranted(acquire(Resource.named(name), ticket, LEASE));
+            expectBusy(acquire(Resource.named(name), next, LEASE));
             release(Resource.named(name), ticket);
-            granted(acquire(Resource.named(name), next, LEASE));
+            expectGranted(acquire(Resource.named(name), next, LEASE));
         }
-        granted(acquire(Resource.named("case"), ticket(A), LEASE));
-        granted(acquire(Resource.named("CASE"), ticket(B), LEASE));
+        expectGranted(acquire(Resource.named("case"), ticket(A), LEASE));
+        expectGranted(acquire(Resource.named("CASE"), ticket(B), LEASE));
     }
 
     @Test
@@ -230,8 +230,8 @@ public abstract class LeaseStoreContract {
         BlockingQueue<Resource> woken = new LinkedBlockingQueue<>();
         Resource seat = Resource.of("seat", "woken");
         Ticket holder = ticket(A);
-        granted(acquire(seat, holder, Duration.ofSeconds(60)));
-        busy(acquire(seat, ticket(B), LEASE));
+        expectGranted(acquire(seat, holder, Duration.ofSeconds(60)));
+        expectBusy(acquire(seat, ticket(B), LEASE));
         try (WakeUps.Subscription subscription = wakeUps.subscribe(woken::add)) {
             assertThat(subscription).isNotNull();
             release(seat, holder);
@@ -245,25 +245,25 @@ public abstract class LeaseStoreContract {
         Ticket holder = ticket(A);
         Ticket earlier = ticket(B);
         Ticket later = ticket(new ProcessId("c", 1));
-        granted(acquire(seat, holder, Duration.ofSeconds(60)));
-        busy(acquire(seat, later, LEASE));
-        busy(acquire(seat, earlier, LEASE));
+        expectGranted(acquire(seat, holder, Duration.ofSeconds(60)));
+        expectBusy(acquire(seat, later, LEASE));
+        expectBusy(acquire(seat, earlier, LEASE));
         release(seat, holder);
-        busy(acquire(seat, later, LEASE));
-        granted(acquire(seat, earlier, LEASE));
+        expectBusy(acquire(seat, later, LEASE));
+        expectGranted(acquire(seat, earlier, LEASE));
     }
 
     @Test
     void absentWaiterLosesItsReservation() {
         Resource seat = Resource.of("seat", "absent");
         Ticket holder = ticket(A);
-        granted(acquire(seat, holder, Duration.ofSeconds(60)));
-        busy(acquire(seat, ticket(B), LEASE));
+        expectGranted(acquire(seat, holder, Duration.ofSeconds(60)));
+        expectBusy(acquire(seat, ticket(B), LEASE));
         Ticket later = ticket(new ProcessId("c", 1));
-        busy(acquire(seat, later, LEASE));
+        expectBusy(acquire(seat, later, LEASE));
         release(seat, holder);
         fixture.pass(Duration.ofSeconds(1).plus(fixture.slack()));
-        granted(acquire(seat, later, LEASE));
+        expectGranted(acquire(seat, later, LEASE));
     }
 
     @Test
@@ -271,19 +271,19 @@ public abstract class LeaseStoreContract {
         Resource seat = Resource.of("seat", "withdrawn");
         Ticket holder = ticket(A);
         Ticket withdrawn = ticket(B);
-        granted(acquire(seat, holder, Duration.ofSeconds(60)));
-        busy(acquire(seat, withdrawn, LEASE));
+        expectGranted(acquire(seat, holder, Duration.ofSeconds(60)));
+        expectBusy(acquire(seat, withdrawn, LEASE));
         release(seat, withdrawn);
         release(seat, holder);
-        granted(acquire(seat, ticket(new ProcessId("c", 1)), LEASE));
+        expectGranted(acquire(seat, ticket(new ProcessId("c", 1)), LEASE));
     }
 
     @Test
     void renewalReportsPossibleWaiters() {
         Resource seat = Resource.of("seat", "others");
         Ticket holder = ticket(A);
-        granted(acquire(seat, holder, LEASE));
-        busy(acquire(seat, ticket(B), LEASE));
+        expectGranted(acquire(seat, holder, LEASE));
+        expectBusy(acquire(seat, ticket(B), LEASE));
         assertThat(renew(seat, holder, LEASE))
                 .isInstanceOfSatisfying(
                         RenewAnswer.Renewed.class,
@@ -319,7 +319,7 @@ public abstract class LeaseStoreContract {
     // ---- Helpers
 
     private Ticket ticket(ProcessId process) {
-        return new Ticket(micros.incrementAndGet(), process);
+        return new Ticket(ticketClock.incrementAndGet(), process);
     }
 
     private LeaseRequest request(Resource resource, Ticket ticket, Duration lease) {
@@ -352,12 +352,12 @@ public abstract class LeaseStoreContract {
         return answer.join();
     }
 
-    private static AcquireAnswer.Granted granted(AcquireAnswer answer) {
+    private static AcquireAnswer.Granted expectGranted(AcquireAnswer answer) {
         assertThat(answer).isInstanceOf(AcquireAnswer.Granted.class);
         return (AcquireAnswer.Granted) answer;
     }
 
-    private static AcquireAnswer.Busy busy(AcquireAnswer answer) {
+    private static AcquireAnswer.Busy expectBusy(AcquireAnswer answer) {
         assertThat(answer).isInstanceOf(AcquireAnswer.Busy.class);
         return (AcquireAnswer.Busy) answer;
     }

@@ -39,13 +39,13 @@ public abstract class LockManagerContract {
     private static final Duration LEASE = Duration.ofSeconds(3);
     private static final LockOptions OPTIONS =
             LockOptions.defaults().withLease(LEASE).withWaitAtMost(Duration.ofSeconds(60));
-    private static final LockOptions ONCE = OPTIONS.withWaitAtMost(Duration.ZERO);
+    private static final LockOptions NO_WAIT = OPTIONS.withWaitAtMost(Duration.ZERO);
     private static final Resource SEAT = Resource.of("seat", "A-12");
 
-    private final List<EndedLease> ended = Collections.synchronizedList(new ArrayList<>());
+    private final List<EndedLease> endedLeases = Collections.synchronizedList(new ArrayList<>());
 
     private StoreUnderTest fixture;
-    private FaultyStore faulty;
+    private FaultyStore faultyStore;
     private DistributedLockManager local;
     private DistributedLockManager remote;
 
@@ -55,9 +55,9 @@ public abstract class LockManagerContract {
     @BeforeEach
     final void createManagers() {
         fixture = newStore();
-        faulty = new FaultyStore(fixture.store());
-        local = manager("here");
-        remote = manager("there");
+        faultyStore = new FaultyStore(fixture.store());
+        local = createManager("here");
+        remote = createManager("there");
     }
 
     @AfterEach
@@ -68,12 +68,12 @@ public abstract class LockManagerContract {
 
     @Test
     void instancesExcludeEachOtherWithIncreasingTokens() throws InterruptedException {
-        Lease first = local.acquire(SEAT, ONCE);
+        Lease first = local.acquire(SEAT, NO_WAIT);
         FencingToken firstToken = first.token();
-        assertThat(remote.tryAcquire(SEAT, ONCE)).isEmpty();
+        assertThat(remote.tryAcquire(SEAT, NO_WAIT)).isEmpty();
         first.close();
         fixture.pass(fixture.slack());
-        Lease second = remote.acquire(SEAT, ONCE);
+        Lease second = remote.acquire(SEAT, NO_WAIT);
         assertThat(second.token()).isGreaterThan(first.token());
         assertThat(first.token()).as("a stale holder sees its own token").isEqualTo(firstToken);
     }
@@ -81,27 +81,27 @@ public abstract class LockManagerContract {
     @Test
     void remoteWaiterIsServedOnRelease() throws InterruptedException {
         Lease held = local.acquire(SEAT, OPTIONS);
-        CompletableFuture<Lease> waiting = remote.acquireAsync(SEAT, OPTIONS);
-        assertThat(waiting).isNotDone();
+        CompletableFuture<Lease> pendingLease = remote.acquireAsync(SEAT, OPTIONS);
+        assertThat(pendingLease).isNotDone();
         held.close();
-        assertThat(awaitLease(waiting).state()).isEqualTo(LeaseState.HELD);
+        assertThat(awaitLease(pendingLease).state()).isEqualTo(LeaseState.HELD);
     }
 
     @Test
     void waiterIsServedWhenCrashedHoldersLeaseExpires() throws InterruptedException {
         Lease crashed = local.acquire(SEAT, OPTIONS);
-        faulty.onRenew(Fault.SILENT);
-        faulty.onRelease(Fault.SILENT);
-        CompletableFuture<Lease> waiting = remote.acquireAsync(SEAT, OPTIONS);
+        faultyStore.onRenew(Fault.SILENT);
+        faultyStore.onRelease(Fault.SILENT);
+        CompletableFuture<Lease> pendingLease = remote.acquireAsync(SEAT, OPTIONS);
         fixture.pass(LEASE.plusMillis(500).plus(fixture.slack()));
-        faulty.onRelease(Fault.NONE);
-        assertThat(awaitLease(waiting).token()).isGreaterThan(crashed.token());
+        faultyStore.onRelease(Fault.NONE);
+        assertThat(awaitLease(pendingLease).token()).isGreaterThan(crashed.token());
     }
 
     @Test
     void localHandOverIncreasesTokenWithoutStoreCall() throws InterruptedException {
         Lease lease = local.acquire(SEAT, OPTIONS);
-        int acquisitionsBefore = faulty.acquisitions();
+        int acquisitionsBefore = faultyStore.acquisitions();
         for (int i = 0; i < 5; i++) {
             CompletableFuture<Lease> next = local.acquireAsync(SEAT, OPTIONS);
             lease.close();
@@ -109,7 +109,7 @@ public abstract class LockManagerContract {
             assertThat(successor.token()).isGreaterThan(lease.token());
             lease = successor;
         }
-        assertThat(faulty.acquisitions()).isEqualTo(acquisitionsBefore);
+        assertThat(faultyStore.acquisitions()).isEqualTo(acquisitionsBefore);
     }
 
     @Test
@@ -125,8 +125,8 @@ public abstract class LockManagerContract {
             lease.close();
             if (!next.isDone()) {
                 // Each waiter releases immediately, so both are served in either order
-                Stream.of(next, following).forEach(waiting -> {
-                    Object unused = waiting.thenAccept(Lease::close);
+                Stream.of(next, following).forEach(pendingLease -> {
+                    Object unused = pendingLease.thenAccept(Lease::close);
                 });
                 break;
             }
@@ -150,7 +150,7 @@ public abstract class LockManagerContract {
             last = lease.token().value();
         }
         lease.close();
-        assertThat(remote.acquire(SEAT, ONCE).token().value()).isGreaterThan(last);
+        assertThat(remote.acquire(SEAT, NO_WAIT).token().value()).isGreaterThan(last);
     }
 
     @Test
@@ -164,9 +164,9 @@ public abstract class LockManagerContract {
                 }
             }
         });
-        int renewals = faulty.renewals();
+        int renewals = faultyStore.renewals();
         fixture.pass(LEASE.multipliedBy(3));
-        assertThat(faulty.renewals()).isEqualTo(renewals);
+        assertThat(faultyStore.renewals()).isEqualTo(renewals);
         assertThat(local.locks()).isEmpty();
     }
 
@@ -175,20 +175,20 @@ public abstract class LockManagerContract {
         Lease lease = local.acquire(SEAT, OPTIONS);
         fixture.pass(LEASE.multipliedBy(3));
         assertThat(lease.state()).isEqualTo(LeaseState.HELD);
-        assertThat(remote.tryAcquire(SEAT, ONCE)).isEmpty();
+        assertThat(remote.tryAcquire(SEAT, NO_WAIT)).isEmpty();
         lease.close();
         fixture.pass(fixture.slack());
-        assertThat(remote.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(remote.tryAcquire(SEAT, NO_WAIT)).isPresent();
     }
 
     @Test
     void renewalSurvivesTransientFailures() throws InterruptedException {
         for (Fault fault : List.of(Fault.REQUEST_LOST, Fault.REPLY_LOST, Fault.THROWS, Fault.SILENT)) {
             Lease lease = local.acquire(SEAT, OPTIONS);
-            faulty.onRenew(fault);
+            faultyStore.onRenew(fault);
             fixture.pass(LEASE.multipliedBy(2).dividedBy(3));
             assertThat(lease.state()).as("while %s", fault).isEqualTo(LeaseState.AT_RISK);
-            faulty.onRenew(Fault.NONE);
+            faultyStore.onRenew(Fault.NONE);
             fixture.pass(LEASE.multipliedBy(2));
             assertThat(lease.state()).as("after %s", fault).isEqualTo(LeaseState.HELD);
             lease.close();
@@ -200,16 +200,16 @@ public abstract class LockManagerContract {
         Lease lease = local.acquire(SEAT, OPTIONS);
         CompletableFuture<LeaseLoss> loss = new CompletableFuture<>();
         lease.onLost(loss::complete);
-        faulty.onRenew(Fault.REQUEST_LOST);
-        faulty.onRelease(Fault.REQUEST_LOST);
-        CompletableFuture<Lease> waiting = remote.acquireAsync(SEAT, OPTIONS);
+        faultyStore.onRenew(Fault.REQUEST_LOST);
+        faultyStore.onRelease(Fault.REQUEST_LOST);
+        CompletableFuture<Lease> pendingLease = remote.acquireAsync(SEAT, OPTIONS);
         boolean[] lostFirst = new boolean[1];
-        CompletableFuture<Void> order = waiting.thenAccept(next -> lostFirst[0] = lease.state() == LeaseState.LOST);
+        CompletableFuture<Void> orderRecorded = pendingLease.thenAccept(next -> lostFirst[0] = lease.state() == LeaseState.LOST);
         fixture.pass(LEASE.plusMillis(500).plus(fixture.slack()));
-        faulty.onRelease(Fault.NONE);
+        faultyStore.onRelease(Fault.NONE);
 
-        awaitLease(waiting);
-        order.join();
+        awaitLease(pendingLease);
+        orderRecorded.join();
         assertThat(lostFirst[0]).isTrue();
         assertThat(loss.join().reason()).isEqualTo(LeaseLoss.Reason.EXPIRED);
         assertThatExceptionOfType(LeaseLostException.class).isThrownBy(lease::ensureHeld);
@@ -222,40 +222,40 @@ public abstract class LockManagerContract {
         Lease successor = local.acquire(SEAT, OPTIONS);
         stale.close();
         assertThat(successor.state()).isEqualTo(LeaseState.HELD);
-        assertThat(remote.tryAcquire(SEAT, ONCE)).isEmpty();
+        assertThat(remote.tryAcquire(SEAT, NO_WAIT)).isEmpty();
         assertThat(stale.state()).isEqualTo(LeaseState.LOST);
     }
 
     @Test
     void failedReleaseIsRetried() throws InterruptedException {
         Lease lease = local.acquire(SEAT, OPTIONS);
-        faulty.onRelease(Fault.REQUEST_LOST);
+        faultyStore.onRelease(Fault.REQUEST_LOST);
         lease.close();
-        assertThat(remote.tryAcquire(SEAT, ONCE)).isEmpty();
-        faulty.onRelease(Fault.NONE);
+        assertThat(remote.tryAcquire(SEAT, NO_WAIT)).isEmpty();
+        faultyStore.onRelease(Fault.NONE);
         fixture.pass(LEASE.dividedBy(2));
-        assertThat(remote.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(remote.tryAcquire(SEAT, NO_WAIT)).isPresent();
         assertThat(local.locks()).isEmpty();
     }
 
     @Test
     void releaseRetriesStopWhenLeaseExpires() throws InterruptedException {
         Lease lease = local.acquire(SEAT, OPTIONS);
-        faulty.onRelease(Fault.SILENT);
+        faultyStore.onRelease(Fault.SILENT);
         lease.close();
-        int renewals = faulty.renewals();
+        int renewals = faultyStore.renewals();
         fixture.pass(LEASE.plusMillis(500).plus(fixture.slack()));
-        assertThat(faulty.renewals()).isEqualTo(renewals);
-        int releases = faulty.releases();
+        assertThat(faultyStore.renewals()).isEqualTo(renewals);
+        int releases = faultyStore.releases();
         fixture.pass(LEASE);
-        assertThat(faulty.releases()).isEqualTo(releases);
-        assertThat(remote.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(faultyStore.releases()).isEqualTo(releases);
+        assertThat(remote.tryAcquire(SEAT, NO_WAIT)).isPresent();
         assertThat(local.shutDown()).isCompleted();
     }
 
     @Test
     void businessExceptionSurvivesFailingRelease() {
-        faulty.onRelease(Fault.THROWS);
+        faultyStore.onRelease(Fault.THROWS);
         assertThatExceptionOfType(IllegalArgumentException.class)
                 .isThrownBy(() -> local.run(SEAT, OPTIONS, lease -> {
                     throw new IllegalArgumentException("sold out");
@@ -266,22 +266,22 @@ public abstract class LockManagerContract {
     @Test
     void failingStoreRespectsDeadlineAndBackoff() {
         for (Fault fault : List.of(Fault.REQUEST_LOST, Fault.THROWS, Fault.SILENT)) {
-            faulty.onAcquire(fault);
-            int before = faulty.acquisitions();
-            CompletableFuture<Lease> waiting = local.acquireAsync(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(2)));
+            faultyStore.onAcquire(fault);
+            int before = faultyStore.acquisitions();
+            CompletableFuture<Lease> pendingLease = local.acquireAsync(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(2)));
             fixture.pass(Duration.ofMillis(2_500).plus(fixture.slack()));
-            assertThat(refusalOf(waiting).reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE);
-            assertThat(faulty.acquisitions() - before).isBetween(1, 25);
+            assertThat(awaitRefusal(pendingLease).reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE);
+            assertThat(faultyStore.acquisitions() - before).isBetween(1, 25);
         }
     }
 
     @Test
     void grantWithLostReplyIsRecovered() {
-        faulty.onAcquire(Fault.REPLY_LOST);
-        CompletableFuture<Lease> waiting = local.acquireAsync(SEAT, OPTIONS);
-        faulty.onAcquire(Fault.NONE);
+        faultyStore.onAcquire(Fault.REPLY_LOST);
+        CompletableFuture<Lease> pendingLease = local.acquireAsync(SEAT, OPTIONS);
+        faultyStore.onAcquire(Fault.NONE);
         fixture.pass(Duration.ofMillis(500).plus(fixture.slack()));
-        assertThat(awaitLease(waiting).state()).isEqualTo(LeaseState.HELD);
+        assertThat(awaitLease(pendingLease).state()).isEqualTo(LeaseState.HELD);
     }
 
     @Test
@@ -306,16 +306,16 @@ public abstract class LockManagerContract {
         assertThat(interrupted.join()).isTrue();
         held.close();
         fixture.pass(fixture.slack());
-        assertThat(local.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(local.tryAcquire(SEAT, NO_WAIT)).isPresent();
     }
 
     @Test
     void grantForCancelledRequestIsReleased() throws InterruptedException {
-        faulty.onAcquire(Fault.REPLY_LOST);
-        CompletableFuture<Lease> waiting = local.acquireAsync(SEAT, OPTIONS);
-        waiting.cancel(true);
+        faultyStore.onAcquire(Fault.REPLY_LOST);
+        CompletableFuture<Lease> pendingLease = local.acquireAsync(SEAT, OPTIONS);
+        pendingLease.cancel(true);
         fixture.pass(fixture.slack());
-        assertThat(remote.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(remote.tryAcquire(SEAT, NO_WAIT)).isPresent();
     }
 
     @Test
@@ -324,7 +324,7 @@ public abstract class LockManagerContract {
         local.close();
         fixture.pass(LEASE.plusMillis(500).plus(fixture.slack()));
         assertThat(lease.state()).isEqualTo(LeaseState.LOST);
-        assertThat(remote.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(remote.tryAcquire(SEAT, NO_WAIT)).isPresent();
     }
 
     @Test
@@ -357,22 +357,22 @@ public abstract class LockManagerContract {
         local.acquire(SEAT, OPTIONS).close();
         local.acquire(SEAT, OPTIONS.withRenew(false));
         fixture.pass(LEASE.plusMillis(100).plus(fixture.slack()));
-        assertThat(ended).extracting(EndedLease::loss).containsExactly(null, LeaseLoss.Reason.EXPIRED);
+        assertThat(endedLeases).extracting(EndedLease::loss).containsExactly(null, LeaseLoss.Reason.EXPIRED);
     }
 
     // ---- Helpers
 
-    private DistributedLockManager manager(String nodeId) {
+    private DistributedLockManager createManager(String nodeId) {
         LockManagerBuilder builder = new LockManagerBuilder()
                 .nodeId(nodeId)
                 .timeSource(fixture.time())
                 .scheduler(fixture.scheduler())
                 .executor(Runnable::run)
-                .store(nodeId.equals("here") ? faulty : fixture.store())
+                .store(nodeId.equals("here") ? faultyStore : fixture.store())
                 .observer(new LockObserver() {
                     @Override
                     public void ended(EndedLease lease) {
-                        ended.add(lease);
+                        endedLeases.add(lease);
                     }
                 });
         WakeUps wakeUps = fixture.wakeUps();
@@ -381,9 +381,9 @@ public abstract class LockManagerContract {
 
     /** Waits a bounded time for a lease, advancing the time in small steps. */
     @SuppressWarnings("FutureReturnValueIgnored") // The future is joined at the end
-    private Lease awaitLease(CompletableFuture<Lease> waiting) {
+    private Lease awaitLease(CompletableFuture<Lease> pendingLease) {
         CountDownLatch done = new CountDownLatch(1);
-        waiting.whenComplete((lease, failure) -> done.countDown());
+        pendingLease.whenComplete((lease, failure) -> done.countDown());
         for (int i = 0; i < 100 && done.getCount() > 0; i++) {
             fixture.pass(Duration.ofMillis(20));
         }
@@ -392,12 +392,12 @@ public abstract class LockManagerContract {
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
-        return waiting.join();
+        return pendingLease.join();
     }
 
-    private static LockNotAcquiredException refusalOf(CompletableFuture<Lease> waiting) {
+    private static LockNotAcquiredException awaitRefusal(CompletableFuture<Lease> pendingLease) {
         try {
-            waiting.join().close();
+            pendingLease.join().close();
         } catch (CompletionException failed) {
             assertThat(failed.getCause()).isInstanceOf(LockNotAcquiredException.class);
             return (LockNotAcquiredException) Objects.requireNonNull(failed.getCause());

@@ -33,11 +33,11 @@ public abstract class PermitContract {
             .withLease(LEASE)
             .withWaitAtMost(Duration.ofSeconds(60))
             .withPermits(3);
-    private static final LockOptions ONCE = THREE_PERMITS.withWaitAtMost(Duration.ZERO);
+    private static final LockOptions NO_WAIT = THREE_PERMITS.withWaitAtMost(Duration.ZERO);
     private static final Resource EXPORTS = Resource.of("exports", "Müller & 'Söhne' \uD83D\uDE00");
 
     private StoreUnderTest fixture;
-    private FaultyStore faulty;
+    private FaultyStore faultyStore;
     private DistributedLockManager a;
     private DistributedLockManager b;
     private DistributedLockManager c;
@@ -48,10 +48,10 @@ public abstract class PermitContract {
     @BeforeEach
     final void createManagers() {
         fixture = newStore();
-        faulty = new FaultyStore(fixture.store());
-        a = manager("a", faulty);
-        b = manager("b", fixture.store());
-        c = manager("c", fixture.store());
+        faultyStore = new FaultyStore(fixture.store());
+        a = createManager("a", faultyStore);
+        b = createManager("b", fixture.store());
+        c = createManager("c", fixture.store());
     }
 
     @AfterEach
@@ -61,20 +61,20 @@ public abstract class PermitContract {
 
     @Test
     void admitsAsManyCallersAsThereArePermits() {
-        List<Lease> held = List.of(acquire(a, ONCE), acquire(b, ONCE), acquire(a, ONCE));
+        List<Lease> held = List.of(acquire(a, NO_WAIT), acquire(b, NO_WAIT), acquire(a, NO_WAIT));
 
         assertThat(held).extracting(Lease::resource).doesNotHaveDuplicates();
-        assertThat(refusal(c.acquireAsync(EXPORTS, ONCE)).reason()).isEqualTo(Reason.BUSY);
-        assertThat(refusal(a.acquireAsync(EXPORTS, ONCE))).hasMessageContaining("3 permits");
+        assertThat(awaitRefusal(c.acquireAsync(EXPORTS, NO_WAIT)).reason()).isEqualTo(Reason.BUSY);
+        assertThat(awaitRefusal(a.acquireAsync(EXPORTS, NO_WAIT))).hasMessageContaining("3 permits");
     }
 
     @Test
     void releasedPermitIsReacquiredWithLargerToken() {
         Lease released =
-                List.of(acquire(a, ONCE), acquire(a, ONCE), acquire(a, ONCE)).get(1);
+                List.of(acquire(a, NO_WAIT), acquire(a, NO_WAIT), acquire(a, NO_WAIT)).get(1);
         await(released.closeAsync());
 
-        Lease next = acquire(b, ONCE);
+        Lease next = acquire(b, NO_WAIT);
 
         assertThat(next.resource()).isEqualTo(released.resource());
         assertThat(next.token()).isGreaterThan(released.token());
@@ -82,11 +82,11 @@ public abstract class PermitContract {
 
     @Test
     void plainLockCallerConsumesOnePermit() {
-        acquire(a, ONCE.withPermits(1));
-        acquire(b, ONCE);
-        acquire(b, ONCE);
+        acquire(a, NO_WAIT.withPermits(1));
+        acquire(b, NO_WAIT);
+        acquire(b, NO_WAIT);
 
-        assertThat(refusal(c.acquireAsync(EXPORTS, ONCE)).reason()).isEqualTo(Reason.BUSY);
+        assertThat(awaitRefusal(c.acquireAsync(EXPORTS, NO_WAIT)).reason()).isEqualTo(Reason.BUSY);
     }
 
     @Test
@@ -95,46 +95,46 @@ public abstract class PermitContract {
         List<CompletableFuture<Lease>> waiting = new ArrayList<>();
         for (int i = 0; i < held.size(); i++) {
             waiting.add(b.acquireAsync(EXPORTS, THREE_PERMITS));
-            pass(Duration.ofMillis(100));
+            advanceTime(Duration.ofMillis(100));
         }
 
         for (int i = 0; i < held.size(); i++) {
             assertThat(waiting.subList(i, waiting.size())).noneMatch(CompletableFuture::isDone);
             held.get(i).close();
             assertThat(await(waiting.get(i)).resource()).isEqualTo(held.get(i).resource());
-            pass(Duration.ofMillis(100));
+            advanceTime(Duration.ofMillis(100));
         }
     }
 
     @Test
     void deadWaiterDoesNotKeepReleasedPermit() {
         List<Lease> held = List.of(acquire(b, THREE_PERMITS), acquire(b, THREE_PERMITS), acquire(b, THREE_PERMITS));
-        CompletableFuture<Lease> dead = a.acquireAsync(EXPORTS, THREE_PERMITS);
-        pass(Duration.ofMillis(100));
-        faulty.onRelease(Fault.SILENT);
+        CompletableFuture<Lease> deadWaiter = a.acquireAsync(EXPORTS, THREE_PERMITS);
+        advanceTime(Duration.ofMillis(100));
+        faultyStore.onRelease(Fault.SILENT);
         a.close();
         held.get(0).close();
 
         CompletableFuture<Lease> waiting = c.acquireAsync(EXPORTS, THREE_PERMITS);
-        pass(LEASE.plus(LEASE));
+        advanceTime(LEASE.plus(LEASE));
 
         Lease next = await(waiting);
 
         assertThat(next.resource()).isEqualTo(held.get(0).resource());
-        assertThat(dead).isCompletedExceptionally();
+        assertThat(deadWaiter).isCompletedExceptionally();
     }
 
     @Test
     void crashedHoldersPermitIsFreedOnExpiry() {
         Lease crashed = acquire(a, THREE_PERMITS);
         List<Lease> alive = List.of(acquire(b, THREE_PERMITS), acquire(b, THREE_PERMITS));
-        faulty.onRenew(Fault.SILENT);
-        faulty.onRelease(Fault.SILENT);
+        faultyStore.onRenew(Fault.SILENT);
+        faultyStore.onRelease(Fault.SILENT);
         CompletableFuture<Lease> waiting = c.acquireAsync(EXPORTS, THREE_PERMITS);
-        pass(LEASE.dividedBy(2));
+        advanceTime(LEASE.dividedBy(2));
         assertThat(waiting).isNotDone();
 
-        pass(LEASE);
+        advanceTime(LEASE);
 
         assertThat(await(waiting).token()).isGreaterThan(crashed.token());
         assertThat(alive).extracting(Lease::state).doesNotContain(LeaseState.LOST);
@@ -145,17 +145,17 @@ public abstract class PermitContract {
     void servedWaiterKeepsItsPermit() {
         List<Lease> held = List.of(acquire(a, THREE_PERMITS), acquire(a, THREE_PERMITS), acquire(a, THREE_PERMITS));
         CompletableFuture<Lease> waiting = b.acquireAsync(EXPORTS, THREE_PERMITS);
-        pass(Duration.ofMillis(100));
+        advanceTime(Duration.ofMillis(100));
         held.get(0).close();
         Lease served = await(waiting);
 
-        pass(LEASE);
+        advanceTime(LEASE);
 
         assertThat(served.state()).isNotEqualTo(LeaseState.LOST);
-        assertThat(refusal(c.acquireAsync(EXPORTS, ONCE)).reason()).isEqualTo(Reason.BUSY);
+        assertThat(awaitRefusal(c.acquireAsync(EXPORTS, NO_WAIT)).reason()).isEqualTo(Reason.BUSY);
     }
 
-    private DistributedLockManager manager(String nodeId, LeaseStore store) {
+    private DistributedLockManager createManager(String nodeId, LeaseStore store) {
         LockManagerBuilder builder = new LockManagerBuilder()
                 .nodeId(nodeId)
                 .timeSource(fixture.time())
@@ -170,7 +170,7 @@ public abstract class PermitContract {
         return await(instance.acquireAsync(EXPORTS, options));
     }
 
-    private void pass(Duration duration) {
+    private void advanceTime(Duration duration) {
         fixture.pass(duration.plus(fixture.slack()));
     }
 
@@ -182,7 +182,7 @@ public abstract class PermitContract {
         return pending.join();
     }
 
-    private LockNotAcquiredException refusal(CompletableFuture<Lease> pending) {
+    private LockNotAcquiredException awaitRefusal(CompletableFuture<Lease> pending) {
         Throwable failure = await(pending.handle((lease, thrown) -> thrown));
         assertThat(failure).isInstanceOf(LockNotAcquiredException.class);
         return (LockNotAcquiredException) failure;

@@ -100,18 +100,18 @@ public abstract class SharedStateStoreContract {
     }
 
     /** A write as observed by its writer. */
-    private record Write(long version, long began, long ended) {}
+    private record Write(long version, long startedAt, long ended) {}
 
     @Test
     void concurrentWritesAreLinearizable() {
-        ConcurrentLinkedQueue<Write> written = new ConcurrentLinkedQueue<>();
+        ConcurrentLinkedQueue<Write> completedWrites = new ConcurrentLinkedQueue<>();
         List<CompletableFuture<Void>> writers = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             CompletableFuture<Void> writer = new CompletableFuture<>();
             writers.add(writer);
             new Thread(() -> {
                         try {
-                            write(25, written);
+                            performWrites(25, completedWrites);
                             writer.complete(null);
                         } catch (Exception | Error e) {
                             writer.completeExceptionally(e);
@@ -121,15 +121,15 @@ public abstract class SharedStateStoreContract {
         }
         writers.forEach(CompletableFuture::join);
 
-        List<Write> history = new ArrayList<>(written);
+        List<Write> history = new ArrayList<>(completedWrites);
         history.sort(Comparator.comparingLong(Write::version));
         assertThat(history)
                 .extracting(Write::version)
                 .isEqualTo(LongStream.rangeClosed(1, 200).boxed().toList());
         long latestStart = Long.MIN_VALUE;
-        for (Write write : history) {
-            assertThat(write.ended()).as("%s", write).isGreaterThan(latestStart);
-            latestStart = Math.max(latestStart, write.began());
+        for (Write performWrites : history) {
+            assertThat(performWrites.ended()).as("%s", performWrites).isGreaterThan(latestStart);
+            latestStart = Math.max(latestStart, performWrites.startedAt());
         }
     }
 
@@ -148,18 +148,18 @@ public abstract class SharedStateStoreContract {
         }
     }
 
-    private void write(int times, ConcurrentLinkedQueue<Write> written) throws Exception {
+    private void performWrites(int times, ConcurrentLinkedQueue<Write> completedWrites) throws Exception {
         for (int done = 0; done < times; ) {
             StoredState current = store.load(MACHINE, key);
             long version = current == null ? 1 : current.version() + 1;
             String expected = current == null ? "" : current.stamp();
-            long began = System.nanoTime();
+            long startedAt = System.nanoTime();
             if (store.replace(
                     MACHINE,
                     key,
                     expected,
                     state("A", version, 0, UUID.randomUUID().toString(), null))) {
-                written.add(new Write(version, began, System.nanoTime()));
+                completedWrites.add(new Write(version, startedAt, System.nanoTime()));
                 done++;
             }
         }

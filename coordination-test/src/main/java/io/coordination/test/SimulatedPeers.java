@@ -33,7 +33,7 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
     private static final List<String> VOTERS = List.of("voter-1", "voter-2", "voter-3");
 
     private final VirtualTime time = new VirtualTime();
-    private final Map<String, PeerLeaseStore> members = new ConcurrentHashMap<>();
+    private final Map<String, PeerLeaseStore> peerStores = new ConcurrentHashMap<>();
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
     private final PeerGroup group;
 
@@ -42,12 +42,12 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
         group = new PeerGroup(VOTERS, maxGrant, Duration.ofSeconds(1), true);
         // Only the clients' machine is suspended; the voters run on other machines
         for (String voter : VOTERS) {
-            members.put(voter, member(new ProcessId(voter, 1), () -> {
+            peerStores.put(voter, member(new ProcessId(voter, 1), () -> {
                 Moment now = time.now();
                 return new Moment(now.nanos(), 1_700_000_000_000_000L + now.nanos() / 1_000);
             }));
         }
-        members.values().forEach(PeerLeaseStore::start);
+        peerStores.values().forEach(PeerLeaseStore::start);
         time.advance(maxGrant.multipliedBy(2));
     }
 
@@ -57,7 +57,7 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
      * @param number the index of the voter
      */
     public void stopVoter(int number) {
-        PeerLeaseStore stopped = members.remove(VOTERS.get(number));
+        PeerLeaseStore stopped = peerStores.remove(VOTERS.get(number));
         if (stopped != null) {
             stopped.close();
         }
@@ -101,17 +101,17 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-        memberOf(request.ticket()).acquire(request, reply);
+        getOrCreateWorker(request.ticket()).acquire(request, reply);
     }
 
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-        memberOf(request.ticket()).renew(request, reply);
+        getOrCreateWorker(request.ticket()).renew(request, reply);
     }
 
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-        memberOf(ticket).release(resource, ticket, reply);
+        getOrCreateWorker(ticket).release(resource, ticket, reply);
     }
 
     @Override
@@ -125,19 +125,19 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
         return () -> listeners.remove(listener);
     }
 
-    private PeerLeaseStore memberOf(Ticket ticket) {
-        return members.computeIfAbsent(ticket.owner().nodeId(), node -> member(ticket.owner(), time));
+    private PeerLeaseStore getOrCreateWorker(Ticket ticket) {
+        return peerStores.computeIfAbsent(ticket.owner().nodeId(), node -> member(ticket.owner(), time));
     }
 
-    private PeerLeaseStore member(ProcessId process, TimeSource clocks) {
-        PeerLeaseStore member = new PeerLeaseStoreBuilder(process, group, clocks, time, this::deliver).build();
+    private PeerLeaseStore member(ProcessId process, TimeSource timeSource) {
+        PeerLeaseStore member = new PeerLeaseStoreBuilder(process, group, timeSource, time, this::deliver).build();
         WakeUps.Subscription unused =
                 member.subscribe(resource -> listeners.forEach(listener -> listener.accept(resource)));
         return member;
     }
 
     private void deliver(Envelope envelope) {
-        PeerLeaseStore recipient = members.get(envelope.to());
+        PeerLeaseStore recipient = peerStores.get(envelope.to());
         if (recipient != null) {
             recipient.receive(envelope);
         }

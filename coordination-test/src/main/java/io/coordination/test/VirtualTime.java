@@ -48,17 +48,17 @@ public final class VirtualTime implements TimeSource, Scheduler {
     public void advance(Duration duration) {
         long end = now().nanos() + duration.toNanos();
         while (true) {
-            Task due;
+            Task nextTask;
             synchronized (tasks) {
-                due = tasks.peek();
-                if (due == null || due.at > end) {
+                nextTask = tasks.peek();
+                if (nextTask == null || nextTask.at > end) {
                     advanceTo(Math.max(nanos, end));
                     return;
                 }
-                tasks.remove(due);
-                advanceTo(Math.max(nanos, due.at));
+                tasks.remove(nextTask);
+                advanceTo(Math.max(nanos, nextTask.at));
             }
-            due.action.run();
+            nextTask.action.run();
         }
     }
 

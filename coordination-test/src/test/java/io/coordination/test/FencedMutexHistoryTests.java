@@ -11,37 +11,37 @@ class FencedMutexHistoryTests {
     private final FencedMutexHistory history = new FencedMutexHistory();
 
     @Test
-    void sequentialTurnsAreValid() {
-        turn(1, 0, 10, 20, 21);
-        turn(2, 5, 22, 30, 31);
+    void sequentialHoldsAreValid() {
+        recordHold(1, 0, 10, 20, 21);
+        recordHold(2, 5, 22, 30, 31);
         assertThat(history.objection()).isNull();
     }
 
     @Test
     void overlappingCallsAreValidInTokenOrder() {
-        turn(1, 0, 10, 20, 25);
-        turn(2, 5, 22, 30, 31);
+        recordHold(1, 0, 10, 20, 25);
+        recordHold(2, 5, 22, 30, 31);
         assertThat(history.objection()).isNull();
     }
 
     @Test
     void grantBeforePreviousReleaseIsInvalid() {
-        turn(1, 0, 10, 20, 25);
-        turn(2, 5, 19, 30, 31);
+        recordHold(1, 0, 10, 20, 25);
+        recordHold(2, 5, 19, 30, 31);
         assertThat(history.objection()).contains("grant of token 2 ended at 19");
     }
 
     @Test
     void decreasingTokenIsInvalid() {
-        turn(2, 0, 10, 11, 12);
-        turn(1, 20, 30, 31, 32);
+        recordHold(2, 0, 10, 11, 12);
+        recordHold(1, 20, 30, 31, 32);
         assertThat(history.objection()).contains("grant of token 2 ended at 10");
     }
 
     @Test
     void lostLeaseMayHaveEndedAtAnyTime() {
         history.granted(new FencingToken(1), 0, 10);
-        turn(2, 5, 11, 30, 31);
+        recordHold(2, 5, 11, 30, 31);
         assertThat(history.objection()).isNull();
         assertThat(history.size()).isEqualTo(2);
     }
@@ -53,8 +53,8 @@ class FencedMutexHistoryTests {
         assertThatThrownBy(() -> history.released(new FencingToken(2), 0, 1)).hasMessageContaining("never granted");
     }
 
-    private void turn(long token, long requested, long granted, long releaseBegan, long releaseEnded) {
-        history.granted(new FencingToken(token), requested, granted);
+    private void recordHold(long token, long requestedAt, long grantedAt, long releaseBegan, long releaseEnded) {
+        history.granted(new FencingToken(token), requestedAt, grantedAt);
         history.released(new FencingToken(token), releaseBegan, releaseEnded);
     }
 }

@@ -22,40 +22,40 @@ import org.springframework.core.env.SimpleCommandLinePropertySource;
 public class BoxOffice {
 
     private static final int FIRST_PORT = 8080;
-    private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
+    private static final List<String> INSTANCE_NAMES = List.of("box-a", "box-b", "box-c");
 
     public static void main(String[] args) throws InterruptedException {
         var options = new SimpleCommandLinePropertySource(args);
-        String box = options.getProperty("box");
+        String instanceName = options.getProperty("box");
         if (options.containsProperty("copy")) {
             startOnFirstFreePort(args);
-        } else if (box != null) {
-            start(box, List.of("one-instance"), args);
+        } else if (instanceName != null) {
+            start(instanceName, List.of("one-instance"), args);
         } else {
             startAll(args);
         }
     }
 
     /** Starts an instance in this JVM, and returns when it accepts requests. */
-    static ConfigurableApplicationContext start(String box, List<String> profiles, String... args)
+    static ConfigurableApplicationContext start(String instanceName, List<String> profiles, String... args)
             throws InterruptedException {
         var application = new SpringApplication(BoxOffice.class);
         application.setMainApplicationClass(BoxOffice.class);
         application.setAdditionalProfiles(profiles.toArray(String[]::new));
-        application.setDefaultProperties(Map.of("box", box));
-        return new InstanceThreadGroup(box).call(() -> application.run(args));
+        application.setDefaultProperties(Map.of("box", instanceName));
+        return new InstanceThreadGroup(instanceName).call(() -> application.run(args));
     }
 
     private static void startOnFirstFreePort(String... args) throws InterruptedException {
-        String box = BOXES.stream()
-                .filter(candidate -> isFree(FIRST_PORT + BOXES.indexOf(candidate)))
+        String instanceName = INSTANCE_NAMES.stream()
+                .filter(candidate -> isPortFree(FIRST_PORT + INSTANCE_NAMES.indexOf(candidate)))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalStateException("The ports 8080 to 8082 are in use. Stop one of the instances."));
-        start(box, List.of("one-instance", "copy"), args);
+        start(instanceName, List.of("one-instance", "copy"), args);
     }
 
-    private static boolean isFree(int port) {
+    private static boolean isPortFree(int port) {
         try (var socket = new ServerSocket(port)) {
             return socket.isBound();
         } catch (IOException inUse) {
@@ -70,8 +70,8 @@ public class BoxOffice {
     private static void startAll(String... args) throws InterruptedException {
         List<ConfigurableApplicationContext> started = new ArrayList<>();
         try {
-            for (String box : BOXES) {
-                started.add(start(box, List.of(), args));
+            for (String instanceName : INSTANCE_NAMES) {
+                started.add(start(instanceName, List.of(), args));
             }
         } catch (IllegalStateException e) {
             started.forEach(ConfigurableApplicationContext::close);

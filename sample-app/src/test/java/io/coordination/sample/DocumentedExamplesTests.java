@@ -16,14 +16,14 @@ class DocumentedExamplesTests {
 
     private static final Path ROOT = Path.of("..");
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
-    private static final List<String> TESTS = List.of(
+    private static final List<String> TEST_DIRECTORIES = List.of(
             "sample-app/src/test/java",
             "coordination-test/src/test/java/io/coordination/test/competition",
             "coordination-spring-boot-starter/src/test/java/io/coordination/test/crash");
 
     @Test
     void eachExampleIsPartOfATest() {
-        String tests = TESTS.stream()
+        String testSources = TEST_DIRECTORIES.stream()
                 .flatMap(DocumentedExamplesTests::files)
                 .map(DocumentedExamplesTests::withoutWhitespace)
                 .reduce("", String::concat);
@@ -33,7 +33,7 @@ class DocumentedExamplesTests {
                 .map(example -> example.group(1))
                 .toList();
         assertThat(examples).isNotEmpty();
-        assertThat(examples.stream().filter(example -> !tests.contains(withoutWhitespace(example))))
+        assertThat(examples.stream().filter(example -> !testSources.contains(withoutWhitespace(example))))
                 .as("examples that are in no test")
                 .isEmpty();
     }

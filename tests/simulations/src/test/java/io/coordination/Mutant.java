@@ -37,12 +37,12 @@ public record Mutant(List<Edit> edits) {
     public static final Mutant NONE = new Mutant(List.of());
 
     private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
-    private static final JavaFileManager FILES = COMPILER.getStandardFileManager(null, null, null);
+    private static final JavaFileManager FILE_MANAGER = COMPILER.getStandardFileManager(null, null, null);
 
     private record Edit(Class<?> type, String code, String replacement) {}
 
     /** Code that runs against a mutant. */
-    public interface Trial<T, X extends Exception> {
+    public interface ThrowingSupplier<T, X extends Exception> {
         T run() throws X;
     }
 
@@ -59,10 +59,10 @@ public record Mutant(List<Edit> edits) {
                 .toList());
     }
 
-    public <T, X extends Exception> T run(Trial<T, X> trial) throws X {
+    public <T, X extends Exception> T run(ThrowingSupplier<T, X> action) throws X {
         try {
             install();
-            return trial.run();
+            return action.run();
         } finally {
             uninstall();
         }
@@ -81,10 +81,10 @@ public record Mutant(List<Edit> edits) {
     }
 
     public void uninstall() {
-        edits.stream().map(Edit::type).distinct().forEach(type -> redefine(type, originalBytecode(type)));
+        edits.stream().map(Edit::type).distinct().forEach(type -> redefine(type, readOriginalBytecode(type)));
     }
 
-    private static byte[] originalBytecode(Class<?> type) {
+    private static byte[] readOriginalBytecode(Class<?> type) {
         try (InputStream in = type.getResourceAsStream(type.getSimpleName() + ".class")) {
             return in.readAllBytes();
         } catch (IOException e) {
@@ -126,14 +126,14 @@ public record Mutant(List<Edit> edits) {
             }
         };
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        JavaFileManager output = new ForwardingJavaFileManager<>(FILES) {
+        JavaFileManager output = new ForwardingJavaFileManager<>(FILE_MANAGER) {
             @Override
             public JavaFileObject getJavaFileForOutput(
-                    Location location, String compiled, JavaFileObject.Kind kind, FileObject sibling) {
+                    Location location, String className, JavaFileObject.Kind kind, FileObject sibling) {
                 return new SimpleJavaFileObject(name, kind) {
                     @Override
                     public OutputStream openOutputStream() {
-                        return compiled.equals(type.getName()) ? bytes : OutputStream.nullOutputStream();
+                        return className.equals(type.getName()) ? bytes : OutputStream.nullOutputStream();
                     }
                 };
             }

@@ -12,19 +12,19 @@ import java.util.stream.LongStream;
  * A deliberately weakened protocol rule, which a walk (a seeded random simulation) must detect.
  *
  * @param rule a description of the weakened behavior
- * @param expected a regular expression for the violation that the walks must find
+ * @param expectedViolation a regular expression for the violation that the walks must find
  */
-public record Mutation(String rule, String expected, Mutant mutant) {
+public record Mutation(String rule, String expectedViolation, Mutant mutant) {
 
     /** Runs walks from seed 0 until one throws, and checks the first line of its message. */
     public void assertDetectedWithin(int seeds, LongConsumer walk) {
-        Optional<Throwable> found = mutant.run(() -> LongStream.range(0, seeds)
+        Optional<Throwable> violation = mutant.run(() -> LongStream.range(0, seeds)
                 .mapToObj(seed -> catchThrowable(() -> walk.accept(seed)))
                 .filter(Objects::nonNull)
                 .findFirst());
-        assertThat(found).as("a violation within %d walks", seeds).isPresent();
-        assertThat(String.valueOf(found.get().getMessage()).lines().findFirst().orElse(""))
-                .matches(expected);
+        assertThat(violation).as("a violation within %d walks", seeds).isPresent();
+        assertThat(String.valueOf(violation.get().getMessage()).lines().findFirst().orElse(""))
+                .matches(expectedViolation);
     }
 
     @Override

@@ -57,8 +57,8 @@ final class Brokers implements AutoCloseable {
         }
     }
 
-    int port(int browser) {
-        return contexts.get(browser % contexts.size())
+    int port(int browserIndex) {
+        return contexts.get(browserIndex % contexts.size())
                 .getEnvironment()
                 .getRequiredProperty("local.server.port", Integer.class);
     }

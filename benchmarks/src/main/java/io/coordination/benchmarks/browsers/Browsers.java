@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** WebSocket clients with one subscription each, spread over all instances. */
 final class Browsers implements AutoCloseable {
-    final LongAdder frames = new LongAdder();
+    final LongAdder receivedFrames = new LongAdder();
     volatile Latencies latencies = new Latencies();
     private final ExecutorService executor = Executors.newSingleThreadExecutor();
     private final List<WebSocket> sockets = new ArrayList<>();
@@ -26,7 +26,7 @@ final class Browsers implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             WebSocket socket = client.newWebSocketBuilder()
                     .buildAsync(
-                            Loopback.address(brokers.port(i)).resolve("/stomp"), new Reader(i / (count / destinations)))
+                            Loopback.address(brokers.port(i)).resolve("/stomp"), new FrameListener(i / (count / destinations)))
                     .join();
             sockets.add(
                     socket.sendText("CONNECT\naccept-version:1.2\n\n\0", true).join());
@@ -39,11 +39,11 @@ final class Browsers implements AutoCloseable {
         executor.shutdown();
     }
 
-    private final class Reader implements WebSocket.Listener {
+    private final class FrameListener implements WebSocket.Listener {
         private final int destination;
         private String text = "";
 
-        Reader(int destination) {
+        FrameListener(int destination) {
             this.destination = destination;
         }
 
@@ -56,7 +56,7 @@ final class Browsers implements AutoCloseable {
             } else if (isLast && text.startsWith("MESSAGE")) {
                 latencies.add(
                         System.nanoTime() - Long.parseLong(text, text.lastIndexOf('@') + 1, text.length() - 1, 10));
-                frames.increment();
+                receivedFrames.increment();
             }
             text = isLast ? "" : text;
             socket.request(1);

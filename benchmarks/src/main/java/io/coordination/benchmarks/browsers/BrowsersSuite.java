@@ -4,7 +4,7 @@ import io.coordination.benchmarks.loopback.Await;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Heap;
 import io.coordination.benchmarks.report.Latencies;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +19,9 @@ import org.springframework.messaging.support.MessageBuilder;
 public final class BrowsersSuite {
     private static final int BROWSERS = 3_000;
     private static final int HEAP_SESSIONS = 10_000;
-    private static final int FRAMES = 60_000;
-    private static final int WINDOW = 6_000;
-    private static final int SINGLE_MESSAGES = 30;
+    private static final int FRAMES_PER_ROUND = 60_000;
+    private static final int MAX_FRAMES_IN_FLIGHT = 6_000;
+    private static final int LATENCY_SAMPLES = 30;
 
     private record Result(Spread perSecond, Spread millis) {}
 
@@ -31,9 +31,9 @@ public final class BrowsersSuite {
         this.rounds = rounds;
     }
 
-    public Page run() throws Exception {
-        Page page = new Page("Browsers on every instance");
-        page.paragraph("The 3,000 WebSocket clients and all instances run in one JVM."
+    public ResultPage run() throws Exception {
+        ResultPage page = new ResultPage("Browsers on every instance");
+        page.addParagraph("The 3,000 WebSocket clients and all instances run in one JVM."
                 + " Each client subscribes to one destination. The instances take turns sending messages"
                 + " of 100 bytes. The single-instance setup uses only Spring's simple broker."
                 + " Latency is measured from sending one message, with no other in flight, to its"
@@ -48,20 +48,20 @@ public final class BrowsersSuite {
                     row(1, destinations, oneInstance),
                     row(3, destinations, threeInstances),
                     row(6, destinations, measure(6, destinations))));
-            goals.atLeast(
+            goals.addLowerBound(
                     "frame rate of three instances relative to one, destinations: " + destinations,
                     0.5,
                     Spread.of(List.of(threeInstances.perSecond.median() / oneInstance.perSecond.median())));
-            goals.atMost(
+            goals.addUpperBound(
                     "added median latency in ms, destinations: " + destinations,
                     5,
                     Spread.of(List.of(threeInstances.millis.median() - oneInstance.millis.median())));
         }
-        page.table(
+        page.addTable(
                 "Instances and destinations",
                 List.of("instances", "destinations", "frames per second", "median, ms"),
                 rows);
-        page.table(
+        page.addTable(
                 "Heap per session for 10,000 sessions, each with its own destination, excluding sockets",
                 List.of("", "bytes", "after disconnecting"),
                 List.of(measureHeap(1), measureHeap(3)));
@@ -81,24 +81,24 @@ public final class BrowsersSuite {
             List<Double> millis = new ArrayList<>();
             for (int round = 0; round < rounds; round++) {
                 long start = System.nanoTime();
-                send(brokers, browsers, destinations, FRAMES / (BROWSERS / destinations), WINDOW);
-                perSecond.add(FRAMES * 1e9 / (System.nanoTime() - start));
+                send(brokers, browsers, destinations, FRAMES_PER_ROUND / (BROWSERS / destinations), MAX_FRAMES_IN_FLIGHT);
+                perSecond.add(FRAMES_PER_ROUND * 1e9 / (System.nanoTime() - start));
                 browsers.latencies = new Latencies();
-                send(brokers, browsers, destinations, SINGLE_MESSAGES, 0);
-                millis.add(Latencies.micros(List.of(browsers.latencies), 0.5) / 1_000);
+                send(brokers, browsers, destinations, LATENCY_SAMPLES, 0);
+                millis.add(Latencies.quantileMicros(List.of(browsers.latencies), 0.5) / 1_000);
             }
             return new Result(Spread.of(perSecond), Spread.of(millis));
         }
     }
 
-    private static void send(Brokers brokers, Browsers browsers, int destinations, int messages, int window)
+    private static void send(Brokers brokers, Browsers browsers, int destinations, int messages, int maxInFlight)
             throws InterruptedException {
         SplittableRandom random = new SplittableRandom(1);
-        long before = browsers.frames.sum();
+        long before = browsers.receivedFrames.sum();
         for (int i = 1; i <= messages; i++) {
             brokers.send(i, random.nextInt(destinations));
-            long minFrames = before + (long) i * (BROWSERS / destinations) - (i == messages ? 0 : window);
-            Await.until(() -> browsers.frames.sum() >= minFrames, "the frames have arrived");
+            long minFrames = before + (long) i * (BROWSERS / destinations) - (i == messages ? 0 : maxInFlight);
+            Await.until(() -> browsers.receivedFrames.sum() >= minFrames, "the frames have arrived");
         }
     }
 
@@ -106,7 +106,7 @@ public final class BrowsersSuite {
         try (Brokers brokers = new Brokers(instances)) {
             TimeUnit.SECONDS.sleep(3);
             MessageChannel inbound = brokers.contexts.get(0).getBean("clientInboundChannel", MessageChannel.class);
-            long before = Heap.used();
+            long before = Heap.usedBytes();
             List<String> row = new ArrayList<>(List.of(
                     instances == 1 ? "one instance" : "one of three instances, including the replicas on the others"));
             for (SimpMessageType type : List.of(SimpMessageType.SUBSCRIBE, SimpMessageType.DISCONNECT)) {
@@ -118,7 +118,7 @@ public final class BrowsersSuite {
                     inbound.send(MessageBuilder.createMessage(new byte[0], headers.getMessageHeaders()));
                 }
                 TimeUnit.SECONDS.sleep(2);
-                row.add(Spread.number((double) Heap.growthSince(before, brokers) / HEAP_SESSIONS));
+                row.add(Spread.formatNumber((double) Heap.growthSince(before, brokers) / HEAP_SESSIONS));
             }
             return row;
         }

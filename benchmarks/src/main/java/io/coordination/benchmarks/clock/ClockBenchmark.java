@@ -21,7 +21,7 @@ import scala.collection.immutable.TreeMap;
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class ClockBenchmark {
 
-    private static final long EVENTS = 1_000;
+    private static final long BASE_EVENT_COUNT = 1_000;
 
     /** The number of members in each clock. Every member has events. */
     @Param("3")
@@ -33,7 +33,7 @@ public class ClockBenchmark {
     private VectorClock earlier = VectorClock.empty();
     private VectorClock later = VectorClock.empty();
     private VectorClock other = VectorClock.empty();
-    private org.apache.pekko.cluster.VectorClock pekkoEarlier = pekko(List.of(), earlierCounts);
+    private org.apache.pekko.cluster.VectorClock pekkoEarlier = createPekkoClock(List.of(), earlierCounts);
     private org.apache.pekko.cluster.VectorClock pekkoLater = pekkoEarlier;
     private org.apache.pekko.cluster.VectorClock pekkoOther = pekkoEarlier;
 
@@ -43,7 +43,7 @@ public class ClockBenchmark {
         earlierCounts = new long[members];
         for (int i = 0; i < members; i++) {
             names.add("box-%03d".formatted(i));
-            earlierCounts[i] = EVENTS + i;
+            earlierCounts[i] = BASE_EVENT_COUNT + i;
         }
         laterCounts = earlierCounts.clone();
         otherCounts = earlierCounts.clone();
@@ -55,9 +55,9 @@ public class ClockBenchmark {
         earlier = clock(emptyClock, names, earlierCounts);
         later = clock(emptyClock, names, laterCounts);
         other = clock(emptyClock, names, otherCounts);
-        pekkoEarlier = pekko(names, earlierCounts);
-        pekkoLater = pekko(names, laterCounts);
-        pekkoOther = pekko(names, otherCounts);
+        pekkoEarlier = createPekkoClock(names, earlierCounts);
+        pekkoLater = createPekkoClock(names, laterCounts);
+        pekkoOther = createPekkoClock(names, otherCounts);
     }
 
     @Benchmark
@@ -113,7 +113,7 @@ public class ClockBenchmark {
     }
 
     /** Uses an API that is internal to Pekko but accessible from Java. */
-    private static org.apache.pekko.cluster.VectorClock pekko(List<String> names, long[] counts) {
+    private static org.apache.pekko.cluster.VectorClock createPekkoClock(List<String> names, long[] counts) {
         TreeMap<String, Object> versions = org.apache.pekko.cluster.VectorClock.apply$default$1();
         for (int i = 0; i < counts.length; i++) {
             versions = versions.updated(names.get(i), counts[i]);

@@ -4,7 +4,7 @@ import io.coordination.benchmarks.report.Comparison;
 import io.coordination.benchmarks.report.ComparisonResult;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Setting;
 import io.coordination.benchmarks.report.Subject;
 import java.util.List;
@@ -14,18 +14,18 @@ import org.openjdk.jmh.runner.RunnerException;
 /** Compares vector clocks with plain arrays of counts. */
 public final class ClocksSuite {
 
-    private static final List<Integer> MEMBERS = List.of(3, 16, 128);
+    private static final List<Integer> MEMBER_COUNTS = List.of(3, 16, 128);
 
     private final Comparison comparison;
-    private final Page page = new Page("Comparing and merging vector clocks");
+    private final ResultPage page = new ResultPage("Comparing and merging vector clocks");
     private final Goals goals = new Goals();
 
     public ClocksSuite(Comparison comparison) {
         this.comparison = comparison;
     }
 
-    public Page run() throws RunnerException {
-        page.list(List.of(
+    public ResultPage run() throws RunnerException {
+        page.addList(List.of(
                 "Pekko " + Machine.version(org.apache.pekko.cluster.VectorClock.class)
                         + ". Its clock is a sorted map from names to counts, and is internal to its cluster"
                         + " module.",
@@ -36,7 +36,7 @@ public final class ClocksSuite {
                         + " single manager. A deserialized clock has its own names, which must then be compared"
                         + " as well."));
         for (String method : List.of("compare", "merge")) {
-            for (int members : MEMBERS) {
+            for (int members : MEMBER_COUNTS) {
                 measure(method, members);
             }
         }
@@ -49,14 +49,14 @@ public final class ClocksSuite {
         Subject clock = subject(method, "", "**`VectorClock`**");
         Subject pekko = subject(method, "Pekko", "Pekko's `VectorClock`");
         String label = "`" + method + "` on clocks of " + members + " members";
-        ComparisonResult compared = comparison.addTo(
+        ComparisonResult result = comparison.addTo(
                 page,
                 List.of(array, clock, pekko),
                 new Setting(label, 1, Map.of("members", Integer.toString(members))));
-        goals.atLeast(
+        goals.addLowerBound(
                 "throughput relative to the array, " + method + ", " + members + " members",
                 0.5,
-                compared.throughput(clock));
+                result.relativeThroughput(clock));
     }
 
     private static Subject subject(String method, String suffix, String label) {

@@ -2,7 +2,7 @@ package io.coordination.benchmarks.footprint;
 
 import io.coordination.benchmarks.messages.WaitingMessages;
 import io.coordination.benchmarks.report.Heap;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
@@ -23,94 +23,94 @@ import java.util.concurrent.locks.ReentrantLock;
 /** Measures the heap usage of idle lock names, held leases, waiters, pending messages and state machines. */
 public final class Footprint {
 
-    private static final int IDLE = 1_000_000;
-    private static final int HELD = 100_000;
+    private static final int IDLE_LOCKS = 1_000_000;
+    private static final int HELD_LOCKS = 100_000;
     private static final int MESSAGES = 50_000;
-    private static final int MACHINES = 10_000;
+    private static final int STATE_MACHINES = 10_000;
 
     private Footprint() {}
 
     /** Runs the measurements in this JVM. A heap of 1 GiB is sufficient. */
-    public static Page measure() throws Exception {
-        Page page = new Page("Memory footprint of names, leases, waiters, messages and states");
-        page.paragraph(
+    public static ResultPage measure() throws Exception {
+        ResultPage page = new ResultPage("Memory footprint of names, leases, waiters, messages and states");
+        page.addParagraph(
                 "Each figure is the growth of the used heap after garbage collection, including names and keys.");
-        page.table(
+        page.addTable(
                 "Names that were locked once and are idle",
                 List.of("", "bytes for a million names", "bytes per name"),
                 List.of(
-                        row("a map of `ReentrantLock` by name (reference)", idleInMap(), IDLE),
-                        row("**lease**", idleInManager(), IDLE)));
-        page.table(
+                        row("a map of `ReentrantLock` by name (reference)", measureIdleLocksInMap(), IDLE_LOCKS),
+                        row("**lease**", measureIdleLocksInManager(), IDLE_LOCKS)));
+        page.addTable(
                 "Held",
-                List.of("", "bytes for " + HELD, "bytes per lock"),
+                List.of("", "bytes for " + HELD_LOCKS, "bytes per lock"),
                 List.of(
-                        row("a map of `ReentrantLock` by name (reference)", heldInMap(), HELD),
-                        row("**lease**", heldInManager(), HELD)));
-        page.table(
+                        row("a map of `ReentrantLock` by name (reference)", measureHeldLocksInMap(), HELD_LOCKS),
+                        row("**lease**", measureHeldLocksInManager(), HELD_LOCKS)));
+        page.addTable(
                 "Waiters, pending messages and state machines",
                 List.of("", "total bytes", "bytes per item"),
                 List.of(
-                        row("an asynchronous acquisition waiting for a lease", waitingInManager(), HELD),
+                        row("an asynchronous acquisition waiting for a lease", measureWaiters(), HELD_LOCKS),
                         row(
-                                "a message of " + WaitingMessages.PAYLOAD
+                                "a message of " + WaitingMessages.PAYLOAD_SIZE
                                         + " bytes that one of two instances has not handled, total for both",
                                 Math.round(WaitingMessages.measure(MESSAGES).bytes() * MESSAGES),
                                 MESSAGES),
-                        row("an `AtomicStateManager` in its initial state", machines(0), MACHINES),
-                        row("after one transition", machines(1), MACHINES),
-                        row("after 100 transitions, all retained in its history", machines(100), MACHINES)));
+                        row("an `AtomicStateManager` in its initial state", machines(0), STATE_MACHINES),
+                        row("after one transition", machines(1), STATE_MACHINES),
+                        row("after 100 transitions, all retained in its history", machines(100), STATE_MACHINES)));
         return page;
     }
 
     private static List<String> row(String label, long bytes, int count) {
-        return List.of(label, Spread.number((double) bytes), Spread.number((double) bytes / count));
+        return List.of(label, Spread.formatNumber((double) bytes), Spread.formatNumber((double) bytes / count));
     }
 
-    private static long idleInMap() {
-        long before = Heap.used();
+    private static long measureIdleLocksInMap() {
+        long before = Heap.usedBytes();
         Map<Resource, ReentrantLock> locks = new ConcurrentHashMap<>();
-        int names = 0;
-        for (int i = 0; i < IDLE; i++) {
+        int lockedCount = 0;
+        for (int i = 0; i < IDLE_LOCKS; i++) {
             ReentrantLock lock = locks.computeIfAbsent(name(i), name -> new ReentrantLock());
             lock.lock();
             try {
-                names++;
+                lockedCount++;
             } finally {
                 lock.unlock();
             }
         }
-        assert names == locks.size();
+        assert lockedCount == locks.size();
         return Heap.growthSince(before, locks);
     }
 
-    private static long idleInManager() throws InterruptedException {
+    private static long measureIdleLocksInManager() throws InterruptedException {
         try (DistributedLockManager manager = new LockManagerBuilder().build()) {
-            manager.acquire(name(IDLE), LockOptions.defaults()).close();
-            long before = Heap.used();
-            for (int i = 0; i < IDLE; i++) {
+            manager.acquire(name(IDLE_LOCKS), LockOptions.defaults()).close();
+            long before = Heap.usedBytes();
+            for (int i = 0; i < IDLE_LOCKS; i++) {
                 manager.acquire(name(i), LockOptions.defaults()).close();
             }
             return Heap.growthSince(before, manager);
         }
     }
 
-    private static long heldInMap() {
-        long before = Heap.used();
+    private static long measureHeldLocksInMap() {
+        long before = Heap.usedBytes();
         Map<Resource, ReentrantLock> locks = new ConcurrentHashMap<>();
-        for (int i = 0; i < HELD; i++) {
+        for (int i = 0; i < HELD_LOCKS; i++) {
             locks.computeIfAbsent(name(i), name -> new ReentrantLock()).lock();
         }
         return Heap.growthSince(before, locks);
     }
 
-    private static long heldInManager() throws InterruptedException {
+    private static long measureHeldLocksInManager() throws InterruptedException {
         try (DistributedLockManager manager =
-                new LockManagerBuilder().maximumResources(2 * HELD).build()) {
-            manager.acquire(name(HELD), LockOptions.defaults()).close();
-            long before = Heap.used();
-            List<Lease> leases = new ArrayList<>(HELD);
-            for (int i = 0; i < HELD; i++) {
+                new LockManagerBuilder().maximumResources(2 * HELD_LOCKS).build()) {
+            manager.acquire(name(HELD_LOCKS), LockOptions.defaults()).close();
+            long before = Heap.usedBytes();
+            List<Lease> leases = new ArrayList<>(HELD_LOCKS);
+            for (int i = 0; i < HELD_LOCKS; i++) {
                 leases.add(manager.acquire(name(i), LockOptions.defaults()));
             }
             long growth = Heap.growthSince(before, manager);
@@ -119,16 +119,16 @@ public final class Footprint {
         }
     }
 
-    private static long waitingInManager() throws InterruptedException {
-        Resource resource = name(HELD);
+    private static long measureWaiters() throws InterruptedException {
+        Resource resource = name(HELD_LOCKS);
         LockOptions longWait = LockOptions.defaults().withWaitAtMost(Duration.ofHours(1));
         try (DistributedLockManager manager =
-                new LockManagerBuilder().maximumWaiting(2 * HELD).build()) {
+                new LockManagerBuilder().maximumWaiting(2 * HELD_LOCKS).build()) {
             Lease held = manager.acquire(resource, longWait);
-            List<Future<Lease>> waiters = new ArrayList<>(HELD);
+            List<Future<Lease>> waiters = new ArrayList<>(HELD_LOCKS);
             waiters.add(manager.acquireAsync(resource, longWait));
-            long before = Heap.used();
-            for (int i = 0; i < HELD; i++) {
+            long before = Heap.usedBytes();
+            for (int i = 0; i < HELD_LOCKS; i++) {
                 waiters.add(manager.acquireAsync(resource, longWait));
             }
             long growth = Heap.growthSince(before, waiters);
@@ -145,9 +145,9 @@ public final class Footprint {
                 .transition(Door.OPENED, Door.CLOSED, transition -> transition.on(Door.CLOSED))
                 .build();
         StateManagers managers = StateManagers.create();
-        List<AtomicStateManager<Door, Door>> machines = new ArrayList<>(MACHINES);
-        long before = Heap.used();
-        for (int i = 0; i < MACHINES; i++) {
+        List<AtomicStateManager<Door, Door>> machines = new ArrayList<>(STATE_MACHINES);
+        long before = Heap.usedBytes();
+        for (int i = 0; i < STATE_MACHINES; i++) {
             AtomicStateManager<Door, Door> machine = managers.start(door);
             for (int j = 0; j < transitions; j++) {
                 machine.fire(j % 2 == 0 ? Door.OPENED : Door.CLOSED).orThrow();

@@ -4,7 +4,7 @@ import io.coordination.annotation.WithLock;
 import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.messages.WaitingMessages;
 import io.coordination.benchmarks.report.Cost;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.StoreGrowth;
 import io.coordination.lock.DistributedLockManager;
@@ -34,24 +34,24 @@ public final class GrowthSuite {
     private static final Resource SEAT = Resource.named("seat");
 
     private interface Measurement {
-        Cost at(int size) throws Exception;
+        Cost measure(int size) throws Exception;
     }
 
     private final int rounds;
-    private final Page page = new Page("How costs scale");
+    private final ResultPage page = new ResultPage("How costs scale");
 
     public GrowthSuite(int rounds) {
         this.rounds = rounds;
     }
 
-    public Page run() throws Exception {
+    public ResultPage run() throws Exception {
         LogSilencer.silence();
-        page.paragraph("Each figure is per item, so equal figures mean linear growth."
+        page.addParagraph("Each figure is per item, so equal figures mean linear growth."
                 + " All items are created, their heap usage is measured, and then they are released."
                 + " Locks are local to this JVM unless a store is named.");
-        curve("Held names", 1_000, GrowthSuite::names);
-        curve("Waiters for one name, granted", 100, size -> waiters(size, waiters -> {}));
-        curve(
+        measureScaling("Held names", 1_000, GrowthSuite::measureHeldLocks);
+        measureScaling("Waiters for one name, granted", 100, size -> waiters(size, waiters -> {}));
+        measureScaling(
                 "Waiters for one name, cancelled in reverse order",
                 100,
                 size -> waiters(size, waiters -> {
@@ -61,29 +61,29 @@ public final class GrowthSuite {
         try (var app = new SpringApplicationBuilder(Seats.class)
                 .web(WebApplicationType.NONE)
                 .run("--logging.level.root=off", "--spring.main.banner-mode=off", "--coordination.store=local")) {
-            curve("Calls to `@WithLock` with different keys in one transaction", 200, size -> transaction(app, size));
+            measureScaling("Calls to `@WithLock` with different keys in one transaction", 200, size -> measureLocksInTransaction(app, size));
         }
-        curve("Queued operations", 1_000, GrowthSuite::operations);
-        curve("Unread messages of 100 bytes, total for sender and receiver", 1_000, WaitingMessages::measure);
-        curve("Rows in PostgreSQL: time per lock, bytes per row", 10_000, StoreGrowth::rows);
-        curve(
+        measureScaling("Queued operations", 1_000, GrowthSuite::operations);
+        measureScaling("Unread messages of 100 bytes, total for sender and receiver", 1_000, WaitingMessages::measure);
+        measureScaling("Rows in PostgreSQL: time per lock, bytes per row", 10_000, StoreGrowth::measureWithRows);
+        measureScaling(
                 "Instances on Redis, 10,000 names: time per lock, bytes per instance",
                 1,
                 size -> StoreGrowth.instances(size, 10_000));
-        curve(
+        measureScaling(
                 "Instances on Redis, one name: time per lock, bytes per instance",
                 1,
                 size -> StoreGrowth.instances(size, 1));
         return page;
     }
 
-    private void curve(String title, int baseSize, Measurement measurement) throws Exception {
-        Cost unused = measurement.at(100 * baseSize);
+    private void measureScaling(String title, int baseSize, Measurement measurement) throws Exception {
+        Cost unused = measurement.measure(100 * baseSize);
         List<List<String>> rows = new ArrayList<>();
         for (int size = baseSize; size <= 100 * baseSize; size *= 10) {
             List<Cost> costs = new ArrayList<>();
             for (int round = 0; round < rounds; round++) {
-                costs.add(measurement.at(size));
+                costs.add(measurement.measure(size));
             }
             rows.add(List.of(
                     "" + size,
@@ -91,10 +91,10 @@ public final class GrowthSuite {
                     Spread.of(costs.stream().map(Cost::bytes).toList()).format()));
         }
         System.out.println(title + " " + rows);
-        page.table(title, List.of("size", "µs", "bytes"), rows);
+        page.addTable(title, List.of("size", "µs", "bytes"), rows);
     }
 
-    private static Cost names(int size) throws Exception {
+    private static Cost measureHeldLocks(int size) throws Exception {
         try (var locks = DistributedLockManager.inThisJvm()) {
             List<Lease> held = new ArrayList<>();
             return Cost.of(
@@ -129,7 +129,7 @@ public final class GrowthSuite {
         }
     }
 
-    private static Cost transaction(ApplicationContext app, int size) throws Exception {
+    private static Cost measureLocksInTransaction(ApplicationContext app, int size) throws Exception {
         PlatformTransactionManager transactions = app.getBean(PlatformTransactionManager.class);
         var status = transactions.getTransaction(null);
         return Cost.of(

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.jobs;
 
-import io.coordination.benchmarks.stores.OtherLibraries;
+import io.coordination.benchmarks.stores.ThirdPartyLockers;
 import io.coordination.job.ScheduledJobs;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ class Application {
 
     private final ApplicationContext context;
     private final Map<String, Object> properties = new HashMap<>();
-    private final List<Runnable> removals = new ArrayList<>();
+    private final List<Runnable> removalCallbacks = new ArrayList<>();
 
     Application(ApplicationContext context, ConfigurableEnvironment environment) {
         this.context = context;
@@ -52,14 +52,14 @@ class Application {
     }
 
     /** Adds jobs that use the starter's lock. Spring initializes each job bean as it would at startup. */
-    void addStarterJobs(List<String> names, String cron, RunCounter runs) {
+    void addStarterJobs(List<String> names, String cron, RunCounter runCounter) {
         AutowireCapableBeanFactory beans = context.getAutowireCapableBeanFactory();
         properties.put(Job.CRON_PROPERTY, cron);
         for (String name : names) {
-            Job job = new Job(name, runs);
+            Job job = new Job(name, runCounter);
             Object unused = beans.initializeBean(job, name);
             // Spring looks up the tasks of a bean by the target of its proxy
-            removals.add(() -> beans.destroyBean(job));
+            removalCallbacks.add(() -> beans.destroyBean(job));
         }
     }
 
@@ -67,14 +67,14 @@ class Application {
      * Adds jobs that use ShedLock. They call the executor behind ShedLock's annotation, because the annotation cannot
      * take the lock name from its bean.
      */
-    void addShedLockJobs(List<String> names, String cron, Duration lockAtLeastFor, RunCounter runs) {
+    void addShedLockJobs(List<String> names, String cron, Duration lockAtLeastFor, RunCounter runCounter) {
         LockingTaskExecutor executor = new DefaultLockingTaskExecutor(shedLockProvider());
         for (String name : names) {
-            Runnable job = () -> runs.add(name);
-            Runnable locked = () -> executor.executeWithLock(
-                    job, new LockConfiguration(ClockProvider.now(), name, OtherLibraries.EXPIRY, lockAtLeastFor));
-            ScheduledFuture<?> task = Objects.requireNonNull(scheduler().schedule(locked, new CronTrigger(cron)));
-            removals.add(() -> task.cancel(false));
+            Runnable job = () -> runCounter.add(name);
+            Runnable lockedJob = () -> executor.executeWithLock(
+                    job, new LockConfiguration(ClockProvider.now(), name, ThirdPartyLockers.EXPIRY, lockAtLeastFor));
+            ScheduledFuture<?> task = Objects.requireNonNull(scheduler().schedule(lockedJob, new CronTrigger(cron)));
+            removalCallbacks.add(() -> task.cancel(false));
         }
     }
 
@@ -82,12 +82,12 @@ class Application {
         JdbcTemplate jdbc = context.getBeanProvider(JdbcTemplate.class).getIfAvailable();
         return jdbc == null
                 ? new RedisLockProvider(context.getBean(RedisConnectionFactory.class))
-                : OtherLibraries.shedLockProvider(jdbc);
+                : ThirdPartyLockers.shedLockProvider(jdbc);
     }
 
     void removeJobs() {
-        removals.forEach(Runnable::run);
-        removals.clear();
+        removalCallbacks.forEach(Runnable::run);
+        removalCallbacks.clear();
         List<String> remaining = context.getBean(ScheduledJobs.class).names();
         if (remaining.size() > 1) {
             throw new IllegalStateException(

@@ -10,11 +10,11 @@ public class Job {
     static final String YEARLY = "0 0 0 1 1 *";
 
     private final String name;
-    private final RunCounter runs;
+    private final RunCounter runCounter;
 
-    Job(String name, RunCounter runs) {
+    Job(String name, RunCounter runCounter) {
         this.name = name;
-        this.runs = runs;
+        this.runCounter = runCounter;
     }
 
     public String getName() {
@@ -24,6 +24,6 @@ public class Job {
     @Scheduled(cron = "${" + CRON_PROPERTY + ":" + YEARLY + "}")
     @SchedulerLock(name = "job", key = "target.name")
     public void run() {
-        runs.add(name);
+        runCounter.add(name);
     }
 }

@@ -1,10 +1,10 @@
 package io.coordination.benchmarks.jobs;
 
-import io.coordination.benchmarks.jobs.Fleet.Result;
+import io.coordination.benchmarks.jobs.JobCluster.Result;
 import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.Servers;
 import io.coordination.benchmarks.stores.Store;
@@ -22,20 +22,20 @@ import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
 public final class JobsSuite {
 
     /** ShedLock's {@code lockAtLeastFor}, as a percentage of the period. */
-    static final int HOLD_PERCENT = 50;
+    static final int LOCK_AT_LEAST_PERCENT = 50;
 
     private static final int DEFAULT_JOBS = 500;
     private static final int DEFAULT_INSTANCES = 20;
     private static final List<Integer> SCHEDULER_THREADS = List.of(1, 8);
     private static final Duration PERIOD = Duration.ofSeconds(6);
     private static final Duration SINGLE_JOB_PERIOD = Duration.ofSeconds(1);
-    private static final Duration IDLE = Duration.ofSeconds(5);
+    private static final Duration IDLE_DURATION = Duration.ofSeconds(5);
     private static final int ROUND_TRIPS_GOAL = 10;
 
     private final int rounds;
     private final int jobs;
     private final int instances;
-    private final Page page = new Page("Scheduled jobs");
+    private final ResultPage page = new ResultPage("Scheduled jobs");
     private final Goals goals = new Goals();
 
     public JobsSuite(int rounds, Map<String, String> environment) {
@@ -49,52 +49,52 @@ public final class JobsSuite {
         return !environment.containsKey("JOBS") && !environment.containsKey("INSTANCES");
     }
 
-    public Page run() throws Exception {
+    public ResultPage run() throws Exception {
         LogSilencer.silence();
-        describe();
-        List<List<String>> idle = new ArrayList<>();
+        describeSetup();
+        List<List<String>> idleRows = new ArrayList<>();
         for (Store store : List.of(Store.POSTGRESQL, Store.REDIS)) {
             try (Servers servers = new Servers();
-                    Fleet fleet = new Fleet(servers, store, instances)) {
-                measureTicks(fleet, store);
-                idle.add(measureIdle(fleet, store));
+                    JobCluster cluster = new JobCluster(servers, store, instances)) {
+                measureTicks(cluster, store);
+                idleRows.add(measureIdle(cluster, store));
             }
         }
-        page.table(
-                "Round trips of all instances in " + IDLE.toSeconds() + " s without a tick",
+        page.addTable(
+                "Round trips of all instances in " + IDLE_DURATION.toSeconds() + " s without a tick",
                 List.of("", "with " + jobs + " jobs", "of which for job rows", "without these jobs"),
-                idle);
-        page.paragraph("Each instance also reads all its jobs in a single call every 5 minutes.");
+                idleRows);
+        page.addParagraph("Each instance also reads all its jobs in a single call every 5 minutes.");
         goals.addTo(page);
         return page;
     }
 
-    private void measureTicks(Fleet fleet, Store store) throws InterruptedException {
+    private void measureTicks(JobCluster cluster, Store store) throws InterruptedException {
         List<List<String>> rows = new ArrayList<>();
-        for (Contender contender : Contender.values()) {
-            fleet.schedule(contender, jobs, PERIOD);
-            List<Result> warmUp = fleet.measure(1, PERIOD);
-            System.out.println(store.label() + ", " + contender.label + ", warm-up: " + warmUp);
+        for (Library library : Library.values()) {
+            cluster.schedule(library, jobs, PERIOD);
+            List<Result> warmUp = cluster.measure(1, PERIOD);
+            System.out.println(store.label() + ", " + library.label + ", warm-up: " + warmUp);
             for (int threads : SCHEDULER_THREADS) {
-                fleet.setSchedulerThreads(threads);
+                cluster.setSchedulerThreads(threads);
                 String setting = jobs + " jobs, " + threads + (threads == 1 ? " thread" : " threads");
-                List<Result> results = fleet.measure(rounds, PERIOD);
-                rows.add(row(contender.label + ", " + setting, jobs, results));
-                if (contender == Contender.STARTER) {
-                    goals.atMost(
+                List<Result> results = cluster.measure(rounds, PERIOD);
+                rows.add(row(library.label + ", " + setting, jobs, results));
+                if (library == Library.STARTER) {
+                    goals.addUpperBound(
                             "Round trips per job and tick: " + store.label() + ", " + setting,
                             ROUND_TRIPS_GOAL,
                             spread(results, result -> result.calls().roundTrips() / (double) jobs));
                 }
             }
         }
-        fleet.setSchedulerThreads(1);
-        for (Contender contender : Contender.values()) {
-            fleet.schedule(contender, 1, SINGLE_JOB_PERIOD);
-            List<Result> results = fleet.measure(1 + rounds, SINGLE_JOB_PERIOD);
-            rows.add(row(contender.label + ", 1 job", 1, results.subList(1, results.size())));
+        cluster.setSchedulerThreads(1);
+        for (Library library : Library.values()) {
+            cluster.schedule(library, 1, SINGLE_JOB_PERIOD);
+            List<Result> results = cluster.measure(1 + rounds, SINGLE_JOB_PERIOD);
+            rows.add(row(library.label + ", 1 job", 1, results.subList(1, results.size())));
         }
-        page.table(
+        page.addTable(
                 store.label() + ", " + instances + " instances: per job and tick",
                 List.of("", "runs", "round trips", "statements", "of which for job rows", "ms until all have run"),
                 rows);
@@ -113,15 +113,15 @@ public final class JobsSuite {
                 haveAllRun ? spread(results, Result::millis).format() : "some did not run");
     }
 
-    private static Spread spread(List<Result> results, ToDoubleFunction<Result> figure) {
-        return Spread.of(results.stream().map(figure::applyAsDouble).toList());
+    private static Spread spread(List<Result> results, ToDoubleFunction<Result> metric) {
+        return Spread.of(results.stream().map(metric::applyAsDouble).toList());
     }
 
-    private List<String> measureIdle(Fleet fleet, Store store) throws InterruptedException {
-        fleet.scheduleYearly(0);
-        CallCounts withoutJobs = idleCalls(fleet);
-        fleet.scheduleYearly(jobs);
-        CallCounts withJobs = idleCalls(fleet);
+    private List<String> measureIdle(JobCluster cluster, Store store) throws InterruptedException {
+        cluster.scheduleYearly(0);
+        CallCounts withoutJobs = countIdleCalls(cluster);
+        cluster.scheduleYearly(jobs);
+        CallCounts withJobs = countIdleCalls(cluster);
         return List.of(
                 store.label(),
                 Long.toString(withJobs.roundTrips()),
@@ -130,17 +130,17 @@ public final class JobsSuite {
     }
 
     /** Starts counting once the calls caused by changing the jobs have stopped. */
-    private static CallCounts idleCalls(Fleet fleet) throws InterruptedException {
-        CallCounts settling;
+    private static CallCounts countIdleCalls(JobCluster cluster) throws InterruptedException {
+        CallCounts recentCalls;
         do {
-            settling = fleet.callsDuring(Duration.ofMillis(500));
-        } while (settling.jobRowStatements() > 0);
-        return fleet.callsDuring(IDLE);
+            recentCalls = cluster.countCallsDuring(Duration.ofMillis(500));
+        } while (recentCalls.jobRowStatements() > 0);
+        return cluster.countCallsDuring(IDLE_DURATION);
     }
 
-    private void describe() {
-        page.list(List.of(
-                "The servers are the same as in [stores](stores.md): each response takes " + Servers.DELAY.toMillis()
+    private void describeSetup() {
+        page.addList(List.of(
+                "The servers are the same as in [stores](stores.md): each response takes " + Servers.DEFAULT_DELAY.toMillis()
                         + " ms, and PostgreSQL flushes each commit.",
                 instances + " Spring Boot applications run in one JVM, with `coordination.peers.enabled:"
                         + " false`. Each has all jobs and uses Spring's scheduler with the stated number"
@@ -149,7 +149,7 @@ public final class JobsSuite {
                         + " \"target.name\")`. All have the same cron expression, with a tick every "
                         + PERIOD.toSeconds()
                         + " s. The single job ticks every second. A run only increments a counter.",
-                "ShedLock uses the same schedules, database time, and a `lockAtLeastFor` of " + HOLD_PERCENT
+                "ShedLock uses the same schedules, database time, and a `lockAtLeastFor` of " + LOCK_AT_LEAST_PERCENT
                         + " % of the period. Its tasks call the `LockingTaskExecutor` that its"
                         + " annotation uses. Its Redis provider is version " + Machine.version(RedisLockProvider.class)
                         + ".",

@@ -25,7 +25,7 @@ final class RunCounter {
     }
 
     /** Returns the counts for the current tick and resets them for the next one. */
-    synchronized Tick take() {
+    synchronized Tick getAndReset() {
         Tick tick = new Tick(runs, jobs.size(), allJobsRanAt);
         jobs.clear();
         runs = 0;

@@ -11,7 +11,7 @@ public record AfterCommit(Runnable action) implements TransactionSynchronization
      *
      * @throws IllegalStateException if the current thread has no transaction
      */
-    public static void run(Runnable action) {
+    public static void register(Runnable action) {
         TransactionSynchronizationManager.registerSynchronization(new AfterCommit(action));
     }
 

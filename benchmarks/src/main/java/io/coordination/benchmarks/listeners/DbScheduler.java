@@ -36,12 +36,12 @@ public final class DbScheduler<T> {
      * @param handler runs in the transaction that deletes the task's row
      */
     public DbScheduler(
-            DataSource dataSource, TransactionTemplate transaction, int threads, Class<T> type, Consumer<T> handler) {
+            DataSource dataSource, TransactionTemplate transactionTemplate, int threads, Class<T> type, Consumer<T> handler) {
         jdbc = new JdbcTemplate(dataSource);
         jdbc.execute(SCHEMA);
         // A one-time task would delete its row in a second transaction, with a second flush
         task = Tasks.custom("order", type)
-                .execute((instance, context) -> (complete, execution) -> transaction.executeWithoutResult(status -> {
+                .execute((instance, context) -> (complete, execution) -> transactionTemplate.executeWithoutResult(status -> {
                     handler.accept(instance.getData());
                     execution.remove();
                 }));
@@ -52,18 +52,18 @@ public final class DbScheduler<T> {
         scheduler.start();
     }
 
-    /** Stores a task that is due immediately. Call {@link #wake} after the transaction has committed. */
+    /** Stores a task that is due immediately. Call {@link #triggerPoll} after the transaction has committed. */
     public void schedule(long id, T data) {
         // Unlike scheduleIfNotExists, a batch does not read before it inserts
         List<TaskInstance<?>> batch = List.of(task.instance(Long.toString(id), data));
         scheduler.scheduleBatch(batch, Instant.now());
     }
 
-    public void wake() {
+    public void triggerPoll() {
         scheduler.triggerCheckForDueExecutions();
     }
 
-    public boolean hasRows() {
+    public boolean hasStoredTasks() {
         return !jdbc.queryForList("select 1 from scheduled_tasks limit 1").isEmpty();
     }
 

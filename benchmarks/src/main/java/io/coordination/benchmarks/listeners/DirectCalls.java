@@ -10,30 +10,30 @@ import org.springframework.transaction.support.TransactionTemplate;
  * The upper bound for throughput: after the commit, a thread pool calls the handler in a transaction. No message is
  * stored.
  */
-final class DirectCalls implements Contender, DisposableBean {
+final class DirectCalls implements OrderDelivery, DisposableBean {
 
     private final Shipping shipping;
-    private final TransactionTemplate transaction;
-    private final ExecutorService handlers;
+    private final TransactionTemplate transactionTemplate;
+    private final ExecutorService handlerExecutor;
 
-    DirectCalls(Shipping shipping, TransactionTemplate transaction, @Value(THREADS) int threads) {
+    DirectCalls(Shipping shipping, TransactionTemplate transactionTemplate, @Value(THREADS) int threads) {
         this.shipping = shipping;
-        this.transaction = transaction;
-        this.handlers = Executors.newFixedThreadPool(threads);
+        this.transactionTemplate = transactionTemplate;
+        this.handlerExecutor = Executors.newFixedThreadPool(threads);
     }
 
     @Override
     public void publish(Order order) {
-        AfterCommit.run(() -> handlers.execute(() -> transaction.executeWithoutResult(status -> shipping.ship(order))));
+        AfterCommit.register(() -> handlerExecutor.execute(() -> transactionTemplate.executeWithoutResult(status -> shipping.ship(order))));
     }
 
     @Override
-    public boolean hasRows() {
+    public boolean hasStoredMessages() {
         return false;
     }
 
     @Override
     public void destroy() {
-        handlers.shutdown();
+        handlerExecutor.shutdown();
     }
 }

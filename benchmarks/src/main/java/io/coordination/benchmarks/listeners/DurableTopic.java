@@ -6,25 +6,25 @@ import java.util.stream.Stream;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The starter's durable topic. The listener is a separate bean, so that an instance can run without it. */
-final class DurableTopic implements Contender {
+final class DurableTopic implements OrderDelivery {
 
     static final String NAME = "orders";
 
-    private final CrossInstanceSynchronizer messages;
+    private final CrossInstanceSynchronizer synchronizer;
     private final JdbcTemplate jdbc;
 
-    DurableTopic(CrossInstanceSynchronizer messages, JdbcTemplate jdbc) {
-        this.messages = messages;
+    DurableTopic(CrossInstanceSynchronizer synchronizer, JdbcTemplate jdbc) {
+        this.synchronizer = synchronizer;
         this.jdbc = jdbc;
     }
 
     @Override
     public void publish(Order order) {
-        var unused = messages.publish(NAME, order);
+        var unused = synchronizer.publish(NAME, order);
     }
 
     @Override
-    public boolean hasRows() {
+    public boolean hasStoredMessages() {
         return Stream.of("coordination_outbox", "coordination_outbox_log", "coordination_outbox_delivery")
                 .anyMatch(table -> !jdbc.queryForList("select 1 from " + table + " limit 1")
                         .isEmpty());

@@ -7,18 +7,18 @@ enum Handler {
     INSERT("one insert") {
         @Override
         void run(JdbcTemplate jdbc, Order order) {
-            jdbc.update(SHIP, order.id(), "unknown");
+            jdbc.update(INSERT_SHIPMENT, order.id(), "unknown");
         }
     },
     READ_AND_INSERT("a read and an insert") {
         @Override
         void run(JdbcTemplate jdbc, Order order) {
             String address = jdbc.queryForObject("select address from orders where id = ?", String.class, order.id());
-            jdbc.update(SHIP, order.id(), address);
+            jdbc.update(INSERT_SHIPMENT, order.id(), address);
         }
     };
 
-    private static final String SHIP = "insert into shipment (order_id, address) values (?, ?)";
+    private static final String INSERT_SHIPMENT = "insert into shipment (order_id, address) values (?, ?)";
 
     final String label;
 

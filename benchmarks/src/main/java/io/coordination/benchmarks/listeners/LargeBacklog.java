@@ -3,7 +3,7 @@ package io.coordination.benchmarks.listeners;
 import io.coordination.benchmarks.listeners.Shipping.Progress;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Heap;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.Instance;
 import io.coordination.benchmarks.stores.Instances;
@@ -24,10 +24,10 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 final class LargeBacklog {
 
-    private static final int SMALL = 1_000;
+    private static final int SMALL_BACKLOG = 1_000;
 
     /** Limits the measurement, because handling a million orders would take half an hour. */
-    private static final int MAXIMUM_HANDLED = 12 * SMALL;
+    private static final int MAX_HANDLED_ORDERS = 12 * SMALL_BACKLOG;
 
     private static final double BYTES_PER_MB = 1 << 20;
 
@@ -55,31 +55,31 @@ final class LargeBacklog {
     private final int size;
 
     LargeBacklog(Setup setup, int size) {
-        if (size <= SMALL) {
-            throw new IllegalArgumentException("BACKLOG must be greater than " + SMALL + ", but was " + size + ".");
+        if (size <= SMALL_BACKLOG) {
+            throw new IllegalArgumentException("BACKLOG must be greater than " + SMALL_BACKLOG + ", but was " + size + ".");
         }
         this.setup = setup;
         this.size = size;
     }
 
-    void addTo(Page page, Goals goals) throws IOException, InterruptedException {
+    void addTo(ResultPage page, Goals goals) throws IOException, InterruptedException {
         List<List<String>> rows = new ArrayList<>();
         for (Origin origin : Origin.values()) {
-            Result small = measure(origin, SMALL);
+            Result small = measure(origin, SMALL_BACKLOG);
             Result large = measure(origin, size);
-            rows.add(row(origin, SMALL, small));
+            rows.add(row(origin, SMALL_BACKLOG, small));
             rows.add(row(origin, size, large));
             String title = label(origin, size) + ": ";
-            goals.atLeast(
+            goals.addLowerBound(
                     title + "slowest thousand, ratio to a backlog of a thousand",
                     0.9,
                     Spread.of(List.of(large.slowestRate() / small.slowestRate())));
-            goals.atMost(
+            goals.addUpperBound(
                     title + "additional heap in MB over a backlog of a thousand",
                     1,
                     Spread.of(List.of(large.heapMegabytes() - small.heapMegabytes())));
         }
-        page.table(
+        page.addTable(
                 "A large backlog on PostgreSQL",
                 List.of(
                         "",
@@ -88,9 +88,9 @@ final class LargeBacklog {
                         "slowest thousand, orders per second",
                         "heap, MB"),
                 rows);
-        page.paragraph("The rows accumulate while no instance is running."
+        page.addParagraph("The rows accumulate while no instance is running."
                 + " The 0.2 rows are inserted with SQL and belong to a dead owner."
-                + " One instance then starts and handles up to " + Spread.number(MAXIMUM_HANDLED)
+                + " One instance then starts and handles up to " + Spread.formatNumber(MAX_HANDLED_ORDERS)
                 + " orders with one insert each. The time to the first call is measured from the"
                 + " beginning of startup. The heap figure is the peak usage of the instance and the"
                 + " delaying relay after garbage collection, sampled every thousand orders."
@@ -100,49 +100,49 @@ final class LargeBacklog {
     private static List<String> row(Origin origin, int orders, Result result) {
         return List.of(
                 label(origin, orders),
-                Spread.number(result.firstCallSeconds()),
-                Spread.number(result.firstRate()),
-                Spread.number(result.slowestRate()),
-                Spread.number(result.heapMegabytes()));
+                Spread.formatNumber(result.firstCallSeconds()),
+                Spread.formatNumber(result.firstRate()),
+                Spread.formatNumber(result.slowestRate()),
+                Spread.formatNumber(result.heapMegabytes()));
     }
 
     private static String label(Origin origin, int orders) {
-        return Spread.number(orders) + " rows, " + origin.label;
+        return Spread.formatNumber(orders) + " rows, " + origin.label;
     }
 
     private Result measure(Origin origin, int orders) throws IOException, InterruptedException {
         String database = origin.name().toLowerCase(Locale.ROOT) + "_" + orders;
-        fill(database, origin, orders);
-        List<String> properties = setup.starter(Store.POSTGRESQL, Servers.DELAY, database);
-        long heapBefore = Heap.used();
+        createBacklog(database, origin, orders);
+        List<String> properties = setup.starterProperties(Store.POSTGRESQL, Servers.DEFAULT_DELAY, database);
+        long heapBefore = Heap.usedBytes();
         long start = System.nanoTime();
         Result result;
         try (Instances instances = new Instances()) {
             Shipping shipping = instances
                     .start(properties, Shipping.class, DurableTopic.Listener.class)
                     .bean(Shipping.class);
-            Progress first = shipping.await(SMALL);
-            double firstRate = Shop.perSecond(first.shipped(), first.latestCommit() - first.firstCall());
+            Progress first = shipping.await(SMALL_BACKLOG);
+            double firstRate = Shop.perSecond(first.shipped(), first.latestCommitAt() - first.firstCallAt());
             double slowestRate = firstRate;
-            long heap = Heap.used();
-            while (shipping.progress().shipped() + 2 * SMALL <= Math.min(orders, MAXIMUM_HANDLED)) {
+            long heap = Heap.usedBytes();
+            while (shipping.progress().shipped() + 2 * SMALL_BACKLOG <= Math.min(orders, MAX_HANDLED_ORDERS)) {
                 // Start at a commit after the garbage collections, so that they are excluded from the time
                 Progress from = shipping.await(shipping.progress().shipped() + 1);
-                Progress to = shipping.await(from.shipped() + SMALL);
-                double rate = Shop.perSecond(to.shipped() - from.shipped(), to.latestCommit() - from.latestCommit());
+                Progress to = shipping.await(from.shipped() + SMALL_BACKLOG);
+                double rate = Shop.perSecond(to.shipped() - from.shipped(), to.latestCommitAt() - from.latestCommitAt());
                 slowestRate = Math.min(slowestRate, rate);
-                heap = Math.max(heap, Heap.used());
+                heap = Math.max(heap, Heap.usedBytes());
             }
             result = new Result(
-                    (first.firstCall() - start) / 1e9, firstRate, slowestRate, (heap - heapBefore) / BYTES_PER_MB);
+                    (first.firstCallAt() - start) / 1e9, firstRate, slowestRate, (heap - heapBefore) / BYTES_PER_MB);
             long unused = shipping.countShipments();
         }
         System.out.println(label(origin, orders) + ": " + result);
         return result;
     }
 
-    private void fill(String database, Origin origin, int orders) throws IOException {
-        List<String> properties = setup.starter(Store.POSTGRESQL, Duration.ZERO, database);
+    private void createBacklog(String database, Origin origin, int orders) throws IOException {
+        List<String> properties = setup.starterProperties(Store.POSTGRESQL, Duration.ZERO, database);
         // Create the tables and register the listener
         new Instance(properties, Shipping.class, DurableTopic.Listener.class).close();
         try (Instances instances = new Instances()) {
@@ -150,7 +150,7 @@ final class LargeBacklog {
                 case PUBLISHED -> publish(instances.start(properties, DurableTopic.class), orders);
                 case RELEASE_0_2 ->
                     instances
-                            .start(setup.withoutStore(Store.POSTGRESQL, Duration.ZERO, database))
+                            .start(setup.propertiesWithoutStore(Store.POSTGRESQL, Duration.ZERO, database))
                             .bean(JdbcTemplate.class)
                             .update(INSERT_ORPHANED_ROWS, Setup.APPLICATION, orders, DurableTopic.NAME, orders);
             }
@@ -158,10 +158,10 @@ final class LargeBacklog {
     }
 
     private static void publish(Instance publisher, int orders) {
-        Contender topic = publisher.bean(Contender.class);
+        OrderDelivery topic = publisher.bean(OrderDelivery.class);
         TransactionTemplate transaction = publisher.bean(TransactionTemplate.class);
-        for (long first = 1; first <= orders; first += SMALL) {
-            LongStream ids = LongStream.rangeClosed(first, Math.min(orders, first + SMALL - 1));
+        for (long first = 1; first <= orders; first += SMALL_BACKLOG) {
+            LongStream ids = LongStream.rangeClosed(first, Math.min(orders, first + SMALL_BACKLOG - 1));
             transaction.executeWithoutResult(status -> ids.forEach(id -> topic.publish(new Order(id, id))));
         }
     }

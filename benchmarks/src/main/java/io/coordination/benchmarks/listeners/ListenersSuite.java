@@ -5,7 +5,7 @@ import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Latencies;
 import io.coordination.benchmarks.report.Machine;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.Instance;
 import io.coordination.benchmarks.stores.Instances;
@@ -34,7 +34,7 @@ public final class ListenersSuite {
     /** The number of orders per handler thread and per second of an iteration. */
     private static final int ORDERS_PER_THREAD_SECOND = 100;
 
-    private static final int FEW_KEYS = 20;
+    private static final int SMALL_KEY_COUNT = 20;
 
     /** The number of iterations per round, shared by all rows of the latency table. */
     private static final int IDLE_ITERATIONS = 12;
@@ -44,7 +44,7 @@ public final class ListenersSuite {
     private final int threads;
     private final int orders;
     private final int backlog;
-    private final Page page = new Page("Listeners that run once per application");
+    private final ResultPage page = new ResultPage("Listeners that run once per application");
     private final Goals goals = new Goals();
     private final Map<String, Shop> shops = new LinkedHashMap<>();
 
@@ -56,11 +56,11 @@ public final class ListenersSuite {
         this.backlog = Integer.parseInt(environment.getOrDefault("BACKLOG", "0"));
     }
 
-    public Page run() throws Exception {
+    public ResultPage run() throws Exception {
         LogSilencer.silence();
         try (Servers servers = new Servers()) {
             Setup setup = new Setup(servers, threads);
-            describe(setup);
+            describeSetup(setup);
             try (Instances instances = new Instances()) {
                 startShops(setup, instances);
                 for (Shop shop : shops.values()) {
@@ -84,9 +84,9 @@ public final class ListenersSuite {
         return page;
     }
 
-    private void describe(Setup setup) {
-        page.list(List.of(
-                "The servers are the same as in [stores](stores.md): each response takes " + Servers.DELAY.toMillis()
+    private void describeSetup(Setup setup) {
+        page.addList(List.of(
+                "The servers are the same as in [stores](stores.md): each response takes " + Servers.DEFAULT_DELAY.toMillis()
                         + " ms, and the databases flush each commit.",
                 "Each row is a Spring Boot application with its own database, a pool of " + setup.poolSize()
                         + " connections, " + setup.publishers() + " publishing threads and " + threads
@@ -111,16 +111,16 @@ public final class ListenersSuite {
     private void startShops(Setup setup, Instances instances) throws IOException {
         Map<String, Instance> started = new LinkedHashMap<>();
         for (Store store : DATABASES) {
-            List<String> starter = setup.starter(store, Servers.DELAY, "ours");
+            List<String> starter = setup.starterProperties(store, Servers.DEFAULT_DELAY, "ours");
             started.put(
                     starter(store),
                     instances.start(starter, Shipping.class, DurableTopic.class, DurableTopic.Listener.class));
             if (store == Store.POSTGRESQL) {
                 started.put(MODULITH, instances.start(setup.modulith(), Shipping.class, ModulithEvents.class));
-                List<String> scheduler = setup.withoutStore(store, Servers.DELAY, "scheduler");
+                List<String> scheduler = setup.propertiesWithoutStore(store, Servers.DEFAULT_DELAY, "scheduler");
                 started.put(DB_SCHEDULER, instances.start(scheduler, Shipping.class, ScheduledTasks.class));
             }
-            List<String> direct = setup.withoutStore(store, Servers.DELAY, "direct");
+            List<String> direct = setup.propertiesWithoutStore(store, Servers.DEFAULT_DELAY, "direct");
             started.put(direct(store), instances.start(direct, Shipping.class, DirectCalls.class));
         }
         started.forEach((label, instance) -> shops.put(label, new Shop(instance, instance, setup.publishers())));
@@ -129,11 +129,11 @@ public final class ListenersSuite {
     /** Starts applications with two instances each, only one of which has the listener. */
     private void startPairs(Setup setup, Instances instances) throws Exception {
         for (Store store : DATABASES) {
-            List<String> properties = setup.starter(store, Servers.DELAY, "pair");
+            List<String> properties = setup.starterProperties(store, Servers.DEFAULT_DELAY, "pair");
             Instance listener = instances.start(properties, Shipping.class, DurableTopic.Listener.class);
             Shop pair = new Shop(instances.start(properties, DurableTopic.class), listener, setup.publishers());
             Shop.Rates unused = pair.publishAndHandle(Handler.INSERT, orders);
-            shops.put(onAnotherInstance(store), pair);
+            shops.put(remoteListenerLabel(store), pair);
         }
         verifyShops();
     }
@@ -143,11 +143,11 @@ public final class ListenersSuite {
         for (int round = 0; round < rounds; round++) {
             for (Map.Entry<String, Shop> entry : shops.entrySet()) {
                 Shop shop = entry.getValue();
-                handled.add(entry.getKey(), shop.handleBacklog(handler, orders, Shop.NEW_KEYS));
+                handled.add(entry.getKey(), shop.handleBacklog(handler, orders, Shop.UNIQUE_KEYS));
                 shop.verify();
                 if (entry.getKey().equals(starter(Store.POSTGRESQL))) {
-                    String label = entry.getKey() + ", " + FEW_KEYS + " keys";
-                    handled.add(label, shop.handleBacklog(handler, orders, id -> id % FEW_KEYS));
+                    String label = entry.getKey() + ", " + SMALL_KEY_COUNT + " keys";
+                    handled.add(label, shop.handleBacklog(handler, orders, id -> id % SMALL_KEY_COUNT));
                     shop.verify();
                 }
             }
@@ -155,9 +155,9 @@ public final class ListenersSuite {
         List<List<String>> rows = handled.labels().stream()
                 .map(label -> List.of(label, handled.of(label).format()))
                 .toList();
-        page.table(handled.title(), List.of("", "handled per second"), rows);
+        page.addTable(handled.title(), List.of("", "handled per second"), rows);
         if (handler == Handler.INSERT) {
-            page.paragraph("Each publisher writes its share of the orders in one transaction, and all commit"
+            page.addParagraph("Each publisher writes its share of the orders in one transaction, and all commit"
                     + " together. Time is measured from those commits to the handler's last commit.");
         }
         addGoals(handled);
@@ -178,9 +178,9 @@ public final class ListenersSuite {
                 .map(label -> List.of(
                         label, handled.of(label).format(), published.of(label).format()))
                 .toList();
-        page.table(handled.title(), List.of("", "handled per second", "published per second"), rows);
+        page.addTable(handled.title(), List.of("", "handled per second", "published per second"), rows);
         if (handler == Handler.INSERT) {
-            page.paragraph("Each publisher transaction inserts one order and publishes it."
+            page.addParagraph("Each publisher transaction inserts one order and publishes it."
                     + " Time is measured from the first transaction to the last commit of the handler"
                     + " (handled) or of a publisher (published).");
         }
@@ -190,10 +190,10 @@ public final class ListenersSuite {
     private void addGoals(Rates handled) {
         String starter = starter(Store.POSTGRESQL);
         String title = handled.title() + ", PostgreSQL: ratio to ";
-        goals.atLeast(title + "Spring Modulith", 1, handled.ratio(starter, MODULITH));
-        goals.atLeast(title + "db-scheduler", 1, handled.ratio(starter, DB_SCHEDULER));
+        goals.addLowerBound(title + "Spring Modulith", 1, handled.ratio(starter, MODULITH));
+        goals.addLowerBound(title + "db-scheduler", 1, handled.ratio(starter, DB_SCHEDULER));
         for (Store store : DATABASES) {
-            goals.atLeast(
+            goals.addLowerBound(
                     handled.title() + ", " + store.label() + ": ratio to direct calls",
                     0.7,
                     handled.ratio(starter(store), direct(store)));
@@ -204,32 +204,32 @@ public final class ListenersSuite {
         Map<String, Latencies> latencies = new LinkedHashMap<>();
         shops.keySet().forEach(label -> latencies.put(label, new Latencies()));
         List<String> labels = new ArrayList<>(shops.keySet());
-        long length = iteration.toNanos() * rounds * IDLE_ITERATIONS;
+        long durationNanos = iteration.toNanos() * rounds * IDLE_ITERATIONS;
         long start = System.nanoTime();
         do {
             // A fixed order could synchronize with the polling interval of an implementation
             Collections.shuffle(labels);
             for (String label : labels) {
                 Objects.requireNonNull(latencies.get(label))
-                        .add(Objects.requireNonNull(shops.get(label)).latency());
+                        .add(Objects.requireNonNull(shops.get(label)).measureLatency());
             }
-        } while (System.nanoTime() - start < length);
+        } while (System.nanoTime() - start < durationNanos);
         verifyShops();
         List<List<String>> rows = new ArrayList<>();
         latencies.forEach((label, samples) -> rows.add(List.of(
                 label,
-                Spread.number(millis(samples, 0.5)),
-                Spread.number(millis(samples, 0.99)),
+                Spread.formatNumber(millis(samples, 0.5)),
+                Spread.formatNumber(millis(samples, 0.99)),
                 Integer.toString(samples.count()))));
-        page.table(
+        page.addTable(
                 "From commit to handler when idle", List.of("", "median, ms", "99th percentile, ms", "orders"), rows);
-        page.paragraph("The contenders take turns in random order, one message at a time."
+        page.addParagraph("The contenders take turns in random order, one message at a time."
                 + " Timing starts before the publisher sends its commit, so it includes that flush, and"
                 + " ends at the first line of the handler.");
         for (Store store : DATABASES) {
-            for (String label : List.of(starter(store), onAnotherInstance(store))) {
+            for (String label : List.of(starter(store), remoteListenerLabel(store))) {
                 double median = millis(Objects.requireNonNull(latencies.get(label)), 0.5);
-                goals.atMost("Idle, " + label.replace("**", "") + ": median, ms", 20, Spread.of(List.of(median)));
+                goals.addUpperBound("Idle, " + label.replace("**", "") + ": median, ms", 20, Spread.of(List.of(median)));
             }
         }
     }
@@ -241,14 +241,14 @@ public final class ListenersSuite {
     }
 
     private static double millis(Latencies samples, double quantile) {
-        return Latencies.micros(List.of(samples), quantile) / 1_000;
+        return Latencies.quantileMicros(List.of(samples), quantile) / 1_000;
     }
 
     private static String starter(Store store) {
         return store.label() + ", **`oncePerApplication`**";
     }
 
-    private static String onAnotherInstance(Store store) {
+    private static String remoteListenerLabel(Store store) {
         return starter(store) + " on another instance";
     }
 

@@ -5,21 +5,21 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.modulith.events.ApplicationModuleListener;
 
 /** Spring Modulith's JDBC publication registry. Spring proxies the listener, so this class must not be final. */
-class ModulithEvents implements Contender {
+class ModulithEvents implements OrderDelivery {
 
     private final Shipping shipping;
-    private final ApplicationEventPublisher events;
+    private final ApplicationEventPublisher eventPublisher;
     private final JdbcTemplate jdbc;
 
-    ModulithEvents(Shipping shipping, ApplicationEventPublisher events, JdbcTemplate jdbc) {
+    ModulithEvents(Shipping shipping, ApplicationEventPublisher eventPublisher, JdbcTemplate jdbc) {
         this.shipping = shipping;
-        this.events = events;
+        this.eventPublisher = eventPublisher;
         this.jdbc = jdbc;
     }
 
     @Override
     public void publish(Order order) {
-        events.publishEvent(order);
+        eventPublisher.publishEvent(order);
     }
 
     @ApplicationModuleListener
@@ -28,7 +28,7 @@ class ModulithEvents implements Contender {
     }
 
     @Override
-    public boolean hasRows() {
+    public boolean hasStoredMessages() {
         return !jdbc.queryForList("select 1 from event_publication limit 1").isEmpty();
     }
 }

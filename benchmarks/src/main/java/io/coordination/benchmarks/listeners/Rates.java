@@ -23,7 +23,7 @@ final class Rates {
     }
 
     void add(String label, double perSecond) {
-        System.out.println(title + ", " + label + ": " + Spread.number(perSecond) + "/s");
+        System.out.println(title + ", " + label + ": " + Spread.formatNumber(perSecond) + "/s");
         rounds.computeIfAbsent(label, key -> new ArrayList<>()).add(perSecond);
     }
 

@@ -7,26 +7,26 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Delivers orders through db-scheduler, with one task per order. */
-final class ScheduledTasks implements Contender, DisposableBean {
+final class ScheduledTasks implements OrderDelivery, DisposableBean {
 
     private final DbScheduler<Order> scheduler;
 
     ScheduledTasks(
-            Shipping shipping, DataSource dataSource, TransactionTemplate transaction, @Value(THREADS) int threads) {
+            Shipping shipping, DataSource dataSource, TransactionTemplate transactionTemplate, @Value(THREADS) int threads) {
         scheduler = new DbScheduler<>(
-                new TransactionAwareDataSourceProxy(dataSource), transaction, threads, Order.class, shipping::ship);
+                new TransactionAwareDataSourceProxy(dataSource), transactionTemplate, threads, Order.class, shipping::ship);
     }
 
     @Override
     public void publish(Order order) {
         scheduler.schedule(order.id(), order);
         // enableImmediateExecution would poll for the row before the commit
-        AfterCommit.run(scheduler::wake);
+        AfterCommit.register(scheduler::triggerPoll);
     }
 
     @Override
-    public boolean hasRows() {
-        return scheduler.hasRows();
+    public boolean hasStoredMessages() {
+        return scheduler.hasStoredTasks();
     }
 
     @Override

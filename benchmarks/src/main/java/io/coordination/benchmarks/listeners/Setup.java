@@ -25,30 +25,30 @@ record Setup(Servers servers, int threads) {
         return 4 * threads;
     }
 
-    List<String> starter(Store store, Duration delay, String database) throws IOException {
-        List<String> properties = common(store, delay, database);
+    List<String> starterProperties(Store store, Duration delay, String database) throws IOException {
+        List<String> properties = commonProperties(store, delay, database);
         properties.add("coordination.messages.topics." + DurableTopic.NAME + ".publish=durable");
         properties.add("coordination.messages.topics." + DurableTopic.NAME + ".concurrency=" + threads);
         return properties;
     }
 
     /** Returns the properties of an application whose database the starter does not use. */
-    List<String> withoutStore(Store store, Duration delay, String database) throws IOException {
-        List<String> properties = common(store, delay, database);
+    List<String> propertiesWithoutStore(Store store, Duration delay, String database) throws IOException {
+        List<String> properties = commonProperties(store, delay, database);
         properties.removeIf(property -> property.startsWith("coordination."));
         properties.add("coordination.store=local");
         return properties;
     }
 
     List<String> modulith() throws IOException {
-        List<String> properties = withoutStore(Store.POSTGRESQL, Servers.DELAY, "modulith");
+        List<String> properties = propertiesWithoutStore(Store.POSTGRESQL, Servers.DEFAULT_DELAY, "modulith");
         properties.add(ModulithFilter.PROPERTY + "=true");
         properties.add("spring.modulith.events.completion-mode=delete");
         properties.add("spring.task.execution.pool.core-size=" + threads);
         return properties;
     }
 
-    private List<String> common(Store store, Duration delay, String database) throws IOException {
+    private List<String> commonProperties(Store store, Duration delay, String database) throws IOException {
         List<String> properties = new ArrayList<>(servers.properties(store, delay, database));
         properties.add("spring.application.name=" + APPLICATION);
         properties.add("spring.datasource.hikari.maximum-pool-size=" + poolSize());

@@ -15,16 +15,16 @@ final class Shipping {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** A snapshot of the progress. All times are {@link System#nanoTime} values. */
-    record Progress(long shipped, long firstCall, long latestCall, long latestCommit) {}
+    record Progress(long shipped, long firstCallAt, long latestCallAt, long latestCommitAt) {}
 
     private final JdbcTemplate jdbc;
     private volatile Handler handler = Handler.INSERT;
     private long calls;
     private long shipped;
-    private long awaited;
-    private long firstCall;
-    private long latestCall;
-    private long latestCommit;
+    private long awaitedCount;
+    private long firstCallAt;
+    private long latestCallAt;
+    private long latestCommitAt;
 
     Shipping(JdbcTemplate jdbc) {
         this.jdbc = jdbc;
@@ -40,26 +40,26 @@ final class Shipping {
     void ship(Order order) {
         recordCall();
         handler.run(jdbc, order);
-        AfterCommit.run(this::recordCommit);
+        AfterCommit.register(this::recordCommit);
     }
 
     private synchronized void recordCall() {
-        latestCall = System.nanoTime();
+        latestCallAt = System.nanoTime();
         if (calls++ == 0) {
-            firstCall = latestCall;
+            firstCallAt = latestCallAt;
         }
     }
 
     private synchronized void recordCommit() {
-        latestCommit = System.nanoTime();
-        if (++shipped == awaited) {
+        latestCommitAt = System.nanoTime();
+        if (++shipped == awaitedCount) {
             notifyAll();
         }
     }
 
     /** Waits until the given total number of calls has committed. Only one thread may wait at a time. */
     synchronized Progress await(long total) throws InterruptedException {
-        awaited = total;
+        awaitedCount = total;
         while (shipped < total) {
             long before = shipped;
             TimeUnit.NANOSECONDS.timedWait(this, TIMEOUT.toNanos());
@@ -72,7 +72,7 @@ final class Shipping {
     }
 
     synchronized Progress progress() {
-        return new Progress(shipped, firstCall, latestCall, latestCommit);
+        return new Progress(shipped, firstCallAt, latestCallAt, latestCommitAt);
     }
 
     /** {@return the number of shipments} Fails if an order was shipped more than once. */

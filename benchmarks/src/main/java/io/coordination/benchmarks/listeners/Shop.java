@@ -22,24 +22,24 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class Shop {
 
     /** Gives each order its own key. */
-    static final LongUnaryOperator NEW_KEYS = id -> id;
+    static final LongUnaryOperator UNIQUE_KEYS = id -> id;
 
     private static final String INSERT_ORDER = "insert into orders (id, address) values (?, '1 Main Street')";
 
     /** Orders per second, both measured from the start of the trial. */
     record Rates(double published, double handled) {}
 
-    private final Contender contender;
+    private final OrderDelivery delivery;
     private final JdbcTemplate jdbc;
-    private final TransactionTemplate transaction;
+    private final TransactionTemplate transactionTemplate;
     private final Shipping shipping;
     private final int publishers;
     private final AtomicLong lastId = new AtomicLong();
 
     Shop(Instance publisher, Instance listener, int publishers) {
-        this.contender = publisher.bean(Contender.class);
+        this.delivery = publisher.bean(OrderDelivery.class);
         this.jdbc = publisher.bean(JdbcTemplate.class);
-        this.transaction = publisher.bean(TransactionTemplate.class);
+        this.transactionTemplate = publisher.bean(TransactionTemplate.class);
         this.shipping = listener.bean(Shipping.class);
         this.publishers = publishers;
     }
@@ -53,21 +53,21 @@ final class Shop {
     double handleBacklog(Handler handler, int orders, LongUnaryOperator keyOfOrder)
             throws InterruptedException, ExecutionException {
         shipping.setHandler(handler);
-        int share = orders / publishers;
-        Phaser written = new Phaser(publishers);
+        int ordersPerPublisher = orders / publishers;
+        Phaser allWritten = new Phaser(publishers);
         AtomicLong start = new AtomicLong(Long.MAX_VALUE);
-        runOnAllPublishers(() -> transaction.executeWithoutResult(status -> {
+        runOnAllPublishers(() -> transactionTemplate.executeWithoutResult(status -> {
             try {
-                long first = lastId.getAndAdd(share) + 1;
-                List<Long> ids = LongStream.range(first, first + share).boxed().toList();
-                jdbc.batchUpdate(INSERT_ORDER, ids, share, (statement, id) -> statement.setLong(1, id));
-                ids.forEach(id -> contender.publish(new Order(id, keyOfOrder.applyAsLong(id))));
+                long first = lastId.getAndAdd(ordersPerPublisher) + 1;
+                List<Long> ids = LongStream.range(first, first + ordersPerPublisher).boxed().toList();
+                jdbc.batchUpdate(INSERT_ORDER, ids, ordersPerPublisher, (statement, id) -> statement.setLong(1, id));
+                ids.forEach(id -> delivery.publish(new Order(id, keyOfOrder.applyAsLong(id))));
             } finally {
-                written.arriveAndAwaitAdvance();
+                allWritten.arriveAndAwaitAdvance();
             }
             start.accumulateAndGet(System.nanoTime(), Math::min);
         }));
-        return perSecond((long) share * publishers, shipping.await(lastId.get()).latestCommit() - start.get());
+        return perSecond((long) ordersPerPublisher * publishers, shipping.await(lastId.get()).latestCommitAt() - start.get());
     }
 
     /** Publishes each order in its own transaction, without pausing. */
@@ -77,19 +77,19 @@ final class Shop {
         long start = System.nanoTime();
         runOnAllPublishers(() -> {
             while (remaining.getAndDecrement() > 0) {
-                long unused = sell();
+                long unused = placeOrder();
             }
         });
         long published = System.nanoTime();
-        long handled = shipping.await(lastId.get()).latestCommit();
+        long handled = shipping.await(lastId.get()).latestCommitAt();
         return new Rates(perSecond(orders, published - start), perSecond(orders, handled - start));
     }
 
     /** {@return the nanoseconds from the start of one order's commit to the call of its handler} */
-    long latency() throws InterruptedException {
+    long measureLatency() throws InterruptedException {
         shipping.setHandler(Handler.INSERT);
-        long commit = sell();
-        return shipping.await(lastId.get()).latestCall() - commit;
+        long commitStartedAt = placeOrder();
+        return shipping.await(lastId.get()).latestCallAt() - commitStartedAt;
     }
 
     /**
@@ -97,7 +97,7 @@ final class Shop {
      * verifies the shipments.
      */
     void verify() throws InterruptedException {
-        Await.until(() -> !contender.hasRows(), "the rows of handled messages are deleted");
+        Await.until(() -> !delivery.hasStoredMessages(), "the rows of handled messages are deleted");
         long shipments = shipping.countShipments();
         if (shipments != lastId.get()) {
             throw new IllegalStateException(lastId + " orders must be shipped, but found " + shipments + " shipments.");
@@ -109,24 +109,24 @@ final class Shop {
     }
 
     /** Inserts and publishes one order in a transaction, and returns the time at which the commit began. */
-    private long sell() {
-        return Objects.requireNonNull(transaction.execute(status -> {
+    private long placeOrder() {
+        return Objects.requireNonNull(transactionTemplate.execute(status -> {
             long id = lastId.incrementAndGet();
             jdbc.update(INSERT_ORDER, id);
-            contender.publish(new Order(id, NEW_KEYS.applyAsLong(id)));
+            delivery.publish(new Order(id, UNIQUE_KEYS.applyAsLong(id)));
             return System.nanoTime();
         }));
     }
 
     private void runOnAllPublishers(Runnable work) throws InterruptedException, ExecutionException {
-        ExecutorService threads = Executors.newFixedThreadPool(publishers);
+        ExecutorService executor = Executors.newFixedThreadPool(publishers);
         try {
             List<Callable<Object>> calls = Collections.nCopies(publishers, Executors.callable(work));
-            for (Future<Object> call : threads.invokeAll(calls)) {
+            for (Future<Object> call : executor.invokeAll(calls)) {
                 call.get();
             }
         } finally {
-            threads.shutdown();
+            executor.shutdown();
         }
     }
 }

@@ -33,8 +33,8 @@ public class LockBenchmark {
     // On two cores, 32 threads may wait for seconds, and the benchmark must not fail with a timeout
     private final LockOptions options = LockOptions.defaults().withWaitAtMost(Duration.ofMinutes(5));
     private final DistributedLockManager manager = new LockManagerBuilder().build();
-    private final StripedLocks fair = new StripedLocks(true);
-    private final StripedLocks unfair = new StripedLocks(false);
+    private final StripedLocks fairLocks = new StripedLocks(true);
+    private final StripedLocks unfairLocks = new StripedLocks(false);
     private final DefaultLockRegistry registry = new DefaultLockRegistry();
     private Resource[] resources = {};
     private String[] keys = {};
@@ -63,12 +63,12 @@ public class LockBenchmark {
 
     @Benchmark
     public int reentrantLockFair() {
-        return lockAndUnlock(fair.get(keys[randomIndex()]));
+        return lockAndUnlock(fairLocks.get(keys[randomIndex()]));
     }
 
     @Benchmark
     public int reentrantLockUnfair() {
-        return lockAndUnlock(unfair.get(keys[randomIndex()]));
+        return lockAndUnlock(unfairLocks.get(keys[randomIndex()]));
     }
 
     @Benchmark

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ChildProcess implements Closeable {
 
-    private static final List<String> JVM =
+    private static final List<String> JAVA_COMMAND =
             List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m", "-XX:+UseSerialGC");
 
     private final Process process;
@@ -30,11 +30,11 @@ public final class ChildProcess implements Closeable {
      *
      * @param options the JVM options
      */
-    public ChildProcess(List<String> options, Class<?> main, List<String> arguments)
+    public ChildProcess(List<String> options, Class<?> mainClass, List<String> arguments)
             throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(JVM);
+        List<String> command = new ArrayList<>(JAVA_COMMAND);
         command.addAll(options);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass.getName()));
         command.addAll(arguments);
         process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -42,7 +42,7 @@ public final class ChildProcess implements Closeable {
         Thread reader = new Thread(this::readOutput, "reader");
         reader.setDaemon(true);
         reader.start();
-        Await.until(() -> lastPrintedAt.containsKey("READY"), main.getSimpleName() + " is ready");
+        Await.until(() -> lastPrintedAt.containsKey("READY"), mainClass.getSimpleName() + " is ready");
     }
 
     private void readOutput() {

@@ -32,7 +32,7 @@ public final class Loopback {
     }
 
     /** Creates a transport without TLS. Refused connections are unexpected, so they are printed. */
-    public static StompTransport transport(int port) {
+    public static StompTransport createTransport(int port) {
         return new StompTransport(
                 new StompTransport.Settings(port, InetAddress.getLoopbackAddress(), null),
                 (cause, reason, remote) -> System.err.println("refused " + remote + ": " + reason));

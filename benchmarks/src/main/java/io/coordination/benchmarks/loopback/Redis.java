@@ -21,11 +21,11 @@ public final class Redis implements Closeable {
     }
 
     /** Creates the connection factory for one instance. */
-    public LettuceConnectionFactory connect() {
-        LettuceConnectionFactory connection = new LettuceConnectionFactory(Loopback.host(), port);
-        connection.afterPropertiesSet();
-        connection.start();
-        return connection;
+    public LettuceConnectionFactory createConnectionFactory() {
+        LettuceConnectionFactory connectionFactory = new LettuceConnectionFactory(Loopback.host(), port);
+        connectionFactory.afterPropertiesSet();
+        connectionFactory.start();
+        return connectionFactory;
     }
 
     public int port() {

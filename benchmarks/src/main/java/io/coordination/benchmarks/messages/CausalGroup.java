@@ -19,10 +19,10 @@ final class CausalGroup implements Group {
     static final String TOPIC = "load";
 
     /** Waits long enough that a busy machine does not fail the benchmark. */
-    static final PublishOptions LONG_WAIT = PublishOptions.defaults().withWaitAtMost(Duration.ofMinutes(1));
+    static final PublishOptions PUBLISH_OPTIONS = PublishOptions.defaults().withWaitAtMost(Duration.ofMinutes(1));
 
     /** A pass-through codec, because serialization cost is not being measured. */
-    static final PayloadCodec BYTES = new PayloadCodec() {
+    static final PayloadCodec PASS_THROUGH_CODEC = new PayloadCodec() {
         @Override
         public byte[] write(Object value) {
             return (byte[]) value;
@@ -48,13 +48,13 @@ final class CausalGroup implements Group {
     CausalGroup(Links links, MessageListener listener) {
         for (Links.Endpoint endpoint : links.endpoints()) {
             int member = members.size();
-            CrossInstanceSynchronizer synchronizer = new SynchronizerBuilder(endpoint.self(), BYTES)
+            CrossInstanceSynchronizer synchronizer = new SynchronizerBuilder(endpoint.self(), PASS_THROUGH_CODEC)
                     .channel(endpoint.channel())
                     .timeSource(endpoint.time())
                     .scheduler(endpoint.timer())
                     .build();
             synchronizer.subscribe(
-                    Subscriber.of(TOPIC, ByteBuffer.class, message -> listener.received(member, message.payload())));
+                    Subscriber.of(TOPIC, ByteBuffer.class, message -> listener.onMessage(member, message.payload())));
             members.add(synchronizer);
         }
     }
@@ -73,7 +73,7 @@ final class CausalGroup implements Group {
 
     @Override
     public void publish(int member, byte[] message) {
-        var unused = members.get(member).publish(TOPIC, message, LONG_WAIT);
+        var unused = members.get(member).publish(TOPIC, message, PUBLISH_OPTIONS);
     }
 
     @Override

@@ -21,21 +21,21 @@ final class CountingChannel implements Channel {
 
     private final ProcessId self;
     private final Map<String, CountingChannel> channels;
-    private final IntConsumer counter;
+    private final IntConsumer sizeConsumer;
     private final Map<Destination, Receiver> receivers = new ConcurrentHashMap<>();
 
-    private CountingChannel(ProcessId self, Map<String, CountingChannel> channels, IntConsumer counter) {
+    private CountingChannel(ProcessId self, Map<String, CountingChannel> channels, IntConsumer sizeConsumer) {
         this.self = self;
         this.channels = channels;
-        this.counter = counter;
+        this.sizeConsumer = sizeConsumer;
     }
 
     /** Creates fully linked channels. */
-    static List<CountingChannel> of(int members, IntConsumer counter) {
+    static List<CountingChannel> of(int members, IntConsumer sizeConsumer) {
         Map<String, CountingChannel> channels = new ConcurrentSkipListMap<>();
         for (int i = 0; i < members; i++) {
             ProcessId self = new ProcessId(Links.node(i), System.currentTimeMillis());
-            channels.put(self.nodeId(), new CountingChannel(self, channels, counter));
+            channels.put(self.nodeId(), new CountingChannel(self, channels, sizeConsumer));
         }
         return List.copyOf(channels.values());
     }
@@ -51,7 +51,7 @@ final class CountingChannel implements Channel {
         if (receiver == null) {
             return false;
         }
-        counter.accept(body.length());
+        sizeConsumer.accept(body.length());
         try {
             receiver.received(self, body);
         } catch (MalformedMessageException e) {

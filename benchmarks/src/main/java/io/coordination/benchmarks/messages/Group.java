@@ -15,6 +15,6 @@ interface Group extends Closeable {
     /** Receives the messages delivered to members. Calls are sequential for each pair of sender and receiver. */
     @FunctionalInterface
     interface MessageListener {
-        void received(int member, ByteBuffer message);
+        void onMessage(int member, ByteBuffer message);
     }
 }

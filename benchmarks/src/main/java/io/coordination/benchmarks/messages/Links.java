@@ -38,7 +38,7 @@ final class Links implements Closeable {
     /**
      * Creates listed members that authenticate with a secret and do not use encryption. The links are not opened yet.
      */
-    static Links listed(int members) throws IOException {
+    static Links withMemberList(int members) throws IOException {
         Links links = new Links();
         Map<String, URI> addresses = new TreeMap<>();
         List<Integer> ports = new ArrayList<>();
@@ -51,7 +51,7 @@ final class Links implements Closeable {
         for (int i = 0; i < members; i++) {
             ProcessId self = new ProcessId(node(i), System.currentTimeMillis());
             SystemScheduler timer = new SystemScheduler(time);
-            PeerChannel channel = new PeerChannelBuilder(self, Loopback.transport(ports.get(i)), time, timer)
+            PeerChannel channel = new PeerChannelBuilder(self, Loopback.createTransport(ports.get(i)), time, timer)
                     .members(addresses)
                     .secret(Loopback.SECRET)
                     .build();
@@ -61,7 +61,7 @@ final class Links implements Closeable {
     }
 
     /** Creates instances that discover each other and use encryption. The links are not opened yet. */
-    static Links discovered(int members) {
+    static Links withDiscovery(int members) {
         Links links = new Links();
         Registry registry = new MemoryRegistry();
         SystemTimeSource time = new SystemTimeSource();
@@ -73,7 +73,7 @@ final class Links implements Closeable {
                     "benchmark",
                     registry,
                     new DroppingMailbox("%032x".formatted(i)),
-                    new DirectLinks(Loopback.transport(0), null),
+                    new DirectLinks(Loopback.createTransport(0), null),
                     time,
                     timer,
                     Workers.onDemand("discovery"));

@@ -18,7 +18,7 @@ final class MemoryRegistry implements Registry {
 
     @Override
     public void put(String id, ProcessId process, String details, Duration lifetime) {
-        long now = micros();
+        long now = nowMicros();
         long until = now + TimeUnit.MICROSECONDS.convert(lifetime);
         entries.compute(
                 id, (key, existing) -> new Entry(process, details, existing == null ? now : existing.since(), until));
@@ -31,11 +31,11 @@ final class MemoryRegistry implements Registry {
 
     @Override
     public List<Entry> list() {
-        long now = micros();
+        long now = nowMicros();
         return entries.values().stream().filter(entry -> entry.until() > now).toList();
     }
 
-    private static long micros() {
+    private static long nowMicros() {
         return TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
     }
 }

@@ -4,7 +4,7 @@ import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.EnumVariables;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,14 +24,14 @@ public final class MessagesSuite {
     private static final int SMALL_GROUP = 3;
     private static final int LARGE_GROUP = 8;
     private static final List<Integer> PAYLOAD_SIZES = List.of(100, 4 << 10);
-    private static final List<Integer> MEMBERS_IN_MEMORY = List.of(3, 8, 32);
+    private static final List<Integer> OVERHEAD_MEMBER_COUNTS = List.of(3, 8, 32);
 
-    private static final List<Integer> GROWTH_MEMBER_COUNTS = List.of(3, 8, 20, 50);
+    private static final List<Integer> SCALING_MEMBER_COUNTS = List.of(3, 8, 20, 50);
 
     /** The number of iterations needed for the JIT to compile the message path. */
-    private static final int FIRST_WARM_UP = 20;
+    private static final int FIRST_WARM_UP_ITERATIONS = 20;
 
-    private static final int WARM_UP = 5;
+    private static final int WARM_UP_ITERATIONS = 5;
 
     private static final List<String> COLUMNS = List.of(
             "",
@@ -44,14 +44,14 @@ public final class MessagesSuite {
             "latency vs. JGroups");
 
     private final int rounds;
-    private final Duration iteration;
+    private final Duration iterationTime;
     private final Set<Part> parts;
-    private final Page page = new Page("Messages between instances");
+    private final ResultPage page = new ResultPage("Messages between instances");
     private final Goals goals = new Goals();
 
-    public MessagesSuite(int rounds, Duration iteration, Map<String, String> environment) {
+    public MessagesSuite(int rounds, Duration iterationTime, Map<String, String> environment) {
         this.rounds = rounds;
-        this.iteration = iteration;
+        this.iterationTime = iterationTime;
         this.parts = parts(environment);
     }
 
@@ -64,14 +64,14 @@ public final class MessagesSuite {
         return EnumVariables.parse(environment, "MESSAGES", Part.class);
     }
 
-    public Page run() throws Exception {
+    public ResultPage run() throws Exception {
         LogSilencer.silence();
-        page.list(notes());
+        page.addList(notes());
         if (parts.contains(Part.THREE)) {
-            measurePlain(SMALL_GROUP, FIRST_WARM_UP);
+            measureUnencrypted(SMALL_GROUP, FIRST_WARM_UP_ITERATIONS);
         }
         if (parts.contains(Part.EIGHT)) {
-            measurePlain(LARGE_GROUP, parts.contains(Part.THREE) ? WARM_UP : FIRST_WARM_UP);
+            measureUnencrypted(LARGE_GROUP, parts.contains(Part.THREE) ? WARM_UP_ITERATIONS : FIRST_WARM_UP_ITERATIONS);
         }
         if (parts.contains(Part.MEMORY)) {
             overhead();
@@ -84,40 +84,40 @@ public final class MessagesSuite {
         return page;
     }
 
-    private void measurePlain(int members, int firstWarmUp) throws Exception {
-        try (Contest contest = Contest.plain(members)) {
+    private void measureUnencrypted(int members, int firstWarmUp) throws Exception {
+        try (MessagingComparison comparison = MessagingComparison.startUnencrypted(members)) {
             for (int bytes : PAYLOAD_SIZES) {
                 String setting = setting(members, bytes);
-                Map<Contender, List<Trial>> trials = measure(contest, bytes, firstWarmUp);
-                page.table(setting, COLUMNS, rows(trials, Contender.JGROUPS));
-                goals.atLeast(
+                Map<Implementation, List<Trial>> trials = measure(comparison, bytes, firstWarmUp);
+                page.addTable(setting, COLUMNS, rows(trials, Implementation.JGROUPS));
+                goals.addLowerBound(
                         "throughput relative to bare links, " + setting,
                         0.7,
-                        ratio(trials, Contender.CAUSAL, Contender.BASELINE, Trial::perSecond));
-                goals.atMost(
+                        ratio(trials, Implementation.CAUSAL, Implementation.BASELINE, Trial::perSecond));
+                goals.addUpperBound(
                         "median latency relative to bare links, " + setting,
                         1.25,
-                        ratio(trials, Contender.CAUSAL, Contender.BASELINE, Trial::median));
+                        ratio(trials, Implementation.CAUSAL, Implementation.BASELINE, Trial::median));
                 if (members == SMALL_GROUP) {
-                    addJGroupsGoals(trials, Contender.CAUSAL, Contender.JGROUPS, bytes, setting);
+                    addJGroupsGoals(trials, Implementation.CAUSAL, Implementation.JGROUPS, bytes, setting);
                 }
             }
             if (members == SMALL_GROUP) {
-                measureUnderLoad(contest);
+                measureUnderLoad(comparison);
             }
         }
     }
 
     private void measureEncrypted() throws Exception {
-        try (Contest contest = Contest.encrypted(SMALL_GROUP)) {
+        try (MessagingComparison comparison = MessagingComparison.startEncrypted(SMALL_GROUP)) {
             for (int bytes : PAYLOAD_SIZES) {
                 String setting = setting(SMALL_GROUP, bytes) + ", encrypted";
-                Map<Contender, List<Trial>> trials = measure(contest, bytes, FIRST_WARM_UP);
-                page.table(setting, COLUMNS, rows(trials, Contender.JGROUPS_TLS));
-                addJGroupsGoals(trials, Contender.CAUSAL_ENCRYPTED, Contender.JGROUPS_TLS, bytes, setting);
+                Map<Implementation, List<Trial>> trials = measure(comparison, bytes, FIRST_WARM_UP_ITERATIONS);
+                page.addTable(setting, COLUMNS, rows(trials, Implementation.JGROUPS_TLS));
+                addJGroupsGoals(trials, Implementation.CAUSAL_ENCRYPTED, Implementation.JGROUPS_TLS, bytes, setting);
             }
         }
-        page.list(
+        page.addList(
                 List.of(
                         "Encrypted: `Discovery` with its defaults and direct links."
                                 + " The instances register in memory, because the store plays no part in these"
@@ -127,23 +127,23 @@ public final class MessagesSuite {
     }
 
     private static String setting(int members, int bytes) {
-        return members + " members, " + Spread.number(bytes) + " bytes";
+        return members + " members, " + Spread.formatNumber(bytes) + " bytes";
     }
 
-    private Map<Contender, List<Trial>> measure(Contest contest, int bytes, int firstWarmUp) throws Exception {
-        contest.warmUp(bytes, bytes == PAYLOAD_SIZES.get(0) ? firstWarmUp : WARM_UP, iteration);
-        return contest.run(bytes, rounds, iteration);
+    private Map<Implementation, List<Trial>> measure(MessagingComparison comparison, int bytes, int firstWarmUp) throws Exception {
+        comparison.warmUp(bytes, bytes == PAYLOAD_SIZES.get(0) ? firstWarmUp : WARM_UP_ITERATIONS, iterationTime);
+        return comparison.run(bytes, rounds, iterationTime);
     }
 
     private void addJGroupsGoals(
-            Map<Contender, List<Trial>> trials, Contender subject, Contender jgroups, int bytes, String setting) {
-        goals.atLeast(
+            Map<Implementation, List<Trial>> trials, Implementation subject, Implementation jgroups, int bytes, String setting) {
+        goals.addLowerBound(
                 "throughput relative to JGroups, " + setting,
                 bytes == PAYLOAD_SIZES.get(0) ? 0.5 : 0.7,
                 ratio(trials, subject, jgroups, Trial::perSecond));
-        goals.atMost(
+        goals.addUpperBound(
                 "median latency relative to JGroups, " + setting, 1.2, ratio(trials, subject, jgroups, Trial::median));
-        goals.atMost(
+        goals.addUpperBound(
                 "99th percentile latency relative to JGroups, " + setting,
                 1.2,
                 ratio(trials, subject, jgroups, Trial::p99));
@@ -153,10 +153,10 @@ public final class MessagesSuite {
         return List.of(
                 "JGroups " + Machine.version(JChannel.class)
                         + ". All members run in one JVM, and all traffic uses the loopback interface.",
-                "Messages per second: each member publishes to all others, with at most " + FloodLoad.WINDOW
+                "Messages per second: each member publishes to all others, with at most " + SaturationLoad.WINDOW
                         + " messages in flight to the slowest receiver."
                         + " The figure is the total received by all members.",
-                "Latency: a single member publishes " + SteadyLoad.PER_SECOND
+                "Latency: a single member publishes " + SteadyLoad.MESSAGES_PER_SECOND
                         + " messages per second. Latency is measured from the publish call until another"
                         + " member's handler is called, across all receivers.",
                 "Baseline: the starter's links, with a secret and without TLS."
@@ -172,57 +172,57 @@ public final class MessagesSuite {
                         + " Ratios compare values from the same round.");
     }
 
-    private static List<List<String>> rows(Map<Contender, List<Trial>> trials, Contender jgroups) {
+    private static List<List<String>> rows(Map<Implementation, List<Trial>> trials, Implementation jgroups) {
         List<List<String>> rows = new ArrayList<>();
-        trials.forEach((contender, contenderTrials) -> rows.add(List.of(
-                contender.label(),
-                Spread.of(values(contenderTrials, Trial::perSecond)).format(),
-                ratio(trials, contender, Contender.BASELINE, Trial::perSecond).format(),
-                ratio(trials, contender, jgroups, Trial::perSecond).format(),
-                Spread.of(values(contenderTrials, Trial::median)).format(),
-                Spread.number(Spread.of(values(contenderTrials, Trial::p99)).median()),
-                ratio(trials, contender, Contender.BASELINE, Trial::median).format(),
-                ratio(trials, contender, jgroups, Trial::median).format())));
+        trials.forEach((implementation, implementationTrials) -> rows.add(List.of(
+                implementation.label(),
+                Spread.of(values(implementationTrials, Trial::perSecond)).format(),
+                ratio(trials, implementation, Implementation.BASELINE, Trial::perSecond).format(),
+                ratio(trials, implementation, jgroups, Trial::perSecond).format(),
+                Spread.of(values(implementationTrials, Trial::median)).format(),
+                Spread.formatNumber(Spread.of(values(implementationTrials, Trial::p99)).median()),
+                ratio(trials, implementation, Implementation.BASELINE, Trial::median).format(),
+                ratio(trials, implementation, jgroups, Trial::median).format())));
         return rows;
     }
 
     private void overhead() throws InterruptedException {
         List<List<String>> rows = new ArrayList<>();
         List<Double> perMessage = new ArrayList<>();
-        for (int members : MEMBERS_IN_MEMORY) {
+        for (int members : OVERHEAD_MEMBER_COUNTS) {
             Overhead overhead = Overhead.of(members);
             perMessage.add(overhead.perMessage());
             rows.add(List.of(
-                    members + " members", Spread.number(overhead.perMessage()), Spread.number(overhead.perReport())));
+                    members + " members", Spread.formatNumber(overhead.perMessage()), Spread.formatNumber(overhead.perReport())));
         }
-        page.table(
+        page.addTable(
                 "Overhead in bytes, with two members publishing and the others only receiving",
                 List.of("", "per message to one member", "per progress report"),
                 rows);
-        page.paragraph("A message lists only the members from which its sender has received something since"
+        page.addParagraph("A message lists only the members from which its sender has received something since"
                 + " its previous message (one member here), and omits idle members."
                 + " Progress reports list all members. They are sent to each member 0.1 s after a"
                 + " message was handled (0.5 s with 50 members), or after every 256 messages from one" + " sender.");
         int last = perMessage.size() - 1;
-        goals.atMost(
-                "bytes that " + (MEMBERS_IN_MEMORY.get(last) - MEMBERS_IN_MEMORY.get(0))
+        goals.addUpperBound(
+                "bytes that " + (OVERHEAD_MEMBER_COUNTS.get(last) - OVERHEAD_MEMBER_COUNTS.get(0))
                         + " additional idle members add to a message",
                 0,
                 Spread.of(List.of(perMessage.get(last) - perMessage.get(0))));
     }
 
-    private void measureUnderLoad(Contest contest) throws Exception {
+    private void measureUnderLoad(MessagingComparison comparison) throws Exception {
         List<List<String>> rows = new ArrayList<>();
-        for (int rate : List.of(SteadyLoad.PER_SECOND, 10 * SteadyLoad.PER_SECOND, 100 * SteadyLoad.PER_SECOND)) {
-            List<String> row = new ArrayList<>(List.of(Spread.number(rate) + " per second"));
-            for (Contender contender : List.of(Contender.CAUSAL, Contender.JGROUPS)) {
-                Trial trial = contest.atRate(contender, PAYLOAD_SIZES.get(0), rate, iteration.multipliedBy(2));
-                row.add(Spread.number(trial.median()));
-                row.add(Spread.number(trial.p99()));
+        for (int rate : List.of(SteadyLoad.MESSAGES_PER_SECOND, 10 * SteadyLoad.MESSAGES_PER_SECOND, 100 * SteadyLoad.MESSAGES_PER_SECOND)) {
+            List<String> row = new ArrayList<>(List.of(Spread.formatNumber(rate) + " per second"));
+            for (Implementation implementation : List.of(Implementation.CAUSAL, Implementation.JGROUPS)) {
+                Trial trial = comparison.runAtRate(implementation, PAYLOAD_SIZES.get(0), rate, iterationTime.multipliedBy(2));
+                row.add(Spread.formatNumber(trial.median()));
+                row.add(Spread.formatNumber(trial.p99()));
             }
             rows.add(row);
         }
-        page.table(
+        page.addTable(
                 "One of 3 members publishes 100 bytes at an increasing rate",
                 List.of("", "median latency, µs", "99th percentile", "JGroups, µs", "JGroups, 99th percentile"),
                 rows);
@@ -230,11 +230,11 @@ public final class MessagesSuite {
 
     private void growth() throws Exception {
         List<List<String>> rows = new ArrayList<>();
-        for (int members : GROWTH_MEMBER_COUNTS) {
-            ScalingCost growth = ScalingCost.of(members, iteration);
-            rows.add(List.of(members + " members", Spread.number(growth.micros()), Spread.number(growth.bytes())));
+        for (int members : SCALING_MEMBER_COUNTS) {
+            ScalingCost growth = ScalingCost.of(members, iterationTime);
+            rows.add(List.of(members + " members", Spread.formatNumber(growth.micros()), Spread.formatNumber(growth.bytes())));
         }
-        page.table(
+        page.addTable(
                 "All members publish 100 bytes concurrently, in memory",
                 List.of("", "CPU time per message and receiver, µs", "overhead in bytes, including progress reports"),
                 rows);
@@ -242,9 +242,9 @@ public final class MessagesSuite {
 
     /** Computes the ratio for each round. */
     private static Spread ratio(
-            Map<Contender, List<Trial>> trials,
-            Contender numerator,
-            Contender denominator,
+            Map<Implementation, List<Trial>> trials,
+            Implementation numerator,
+            Implementation denominator,
             ToDoubleFunction<Trial> value) {
         return Spread.ofPairs(
                 values(Objects.requireNonNull(trials.get(numerator)), value),

@@ -17,22 +17,22 @@ import java.util.concurrent.atomic.AtomicLong;
 record Overhead(double perMessage, double perReport) {
 
     /** Larger than any progress report, so that messages and reports can be distinguished by size. */
-    private static final int PAYLOAD = 16 << 10;
+    private static final int PAYLOAD_SIZE = 16 << 10;
 
-    private static final int MESSAGES = 200;
+    private static final int MESSAGE_COUNT = 200;
 
     /**
      * Measures the overhead while two members publish alternately. The other members publish once, and then only
      * receive.
      */
     static Overhead of(int members) throws InterruptedException {
-        Sum messages = new Sum();
-        Sum reports = new Sum();
+        SizeStatistics messages = new SizeStatistics();
+        SizeStatistics reports = new SizeStatistics();
         AtomicLong handled = new AtomicLong();
         List<CrossInstanceSynchronizer> synchronizers = new ArrayList<>();
         for (CountingChannel channel :
-                CountingChannel.of(members, bytes -> (bytes < PAYLOAD ? reports : messages).add(bytes))) {
-            CrossInstanceSynchronizer member = new SynchronizerBuilder(channel.self(), CausalGroup.BYTES)
+                CountingChannel.of(members, bytes -> (bytes < PAYLOAD_SIZE ? reports : messages).add(bytes))) {
+            CrossInstanceSynchronizer member = new SynchronizerBuilder(channel.self(), CausalGroup.PASS_THROUGH_CODEC)
                     .channel(channel)
                     .build();
             member.subscribe(Subscriber.of(CausalGroup.TOPIC, byte[].class, message -> handled.incrementAndGet()));
@@ -43,7 +43,7 @@ record Overhead(double perMessage, double perReport) {
             // Exclude the first message of each publisher, because it lists the earlier messages of all other members
             // as dependencies
             int warmUpMessages = members + 2;
-            for (int i = 0; i < warmUpMessages + MESSAGES; i++) {
+            for (int i = 0; i < warmUpMessages + MESSAGE_COUNT; i++) {
                 if (i == warmUpMessages) {
                     messages.clear();
                     reports.clear();
@@ -51,17 +51,17 @@ record Overhead(double perMessage, double perReport) {
                 int publisher = i < members ? i : i % 2;
                 var unused = synchronizers
                         .get(publisher)
-                        .publish(CausalGroup.TOPIC, new byte[PAYLOAD], CausalGroup.LONG_WAIT);
+                        .publish(CausalGroup.TOPIC, new byte[PAYLOAD_SIZE], CausalGroup.PUBLISH_OPTIONS);
                 long expected = (i + 1L) * members;
                 Await.until(() -> handled.get() == expected, "all members have handled the message");
             }
-            return new Overhead(messages.mean() - PAYLOAD, reports.mean());
+            return new Overhead(messages.mean() - PAYLOAD_SIZE, reports.mean());
         } finally {
             synchronizers.forEach(CrossInstanceSynchronizer::close);
         }
     }
 
-    private static final class Sum {
+    private static final class SizeStatistics {
 
         private final AtomicLong count = new AtomicLong();
         private final AtomicLong bytes = new AtomicLong();

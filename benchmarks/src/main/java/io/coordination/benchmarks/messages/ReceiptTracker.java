@@ -39,7 +39,7 @@ final class ReceiptTracker implements Group.MessageListener {
     }
 
     @Override
-    public void received(int member, ByteBuffer message) {
+    public void onMessage(int member, ByteBuffer message) {
         long now = System.nanoTime();
         int sender = message.getInt();
         long sentAt = message.getLong();
@@ -76,7 +76,7 @@ final class ReceiptTracker implements Group.MessageListener {
     }
 
     /** Returns the latencies recorded since the last call. Call only while no messages are in flight. */
-    List<Latencies> takeLatencies() {
+    List<Latencies> drainLatencies() {
         List<Latencies> taken = latencies;
         latencies = newLatencies(members);
         return taken.stream()

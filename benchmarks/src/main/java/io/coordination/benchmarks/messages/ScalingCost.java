@@ -20,25 +20,25 @@ import java.util.concurrent.atomic.LongAdder;
  */
 record ScalingCost(double micros, double bytes) {
 
-    private static final int PAYLOAD = 100;
+    private static final int PAYLOAD_SIZE = 100;
     private static final double NANOS_PER_MICRO = 1_000;
 
     static ScalingCost of(int members, Duration duration) throws Exception {
         LongAdder bytes = new LongAdder();
         ReceiptTracker receipts = new ReceiptTracker(members);
         try (InMemoryGroup group = new InMemoryGroup(members, receipts, bytes)) {
-            double unused = new FloodLoad(group, receipts, PAYLOAD).run(duration);
+            double unused = new SaturationLoad(group, receipts, PAYLOAD_SIZE).run(duration);
             long before = receipts.total();
-            long cpuTimeBefore = processorTime();
+            long cpuTimeBefore = processCpuTime();
             bytes.reset();
-            unused = new FloodLoad(group, receipts, PAYLOAD).run(duration);
+            unused = new SaturationLoad(group, receipts, PAYLOAD_SIZE).run(duration);
             double received = receipts.total() - before;
             return new ScalingCost(
-                    (processorTime() - cpuTimeBefore) / NANOS_PER_MICRO / received, bytes.sum() / received - PAYLOAD);
+                    (processCpuTime() - cpuTimeBefore) / NANOS_PER_MICRO / received, bytes.sum() / received - PAYLOAD_SIZE);
         }
     }
 
-    private static long processorTime() {
+    private static long processCpuTime() {
         return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
     }
 
@@ -50,13 +50,13 @@ record ScalingCost(double micros, double bytes) {
         InMemoryGroup(int memberCount, MessageListener listener, LongAdder bytes) throws InterruptedException {
             for (CountingChannel channel : CountingChannel.of(memberCount, bytes::add)) {
                 int number = members.size();
-                CrossInstanceSynchronizer member = new SynchronizerBuilder(channel.self(), CausalGroup.BYTES)
+                CrossInstanceSynchronizer member = new SynchronizerBuilder(channel.self(), CausalGroup.PASS_THROUGH_CODEC)
                         .channel(channel)
                         .build();
                 member.subscribe(Subscriber.of(
                         CausalGroup.TOPIC,
                         byte[].class,
-                        message -> listener.received(number, ByteBuffer.wrap(message.payload()))));
+                        message -> listener.onMessage(number, ByteBuffer.wrap(message.payload()))));
                 members.add(member);
             }
             CausalGroup.start(members);
@@ -64,7 +64,7 @@ record ScalingCost(double micros, double bytes) {
 
         @Override
         public void publish(int member, byte[] message) {
-            var unused = members.get(member).publish(CausalGroup.TOPIC, message, CausalGroup.LONG_WAIT);
+            var unused = members.get(member).publish(CausalGroup.TOPIC, message, CausalGroup.PUBLISH_OPTIONS);
         }
 
         @Override

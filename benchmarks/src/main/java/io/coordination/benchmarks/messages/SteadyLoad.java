@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 /** A load in which a single member publishes at a fixed rate. */
 final class SteadyLoad {
 
-    static final int PER_SECOND = 500;
+    static final int MESSAGES_PER_SECOND = 500;
 
     private SteadyLoad() {}
 
@@ -28,6 +28,6 @@ final class SteadyLoad {
         }
         long expected = published;
         Await.until(() -> receipts.receivedByAll(0) == expected, "all messages have arrived");
-        return receipts.takeLatencies();
+        return receipts.drainLatencies();
     }
 }

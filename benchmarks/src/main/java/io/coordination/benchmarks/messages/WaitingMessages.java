@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 public final class WaitingMessages {
 
     /** The payload size of each message, in bytes. */
-    public static final int PAYLOAD = 100;
+    public static final int PAYLOAD_SIZE = 100;
 
     private static final long BUFFER_BYTES = 256L << 20;
 
@@ -27,13 +27,13 @@ public final class WaitingMessages {
     public static Cost measure(int count) throws Exception {
         CountDownLatch measured = new CountDownLatch(1);
         List<CrossInstanceSynchronizer> members = new ArrayList<>();
-        try (Links links = Links.listed(2)) {
+        try (Links links = Links.withMemberList(2)) {
             MessageSettings settings = MessageSettings.defaults()
                     .withWindow(2 * count)
                     .withUnhandledBytes(BUFFER_BYTES)
                     .withBufferedBytes(BUFFER_BYTES);
             for (Links.Endpoint endpoint : links.endpoints()) {
-                members.add(new SynchronizerBuilder(endpoint.self(), CausalGroup.BYTES)
+                members.add(new SynchronizerBuilder(endpoint.self(), CausalGroup.PASS_THROUGH_CODEC)
                         .channel(endpoint.channel())
                         .timeSource(endpoint.time())
                         .scheduler(endpoint.timer())
@@ -64,12 +64,12 @@ public final class WaitingMessages {
 
     private static void publish(CrossInstanceSynchronizer sender, int count) {
         for (int i = 0; i < count; i++) {
-            var unused = sender.publish(CausalGroup.TOPIC, new byte[PAYLOAD], CausalGroup.LONG_WAIT);
+            var unused = sender.publish(CausalGroup.TOPIC, new byte[PAYLOAD_SIZE], CausalGroup.PUBLISH_OPTIONS);
         }
     }
 
     private static void awaitAll(CrossInstanceSynchronizer sender, Guarantee guarantee) {
-        sender.publish(CausalGroup.TOPIC, new byte[0], CausalGroup.LONG_WAIT.withGuarantee(guarantee))
+        sender.publish(CausalGroup.TOPIC, new byte[0], CausalGroup.PUBLISH_OPTIONS.withGuarantee(guarantee))
                 .toCompletableFuture()
                 .join();
     }

@@ -1,9 +1,9 @@
 package io.coordination.benchmarks.operation;
 
-import io.coordination.benchmarks.operation.Backlog.Cost;
+import io.coordination.benchmarks.operation.BacklogBenchmark.Cost;
 import io.coordination.benchmarks.report.Goals;
-import io.coordination.benchmarks.report.Jvm;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.JvmLauncher;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,44 +19,44 @@ final class BacklogTables {
     /**
      * Enough for a million operations and their associated objects, plus the same again as garbage collection headroom.
      */
-    private static final List<String> HEAP = List.of("-Xms3g", "-Xmx3g");
+    private static final List<String> HEAP_OPTIONS = List.of("-Xms3g", "-Xmx3g");
 
     private static final int SHORT_QUEUE = 1_000;
     private static final int LONG_QUEUE = 1_000_000;
 
-    private final List<Map<Integer, Cost>> pool = new ArrayList<>();
-    private final List<Map<Integer, Cost>> operations = new ArrayList<>();
+    private final List<Map<Integer, Cost>> poolCosts = new ArrayList<>();
+    private final List<Map<Integer, Cost>> operationCosts = new ArrayList<>();
 
     BacklogTables(int rounds) throws IOException, InterruptedException {
         for (int round = 0; round < rounds; round++) {
-            pool.add(run(true));
-            operations.add(run(false));
+            poolCosts.add(run(true));
+            operationCosts.add(run(false));
             System.out.println(
-                    "Backlog, round " + (round + 1) + ": " + pool.get(round) + " vs. " + operations.get(round));
+                    "Backlog, round " + (round + 1) + ": " + poolCosts.get(round) + " vs. " + operationCosts.get(round));
         }
     }
 
-    void addTo(Page page, Goals goals) {
+    void addTo(ResultPage page, Goals goals) {
         addTable(page, "Time to enqueue one more, with mixed priorities, in nanoseconds", Cost::enqueueNanos);
         addTable(page, "Time to dequeue and run the next one, with an empty body, in nanoseconds", Cost::dequeueNanos);
-        page.paragraph("Each runs in its own JVM with 3 GiB of heap, with meters."
+        page.addParagraph("Each runs in its own JVM with 3 GiB of heap, with meters."
                 + " The only turn is held while the queue grows, and then the queue drains."
                 + " Values are the median of five samples of 1,000 at each length.");
         // With logarithmic growth, the cost at a million is twice the cost at a thousand
-        goals.atMost(
+        goals.addUpperBound(
                 "enqueue cost at length 1,000,000 relative to length 1,000 (logarithmic growth)",
                 2,
                 Spread.ofPairs(
-                        values(operations, LONG_QUEUE, Cost::enqueueNanos),
-                        values(operations, SHORT_QUEUE, Cost::enqueueNanos),
+                        values(operationCosts, LONG_QUEUE, Cost::enqueueNanos),
+                        values(operationCosts, SHORT_QUEUE, Cost::enqueueNanos),
                         (longQueueCost, shortQueueCost) -> longQueueCost / shortQueueCost));
     }
 
-    private void addTable(Page page, String heading, ToDoubleFunction<Cost> value) {
+    private void addTable(ResultPage page, String heading, ToDoubleFunction<Cost> value) {
         List<List<String>> rows = new ArrayList<>();
-        for (int queued : Backlog.QUEUE_LENGTHS) {
-            List<Double> baseline = values(pool, queued, value);
-            List<Double> measured = values(operations, queued, value);
+        for (int queued : BacklogBenchmark.QUEUE_LENGTHS) {
+            List<Double> baseline = values(poolCosts, queued, value);
+            List<Double> measured = values(operationCosts, queued, value);
             rows.add(List.of(
                     String.format(Locale.ROOT, "%,d queued", queued),
                     Spread.of(baseline).format(),
@@ -64,7 +64,7 @@ final class BacklogTables {
                     Spread.ofPairs(measured, baseline, (value1, value2) -> value1 / value2)
                             .format()));
         }
-        page.table(heading, List.of("", "pool (reference)", "**operations**", "relative to the reference"), rows);
+        page.addTable(heading, List.of("", "pool (reference)", "**operations**", "relative to the reference"), rows);
     }
 
     private static List<Double> values(List<Map<Integer, Cost>> roundCosts, int queued, ToDoubleFunction<Cost> value) {
@@ -74,7 +74,7 @@ final class BacklogTables {
     }
 
     private static Map<Integer, Cost> run(boolean baseline) throws IOException, InterruptedException {
-        return Backlog.read(
-                Jvm.run(System.getProperty("java.class.path"), HEAP, Backlog.class, Boolean.toString(baseline)));
+        return BacklogBenchmark.parse(
+                JvmLauncher.run(System.getProperty("java.class.path"), HEAP_OPTIONS, BacklogBenchmark.class, Boolean.toString(baseline)));
     }
 }

@@ -14,34 +14,34 @@ import java.util.stream.IntStream;
 enum DependencyShape {
     NONE("no dependencies") {
         @Override
-        Operation<?> connect(Operation<?> operation, int number) {
+        Operation<?> addDependencies(Operation<?> operation, int number) {
             return operation;
         }
     },
     CHAIN("a chain: each depends on the previous one") {
         @Override
-        Operation<?> connect(Operation<?> operation, int number) {
+        Operation<?> addDependencies(Operation<?> operation, int number) {
             return number == 0 ? operation : operation.dependsOn(id(number - 1));
         }
     },
     FAN_IN("one depends on 10,000") {
         @Override
-        Operation<?> connect(Operation<?> operation, int number) {
-            return number < COUNT
+        Operation<?> addDependencies(Operation<?> operation, int number) {
+            return number < DEPENDENCY_COUNT
                     ? operation
-                    : operation.dependsOn(IntStream.range(0, COUNT)
+                    : operation.dependsOn(IntStream.range(0, DEPENDENCY_COUNT)
                             .mapToObj(DependencyShape::id)
                             .toArray(String[]::new));
         }
     },
     FAN_OUT("10,000 depend on one") {
         @Override
-        Operation<?> connect(Operation<?> operation, int number) {
+        Operation<?> addDependencies(Operation<?> operation, int number) {
             return number == 0 ? operation : operation.dependsOn(id(0));
         }
     };
 
-    private static final int COUNT = 10_000;
+    private static final int DEPENDENCY_COUNT = 10_000;
 
     private final String label;
 
@@ -59,16 +59,16 @@ enum DependencyShape {
     record Cost(double submitNanos, double runNanos, double bytes) {
 
         /** Returns the cost per dependency, beyond the cost of operations without dependencies. */
-        Cost perEdge(Cost baseline) {
+        Cost perDependency(Cost baseline) {
             return new Cost(
-                    (submitNanos - baseline.submitNanos) / COUNT,
-                    (runNanos - baseline.runNanos) / COUNT,
-                    (bytes - baseline.bytes) / COUNT);
+                    (submitNanos - baseline.submitNanos) / DEPENDENCY_COUNT,
+                    (runNanos - baseline.runNanos) / DEPENDENCY_COUNT,
+                    (bytes - baseline.bytes) / DEPENDENCY_COUNT);
         }
 
         /** Returns the cost per operation. */
         Cost perOperation() {
-            return new Cost(submitNanos / (COUNT + 1), runNanos / (COUNT + 1), bytes / (COUNT + 1));
+            return new Cost(submitNanos / (DEPENDENCY_COUNT + 1), runNanos / (DEPENDENCY_COUNT + 1), bytes / (DEPENDENCY_COUNT + 1));
         }
     }
 
@@ -81,10 +81,10 @@ enum DependencyShape {
      * operations.
      */
     Cost measure(boolean asBatch) throws InterruptedException {
-        try (Operations queue = Operations.withMeters(2 * COUNT)) {
-            CountDownLatch done = new CountDownLatch(COUNT + 1);
-            Gate gate = Gate.closed(queue);
-            long before = Heap.used();
+        try (OperationQueue queue = OperationQueue.withMeters(2 * DEPENDENCY_COUNT)) {
+            CountDownLatch done = new CountDownLatch(DEPENDENCY_COUNT + 1);
+            Gate gate = Gate.block(queue);
+            long before = Heap.usedBytes();
             List<Operation<?>> operations = operations(done);
             long start = System.nanoTime();
             submit(queue, operations, asBatch);
@@ -99,18 +99,18 @@ enum DependencyShape {
     }
 
     private List<Operation<?>> operations(CountDownLatch done) {
-        List<Operation<?>> operations = new ArrayList<>(COUNT + 1);
-        for (int i = 0; i <= COUNT; i++) {
+        List<Operation<?>> operations = new ArrayList<>(DEPENDENCY_COUNT + 1);
+        for (int i = 0; i <= DEPENDENCY_COUNT; i++) {
             Operation<?> operation = Operation.of("benchmark", context -> {
                 done.countDown();
                 return 1;
             });
-            operations.add(connect(operation.withId(id(i)), i));
+            operations.add(addDependencies(operation.withId(id(i)), i));
         }
         return operations;
     }
 
-    private static void submit(Operations queue, List<Operation<?>> operations, boolean asBatch) {
+    private static void submit(OperationQueue queue, List<Operation<?>> operations, boolean asBatch) {
         if (asBatch) {
             queue.executor().submitAll(operations);
         } else {
@@ -120,7 +120,7 @@ enum DependencyShape {
         }
     }
 
-    abstract Operation<?> connect(Operation<?> operation, int number);
+    abstract Operation<?> addDependencies(Operation<?> operation, int number);
 
     private static String id(int number) {
         return "operation-" + number;

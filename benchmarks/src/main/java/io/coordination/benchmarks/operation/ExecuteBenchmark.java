@@ -28,8 +28,8 @@ public class ExecuteBenchmark {
 
     private final Body body = Body.NOTHING;
     private final Semaphore semaphore = new Semaphore(1, true);
-    private final Operations metered = Operations.withMeters(CAPACITY);
-    private final Operations unmetered = Operations.withoutMeters(CAPACITY);
+    private final OperationQueue metered = OperationQueue.withMeters(CAPACITY);
+    private final OperationQueue unmetered = OperationQueue.withoutMeters(CAPACITY);
     private final Bulkhead bulkhead = Bulkhead.of(
             "benchmark",
             BulkheadConfig.custom()

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.operation;
 
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -14,42 +14,42 @@ final class FootprintTables {
     private static final int CAPACITY = 200_000;
 
     /** A pass has only 10,000 operations, so the JIT needs many passes to compile everything. */
-    private static final int WARM_UP = 40;
+    private static final int WARM_UP_PASSES = 40;
 
     private static final int PASSES = 15;
 
     private FootprintTables() {}
 
-    static void addTo(Page page) throws InterruptedException {
-        page.table(
+    static void addTo(ResultPage page) throws InterruptedException {
+        page.addTable(
                 "Heap bytes per queued body, with 100,000 queued",
                 List.of("", "single priority", "mixed priorities"),
                 List.of(
                         List.of(
                                 "a `FutureTask` in a `PriorityBlockingQueue` (reference)",
-                                Spread.number(QueueFootprint.measureSinglePriority(new PriorityPool(CAPACITY))),
-                                Spread.number(QueueFootprint.measureMixedPriorities(new PriorityPool(CAPACITY)))),
+                                Spread.formatNumber(QueueFootprint.measureSinglePriority(new PriorityPool(CAPACITY))),
+                                Spread.formatNumber(QueueFootprint.measureMixedPriorities(new PriorityPool(CAPACITY)))),
                         List.of(
                                 "**operation**",
-                                Spread.number(QueueFootprint.measureSinglePriority(Operations.withMeters(CAPACITY))),
-                                Spread.number(
-                                        QueueFootprint.measureMixedPriorities(Operations.withMeters(CAPACITY))))));
+                                Spread.formatNumber(QueueFootprint.measureSinglePriority(OperationQueue.withMeters(CAPACITY))),
+                                Spread.formatNumber(
+                                        QueueFootprint.measureMixedPriorities(OperationQueue.withMeters(CAPACITY))))));
         addDependencyTable(page, false, "Dependencies, submitted one by one");
         addDependencyTable(page, true, "Dependencies, submitted together");
-        page.paragraph("10,001 operations with ids, and 10,000 dependencies between them."
+        page.addParagraph("10,001 operations with ids, and 10,000 dependencies between them."
                 + " The figures per dependency are the extra cost compared with independent operations."
                 + " Bytes include the operations themselves, which list their dependencies.");
     }
 
-    private static void addDependencyTable(Page page, boolean asBatch, String heading) throws InterruptedException {
+    private static void addDependencyTable(ResultPage page, boolean asBatch, String heading) throws InterruptedException {
         Map<DependencyShape, List<DependencyShape.Cost>> costsByShape = new EnumMap<>(DependencyShape.class);
-        for (int pass = 0; pass < WARM_UP + PASSES; pass++) {
+        for (int pass = 0; pass < WARM_UP_PASSES + PASSES; pass++) {
             DependencyShape.Cost baseline = DependencyShape.NONE.measure(asBatch);
             for (DependencyShape shape : DependencyShape.values()) {
                 DependencyShape.Cost cost = shape == DependencyShape.NONE
                         ? baseline.perOperation()
-                        : shape.measure(asBatch).perEdge(baseline);
-                if (pass >= WARM_UP) {
+                        : shape.measure(asBatch).perDependency(baseline);
+                if (pass >= WARM_UP_PASSES) {
                     costsByShape
                             .computeIfAbsent(shape, key -> new ArrayList<>())
                             .add(cost);
@@ -62,7 +62,7 @@ final class FootprintTables {
                 format(costs, DependencyShape.Cost::submitNanos),
                 format(costs, DependencyShape.Cost::runNanos),
                 format(costs, DependencyShape.Cost::bytes))));
-        page.table(heading, List.of("", "ns to submit", "ns to run", "bytes of heap"), rows);
+        page.addTable(heading, List.of("", "ns to submit", "ns to run", "bytes of heap"), rows);
     }
 
     private static String format(List<DependencyShape.Cost> costs, ToDoubleFunction<DependencyShape.Cost> value) {

@@ -16,9 +16,9 @@ final class Gate {
     private Gate() {}
 
     /** Blocks the queue with a closed gate, and returns once the gate occupies the execution slot. */
-    static Gate closed(PrioritizedQueue queue) throws InterruptedException {
+    static Gate block(PrioritizedQueue queue) throws InterruptedException {
         Gate gate = new Gate();
-        Future<?> holder = queue.submit(Priority.CRITICAL, gate::pass);
+        Future<?> holder = queue.submit(Priority.CRITICAL, gate::awaitOpen);
         gate.entered.await();
         if (holder.isDone()) {
             throw new IllegalStateException("The task that should occupy the execution slot has already ended.");
@@ -30,7 +30,7 @@ final class Gate {
         opened.countDown();
     }
 
-    private boolean pass() {
+    private boolean awaitOpen() {
         entered.countDown();
         try {
             opened.await();

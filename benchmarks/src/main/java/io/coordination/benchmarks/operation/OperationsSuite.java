@@ -5,7 +5,7 @@ import io.coordination.benchmarks.report.Comparison;
 import io.coordination.benchmarks.report.ComparisonResult;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Setting;
 import io.coordination.benchmarks.report.Subject;
 import io.github.resilience4j.bulkhead.ThreadPoolBulkhead;
@@ -19,25 +19,25 @@ public final class OperationsSuite {
 
     private static final List<Integer> THREADS = List.of(1, 8, 64);
 
-    private static final Subject METERED_SUBMIT = submit("operations", "**`submit`**, with meters");
+    private static final Subject METERED_SUBMIT = submitSubject("operations", "**`submit`**, with meters");
 
     private static final List<Subject> SUBMIT_SUBJECTS = List.of(
-            submit("priorityPool", "single-threaded `ThreadPoolExecutor` with a `PriorityBlockingQueue` (reference)"),
+            submitSubject("priorityPool", "single-threaded `ThreadPoolExecutor` with a `PriorityBlockingQueue` (reference)"),
             METERED_SUBMIT,
-            submit("operationsWithoutMeters", "**`submit`**, without meters"),
-            submit("resilience4j", "Resilience4j, `ThreadPoolBulkhead` and `TimeLimiter`"),
-            submit("failsafe", "Failsafe, `Bulkhead` and `Timeout`"));
+            submitSubject("operationsWithoutMeters", "**`submit`**, without meters"),
+            submitSubject("resilience4j", "Resilience4j, `ThreadPoolBulkhead` and `TimeLimiter`"),
+            submitSubject("failsafe", "Failsafe, `Bulkhead` and `Timeout`"));
 
     private static final List<Subject> EXECUTE_SUBJECTS = List.of(
-            execute("fairSemaphore", "`Semaphore`, fair (reference)"),
-            execute("operations", "**`execute`**, with meters"),
-            execute("operationsWithoutMeters", "**`execute`**, without meters"),
-            execute("resilience4j", "Resilience4j, `Bulkhead`, fair"),
-            execute("failsafe", "Failsafe, `Bulkhead`"));
+            executeSubject("fairSemaphore", "`Semaphore`, fair (reference)"),
+            executeSubject("operations", "**`execute`**, with meters"),
+            executeSubject("operationsWithoutMeters", "**`execute`**, without meters"),
+            executeSubject("resilience4j", "Resilience4j, `Bulkhead`, fair"),
+            executeSubject("failsafe", "Failsafe, `Bulkhead`"));
 
     private final int rounds;
     private final Comparison comparison;
-    private final Page page = new Page("Sequential operations");
+    private final ResultPage page = new ResultPage("Sequential operations");
     private final Goals goals = new Goals();
 
     /** Creates a suite with the given number of rounds. The comparison must use the same number. */
@@ -46,21 +46,21 @@ public final class OperationsSuite {
         this.comparison = comparison;
     }
 
-    public Page run() throws RunnerException, IOException, InterruptedException {
-        page.list(notes());
+    public ResultPage run() throws RunnerException, IOException, InterruptedException {
+        page.addList(notes());
         for (int threads : THREADS) {
-            goals.atLeast(
+            goals.addLowerBound(
                     "throughput relative to the pool, empty body, " + submitters(threads),
                     0.25,
                     compareSubmit("Submit and await, empty body", Body.NOTHING, threads)
-                            .throughput(METERED_SUBMIT));
+                            .relativeThroughput(METERED_SUBMIT));
         }
         for (int threads : THREADS) {
-            goals.atLeast(
+            goals.addLowerBound(
                     "throughput relative to the pool, body parked for 1 ms, " + submitters(threads),
                     0.95,
                     compareSubmit("Submit and await, body parked for 1 ms", Body.PARKED, threads)
-                            .throughput(METERED_SUBMIT));
+                            .relativeThroughput(METERED_SUBMIT));
         }
         compareSubmit("Submit and await, body busy for 1 ms", Body.BUSY, 8);
         for (int threads : THREADS) {
@@ -104,11 +104,11 @@ public final class OperationsSuite {
                         + " By default, it would keep each for 30 s and fill the heap.");
     }
 
-    private static Subject submit(String method, String label) {
+    private static Subject submitSubject(String method, String label) {
         return new Subject(SubmitBenchmark.class, method, label, "priorityPool");
     }
 
-    private static Subject execute(String method, String label) {
+    private static Subject executeSubject(String method, String label) {
         return new Subject(ExecuteBenchmark.class, method, label, "fairSemaphore");
     }
 }

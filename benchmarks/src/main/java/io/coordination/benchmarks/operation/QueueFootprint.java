@@ -9,10 +9,10 @@ import java.util.function.BiFunction;
 /** Measures the heap used by one queued task when the submitter keeps no reference to it. */
 final class QueueFootprint {
 
-    private static final int QUEUED = 100_000;
+    private static final int TASK_COUNT = 100_000;
 
     /** Enough tasks to trigger a queue's one-time allocations, but too few to grow its arrays. */
-    private static final int WARM_UP = 100;
+    private static final int WARM_UP_TASKS = 100;
 
     private static final Priority[] PRIORITIES = Priority.values();
 
@@ -31,16 +31,16 @@ final class QueueFootprint {
     private static double measure(PrioritizedQueue queue, BiFunction<Integer, CountDownLatch, Future<?>> submit)
             throws InterruptedException {
         try (queue) {
-            fill(queue, submit, WARM_UP);
-            return (double) fill(queue, submit, QUEUED) / QUEUED;
+            fill(queue, submit, WARM_UP_TASKS);
+            return (double) fill(queue, submit, TASK_COUNT) / TASK_COUNT;
         }
     }
 
     private static long fill(PrioritizedQueue queue, BiFunction<Integer, CountDownLatch, Future<?>> submit, int count)
             throws InterruptedException {
         CountDownLatch done = new CountDownLatch(count);
-        Gate gate = Gate.closed(queue);
-        long before = Heap.used();
+        Gate gate = Gate.block(queue);
+        long before = Heap.usedBytes();
         for (int i = 0; i < count; i++) {
             if (submit.apply(i, done).isDone()) {
                 throw new IllegalStateException("Operations must not run while the execution slot is occupied.");

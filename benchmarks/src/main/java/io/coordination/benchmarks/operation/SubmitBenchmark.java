@@ -29,8 +29,8 @@ public class SubmitBenchmark {
     public Body body = Body.NOTHING;
 
     private final WorkerQueue pool = new PriorityPool(CAPACITY);
-    private final WorkerQueue metered = Operations.withMeters(CAPACITY);
-    private final WorkerQueue unmetered = Operations.withoutMeters(CAPACITY);
+    private final WorkerQueue metered = OperationQueue.withMeters(CAPACITY);
+    private final WorkerQueue unmetered = OperationQueue.withoutMeters(CAPACITY);
     private final WorkerQueue bulkhead = new Resilience4jPool(CAPACITY);
     private final WorkerQueue failsafe = new FailsafePool();
 

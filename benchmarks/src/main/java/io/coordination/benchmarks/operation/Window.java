@@ -20,7 +20,7 @@ public class Window {
 
     /** Divides the window among the threads, so that the total in flight does not depend on the thread count. */
     @Setup
-    public void share(BenchmarkParams params) {
+    public void computeSize(BenchmarkParams params) {
         size = Math.max(1, SubmitBenchmark.IN_FLIGHT / params.getThreads());
     }
 

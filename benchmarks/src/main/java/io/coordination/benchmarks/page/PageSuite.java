@@ -2,7 +2,7 @@ package io.coordination.benchmarks.page;
 
 import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.report.Goals;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
@@ -38,16 +38,16 @@ public final class PageSuite {
 
     private PageSuite() {}
 
-    public static Page run() throws Exception {
-        List<ConfigurableApplicationContext> all = new ArrayList<>();
-        String first = "coordination.peers.members.web-0=" + Loopback.address(Loopback.freePort());
+    public static ResultPage run() throws Exception {
+        List<ConfigurableApplicationContext> instances = new ArrayList<>();
+        String firstMember = "coordination.peers.members.web-0=" + Loopback.address(Loopback.freePort());
         List<Lease> leases = new ArrayList<>();
         try {
             for (int i = 0; i < INSTANCES; i++) {
-                all.add(new SpringApplicationBuilder(Application.class)
+                instances.add(new SpringApplicationBuilder(Application.class)
                         .web(WebApplicationType.NONE)
                         .properties(
-                                first,
+                                firstMember,
                                 "logging.level.root=off",
                                 "spring.main.banner-mode=off",
                                 "management.endpoints.web.exposure.include=coordinationpage",
@@ -58,54 +58,54 @@ public final class PageSuite {
                         .run());
             }
             for (int i = 0; i < LOCKS; i++) {
-                leases.add(all.get(i % INSTANCES)
+                leases.add(instances.get(i % INSTANCES)
                         .getBean(DistributedLockManager.class)
                         .acquire(Resource.of("order", "" + i)));
             }
             TimeUnit.SECONDS.sleep(10);
-            return measure(all.get(0).getBean(CoordinationPageEndpoint.class));
+            return measure(instances.get(0).getBean(CoordinationPageEndpoint.class));
         } finally {
             leases.forEach(Lease::close);
-            Collections.reverse(all);
-            all.forEach(ConfigurableApplicationContext::close);
+            Collections.reverse(instances);
+            instances.forEach(ConfigurableApplicationContext::close);
         }
     }
 
-    private static Page measure(CoordinationPageEndpoint endpoint) throws InterruptedException {
+    private static ResultPage measure(CoordinationPageEndpoint endpoint) throws InterruptedException {
         JsonMapper json = new JsonMapper();
         List<Double> seconds = new ArrayList<>();
-        List<Double> shares = new ArrayList<>();
-        List<Double> answers = new ArrayList<>();
+        List<Double> cpuPercentages = new ArrayList<>();
+        List<Double> responseCounts = new ArrayList<>();
         for (int i = 0; i < VIEWS; i++) {
-            Map<Long, Long> before = processorTimes();
-            long own = THREADS.getCurrentThreadCpuTime();
+            Map<Long, Long> before = cpuTimes();
+            long callerCpuNanos = THREADS.getCurrentThreadCpuTime();
             long start = System.nanoTime();
             String view = json.writeValueAsString(endpoint.overview(null));
             seconds.add((System.nanoTime() - start) / 1e9);
-            own = THREADS.getCurrentThreadCpuTime() - own;
-            long busiest = processorTimes().entrySet().stream()
-                    .map(each -> each.getValue() - before.getOrDefault(each.getKey(), 0L))
+            callerCpuNanos = THREADS.getCurrentThreadCpuTime() - callerCpuNanos;
+            long busiestThreadsNanos = cpuTimes().entrySet().stream()
+                    .map(entry -> entry.getValue() - before.getOrDefault(entry.getKey(), 0L))
                     .sorted(Comparator.reverseOrder())
                     .limit(3)
                     .mapToLong(Long::longValue)
                     .sum();
-            shares.add(100 * (own + busiest) / NANOS_BETWEEN_VIEWS);
-            answers.add((double) StringUtils.countOccurrencesOf(view, "\"answers\":true"));
+            cpuPercentages.add(100 * (callerCpuNanos + busiestThreadsNanos) / NANOS_BETWEEN_VIEWS);
+            responseCounts.add((double) StringUtils.countOccurrencesOf(view, "\"answers\":true"));
             TimeUnit.MILLISECONDS.sleep(300);
         }
-        Page page = new Page("The page about all instances");
-        page.paragraph(
+        ResultPage page = new ResultPage("The page about all instances");
+        page.addParagraph(
                 "50 applications in one JVM hold 200 locks each, and are linked to the one that is asked. 20 views, from the call of the endpoint to its JSON, without HTTP and browser. Processor time is that of the caller and of the three busiest threads of links and page: one instance has no more. The page asks every 5 s.");
         new Goals()
-                .atMost("seconds for the first view", 1, Spread.of(seconds.subList(0, 1)))
-                .atMost("seconds for later views", 1, Spread.of(seconds.subList(1, VIEWS)))
-                .atLeast("instances that answered", INSTANCES, Spread.of(answers))
-                .atMost("percent of a core at the busiest instance", 1, Spread.of(shares))
+                .addUpperBound("seconds for the first view", 1, Spread.of(seconds.subList(0, 1)))
+                .addUpperBound("seconds for later views", 1, Spread.of(seconds.subList(1, VIEWS)))
+                .addLowerBound("instances that answered", INSTANCES, Spread.of(responseCounts))
+                .addUpperBound("percent of a core at the busiest instance", 1, Spread.of(cpuPercentages))
                 .addTo(page);
         return page;
     }
 
-    private static Map<Long, Long> processorTimes() {
+    private static Map<Long, Long> cpuTimes() {
         return Arrays.stream(THREADS.getThreadInfo(THREADS.getAllThreadIds()))
                 .filter(thread -> thread != null && thread.getThreadName().matches("coordination-(link|page.*)"))
                 .collect(Collectors.toMap(

@@ -19,35 +19,35 @@ final class CountingRelay {
 
     private final ServerSocket server;
     private final int targetPort;
-    private final AtomicLong bytes;
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
+    private final AtomicLong byteCount;
+    private final ExecutorService executor = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "relay");
         thread.setDaemon(true);
         return thread;
     });
 
-    private CountingRelay(int targetPort, AtomicLong bytes) throws IOException {
+    private CountingRelay(int targetPort, AtomicLong byteCount) throws IOException {
         this.targetPort = targetPort;
-        this.bytes = bytes;
+        this.byteCount = byteCount;
         this.server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 
     /** Starts a relay for the given port and returns the port to dial instead. */
-    static int startFor(int port, AtomicLong bytes) {
+    static int startFor(int port, AtomicLong byteCount) {
         try {
-            CountingRelay relay = new CountingRelay(port, bytes);
-            relay.threads.execute(relay::accept);
+            CountingRelay relay = new CountingRelay(port, byteCount);
+            relay.executor.execute(relay::acceptConnections);
             return relay.server.getLocalPort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void accept() {
+    private void acceptConnections() {
         while (true) {
             try {
                 Socket source = server.accept();
-                threads.execute(() -> connect(source));
+                executor.execute(() -> connect(source));
             } catch (IOException e) {
                 System.err.println("A relay stopped accepting connections: " + e);
                 return;
@@ -64,8 +64,8 @@ final class CountingRelay {
             Socket target = new Socket(InetAddress.getLoopbackAddress(), targetPort);
             source.setTcpNoDelay(true);
             target.setTcpNoDelay(true);
-            threads.execute(() -> copy(source, target));
-            threads.execute(() -> copy(target, source));
+            executor.execute(() -> copy(source, target));
+            executor.execute(() -> copy(target, source));
         } catch (IOException notListening) {
             close(source);
         }
@@ -83,9 +83,9 @@ final class CountingRelay {
         byte[] buffer = new byte[64 << 10];
         try (InputStream in = source.getInputStream();
                 OutputStream out = target.getOutputStream()) {
-            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                bytes.addAndGet(read);
-                out.write(buffer, 0, read);
+            for (int bytesRead = in.read(buffer); bytesRead >= 0; bytesRead = in.read(buffer)) {
+                byteCount.addAndGet(bytesRead);
+                out.write(buffer, 0, bytesRead);
             }
         } catch (IOException closed) {
             // The other direction closed both sockets; the links detect this through their own protocol.

@@ -53,7 +53,7 @@ final class CountingTransport implements Transport {
 
         @Override
         public void opened(Pipe pipe) {
-            delegate.opened(new CountedPipe(pipe));
+            delegate.opened(new CountingPipe(pipe));
         }
 
         @Override
@@ -72,19 +72,19 @@ final class CountingTransport implements Transport {
         }
     }
 
-    private final class CountedPipe implements Pipe {
+    private final class CountingPipe implements Pipe {
 
         private final Pipe delegate;
 
-        CountedPipe(Pipe delegate) {
+        CountingPipe(Pipe delegate) {
             this.delegate = delegate;
         }
 
         @Override
-        public void write(List<Frame> frames, Runnable written) {
+        public void write(List<Frame> frames, Runnable onWritten) {
             counts.frames.addAndGet(frames.size());
             counts.messages.incrementAndGet();
-            delegate.write(frames, written);
+            delegate.write(frames, onWritten);
         }
 
         @Override

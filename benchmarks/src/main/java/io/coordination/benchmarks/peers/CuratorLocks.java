@@ -44,7 +44,7 @@ final class CuratorLocks implements Locks {
 
         private final CuratorFramework instance;
         private final Map<String, InterProcessMutex> mutexes = new HashMap<>();
-        private @Nullable InterProcessMutex held;
+        private @Nullable InterProcessMutex heldMutex;
 
         MutexClient(CuratorFramework instance) {
             this.instance = instance;
@@ -55,12 +55,12 @@ final class CuratorLocks implements Locks {
             InterProcessMutex mutex =
                     mutexes.computeIfAbsent(name, path -> new InterProcessMutex(instance, "/locks/" + path));
             mutex.acquire();
-            held = mutex;
+            heldMutex = mutex;
         }
 
         @Override
         public void release() throws Exception {
-            InterProcessMutex mutex = held;
+            InterProcessMutex mutex = heldMutex;
             if (mutex != null) {
                 mutex.release();
             }

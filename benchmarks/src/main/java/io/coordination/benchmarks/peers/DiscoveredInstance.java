@@ -53,7 +53,7 @@ final class DiscoveredInstance implements AutoCloseable {
         }
 
         static StoreAccess of(Redis redis) {
-            LettuceConnectionFactory connections = redis.connect();
+            LettuceConnectionFactory connections = redis.createConnectionFactory();
             RedisMailbox mailbox = new RedisMailbox(connections, CLUSTER);
             mailbox.start();
             return new StoreAccess(new RedisRegistry(connections, CLUSTER, CLUSTER), mailbox, () -> {
@@ -63,16 +63,16 @@ final class DiscoveredInstance implements AutoCloseable {
         }
     }
 
-    final LongAdder statements = new LongAdder();
-    final LongAdder received = new LongAdder();
+    final LongAdder statementCount = new LongAdder();
+    final LongAdder receivedCount = new LongAdder();
     volatile Latencies latencies = new Latencies();
     private final SystemTimeSource time = new SystemTimeSource();
-    private final SystemScheduler timer = new SystemScheduler(time);
+    private final SystemScheduler scheduler = new SystemScheduler(time);
     private final StoreAccess access;
     private final Discovery discovery;
-    private final CrossInstanceSynchronizer messages;
+    private final CrossInstanceSynchronizer synchronizer;
 
-    DiscoveredInstance(ProcessId self, StoreAccess access, @Nullable StompTransport direct) {
+    DiscoveredInstance(ProcessId self, StoreAccess access, @Nullable StompTransport directTransport) {
         this.access = access;
         // A real application has already connected by the time its links start
         Object unused = access.registry.list();
@@ -81,40 +81,40 @@ final class DiscoveredInstance implements AutoCloseable {
                 CLUSTER,
                 new CountingRegistry(),
                 access.mailbox,
-                new DirectLinks(direct, null),
+                new DirectLinks(directTransport, null),
                 time,
-                timer,
+                scheduler,
                 Workers.onDemand("discovery"));
-        messages = new SynchronizerBuilder(self, new PlainPayloadCodec())
+        synchronizer = new SynchronizerBuilder(self, new PlainPayloadCodec())
                 .channel(discovery.channel())
                 .timeSource(time)
-                .scheduler(timer)
+                .scheduler(scheduler)
                 .build();
-        messages.subscribe(Subscriber.of("load", byte[].class, message -> {
+        synchronizer.subscribe(Subscriber.of("load", byte[].class, message -> {
             if (!message.id().sender().equals(self)) {
                 latencies.add(
                         System.nanoTime() - ByteBuffer.wrap(message.payload()).getLong());
             }
-            received.increment();
+            receivedCount.increment();
         }));
     }
 
     void start() {
         discovery.channel().start();
-        var unused = discovery.register().thenRun(messages::start);
+        var unused = discovery.register().thenRun(synchronizer::start);
     }
 
     void publish() {
-        var unused = messages.publish(
+        var unused = synchronizer.publish(
                 "load", ByteBuffer.allocate(100).putLong(System.nanoTime()).array());
     }
 
-    long members(Predicate<Member> filter) {
+    long countMembers(Predicate<Member> filter) {
         return discovery.channel().members().stream().filter(filter).count();
     }
 
     void leave() {
-        messages.close();
+        synchronizer.close();
         discovery.unregister().join();
         discovery.leave().join();
     }
@@ -122,14 +122,14 @@ final class DiscoveredInstance implements AutoCloseable {
     @Override
     public void close() {
         leave();
-        timer.close();
+        scheduler.close();
         access.cleanup.run();
     }
 
     private final class CountingRegistry implements Registry {
         @Override
         public void put(String id, ProcessId process, String details, Duration lifetime) {
-            statements.increment();
+            statementCount.increment();
             access.registry.put(id, process, details, lifetime);
         }
 
@@ -140,7 +140,7 @@ final class DiscoveredInstance implements AutoCloseable {
 
         @Override
         public List<Entry> list() {
-            statements.increment();
+            statementCount.increment();
             return access.registry.list();
         }
     }

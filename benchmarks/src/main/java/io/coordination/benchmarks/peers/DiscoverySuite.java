@@ -7,7 +7,7 @@ import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Redis;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Latencies;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.channel.MemberState;
 import io.coordination.jdbc.LockTable;
@@ -35,12 +35,12 @@ public final class DiscoverySuite {
 
     private final Goals goals = new Goals();
     private final List<DiscoveredInstance> instances = new ArrayList<>();
-    private int started;
+    private int startedCount;
 
-    public Page run() throws Exception {
+    public ResultPage run() throws Exception {
         LogSilencer.silence();
-        Page page = new Page("Identical copies");
-        page.paragraph("All instances run in one JVM, without Spring, each with its own connections to a"
+        ResultPage page = new ResultPage("Identical copies");
+        page.addParagraph("All instances run in one JVM, without Spring, each with its own connections to a"
                 + " server on this machine. Each figure comes from one trial, except that the 50"
                 + " instances start three times; the first time, their code is not yet compiled."
                 + " A start that has not finished after 60 s is aborted and counts as 60 s."
@@ -56,18 +56,18 @@ public final class DiscoverySuite {
         return page;
     }
 
-    private void measure(String store, Function<ProcessId, DiscoveredInstance.StoreAccess> access)
+    private void measure(String store, Function<ProcessId, DiscoveredInstance.StoreAccess> accessFactory)
             throws InterruptedException {
-        Supplier<DiscoveredInstance> direct = () -> add(access, Loopback.transport(0));
+        Supplier<DiscoveredInstance> direct = () -> addInstance(accessFactory, Loopback.createTransport(0));
         measureThreeInstances(store + ", direct links: ", direct);
-        measureThreeInstances(store + ", through the store: ", () -> add(access, null));
+        measureThreeInstances(store + ", through the store: ", () -> addInstance(accessFactory, null));
         measureLargeCluster(store + ": ", direct);
     }
 
-    private DiscoveredInstance add(
-            Function<ProcessId, DiscoveredInstance.StoreAccess> access, @Nullable StompTransport direct) {
-        ProcessId self = new ProcessId("copy-" + started++, System.currentTimeMillis());
-        DiscoveredInstance instance = new DiscoveredInstance(self, access.apply(self), direct);
+    private DiscoveredInstance addInstance(
+            Function<ProcessId, DiscoveredInstance.StoreAccess> accessFactory, @Nullable StompTransport direct) {
+        ProcessId self = new ProcessId("copy-" + startedCount++, System.currentTimeMillis());
+        DiscoveredInstance instance = new DiscoveredInstance(self, accessFactory.apply(self), direct);
         instances.add(instance);
         return instance;
     }
@@ -78,7 +78,7 @@ public final class DiscoverySuite {
         factory.get().start();
         TimeUnit.SECONDS.sleep(3);
         DiscoveredInstance last = factory.get();
-        goals.atMost(
+        goals.addUpperBound(
                 prefix + "seconds from the start of a third instance until all have received its message",
                 2,
                 singleValue(measureSeconds(
@@ -86,33 +86,33 @@ public final class DiscoverySuite {
                             last.start();
                             last.publish();
                         },
-                        instance -> instance.received.sum() == 1)));
-        goals.atLeast(
+                        instance -> instance.receivedCount.sum() == 1)));
+        goals.addLowerBound(
                 prefix + "messages per second from one instance to all",
                 MESSAGES_PER_SECOND,
                 singleValue(BURST_MESSAGES
                         / measureSeconds(
                                 () -> IntStream.range(0, BURST_MESSAGES).forEach(i -> last.publish()),
-                                instance -> instance.received.sum() == 1 + BURST_MESSAGES)));
+                                instance -> instance.receivedCount.sum() == 1 + BURST_MESSAGES)));
         instances.forEach(instance -> instance.latencies = new Latencies());
         measureSeconds(
                 () -> publishAtFixedRate(last),
-                instance -> instance.received.sum() == 1 + BURST_MESSAGES + 2 * MESSAGES_PER_SECOND);
+                instance -> instance.receivedCount.sum() == 1 + BURST_MESSAGES + 2 * MESSAGES_PER_SECOND);
         instances.remove(last);
-        goals.atMost(
+        goals.addUpperBound(
                 prefix + "median latency at 1,000 messages per second, ms",
                 50,
-                singleValue(Latencies.micros(
+                singleValue(Latencies.quantileMicros(
                                 instances.stream()
                                         .map(instance -> instance.latencies)
                                         .toList(),
                                 0.5)
                         / 1_000));
-        goals.atMost(
+        goals.addUpperBound(
                 prefix + "seconds until a stopped instance is reported as gone",
                 1,
                 singleValue(measureSeconds(
-                        last::leave, instance -> instance.members(member -> member.state() != MemberState.GONE) == 1)));
+                        last::leave, instance -> instance.countMembers(member -> member.state() != MemberState.GONE) == 1)));
         last.close();
         closeAll();
     }
@@ -134,33 +134,33 @@ public final class DiscoverySuite {
             try {
                 times.add(measureSeconds(
                         () -> cluster.forEach(DiscoveredInstance::start),
-                        instance -> instance.members(member -> member.linked() != null && member.detour() == null)
+                        instance -> instance.countMembers(member -> member.linked() != null && member.detour() == null)
                                 == LARGE_CLUSTER_SIZE - 1));
             } catch (IllegalStateException timedOut) {
                 times.add(TIMEOUT_SECONDS);
             }
         }
-        goals.atMost(
+        goals.addUpperBound(
                 prefix + "seconds until 50 instances that start together are all linked directly",
                 10,
                 Spread.of(times));
         TimeUnit.SECONDS.sleep(3);
-        instances.forEach(instance -> instance.statements.reset());
+        instances.forEach(instance -> instance.statementCount.reset());
         TimeUnit.SECONDS.sleep(IDLE_SECONDS);
-        goals.atMost(
+        goals.addUpperBound(
                 prefix + "statements per second from 50 idle instances",
                 10,
                 singleValue(instances.stream()
-                                .mapToDouble(instance -> instance.statements.doubleValue())
+                                .mapToDouble(instance -> instance.statementCount.doubleValue())
                                 .sum()
                         / IDLE_SECONDS));
         closeAll();
     }
 
-    private double measureSeconds(Runnable action, Predicate<DiscoveredInstance> done) throws InterruptedException {
+    private double measureSeconds(Runnable action, Predicate<DiscoveredInstance> isDone) throws InterruptedException {
         long start = System.nanoTime();
         action.run();
-        Await.until(() -> instances.stream().allMatch(done), "all instances are done");
+        Await.until(() -> instances.stream().allMatch(isDone), "all instances are done");
         return (System.nanoTime() - start) / 1e9;
     }
 

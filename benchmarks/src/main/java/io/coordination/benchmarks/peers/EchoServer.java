@@ -37,14 +37,14 @@ final class EchoServer {
     private static final int THREADS = 4;
 
     private final Tomcat tomcat = new Tomcat();
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    private final ExecutorService executor = Executors.newFixedThreadPool(THREADS);
     private final java.nio.file.Path directory;
     private final Connector connector;
 
     EchoServer() throws IOException, LifecycleException {
         directory = Files.createTempDirectory("echo-");
         Http11NioProtocol protocol = new Http11NioProtocol();
-        protocol.setExecutor(threads);
+        protocol.setExecutor(executor);
         protocol.setAddress(InetAddress.getLoopbackAddress());
         connector = new Connector(protocol);
         connector.setPort(0);
@@ -68,7 +68,7 @@ final class EchoServer {
         } catch (LifecycleException e) {
             throw new IOException(e);
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
             FileSystemUtils.deleteRecursively(directory);
         }
     }
@@ -83,7 +83,7 @@ final class EchoServer {
             ServerContainer container =
                     (ServerContainer) getServletContext().getAttribute("jakarta.websocket.server.ServerContainer");
             ServerEndpointConfig config =
-                    ServerEndpointConfig.Builder.create(Echo.class, "/echo").build();
+                    ServerEndpointConfig.Builder.create(EchoEndpoint.class, "/echo").build();
             try {
                 container.upgradeHttpToWebSocket(request, response, config, Map.of());
             } catch (DeploymentException e) {
@@ -93,7 +93,7 @@ final class EchoServer {
     }
 
     /** Sends each binary message back to its sender. Instantiated by Tomcat. */
-    public static final class Echo extends Endpoint {
+    public static final class EchoEndpoint extends Endpoint {
 
         @Override
         public void onOpen(Session session, EndpointConfig config) {

@@ -51,26 +51,26 @@ final class ElectionProcess {
      */
     public static void main(String[] arguments) throws Exception {
         LogSilencer.silence();
-        int number = Integer.parseInt(arguments[1]);
-        StepDown stepDown = switch (FailoverSuite.Contestant.valueOf(arguments[0])) {
-            case ELECTION -> elect(number, Boolean.parseBoolean(arguments[2]), arguments[3]);
-            case LATCH -> latch(number, arguments[3]);
-            case INITIATOR -> initiate(number, Integer.parseInt(arguments[3]));
+        int processIndex = Integer.parseInt(arguments[1]);
+        StepDown stepDown = switch (FailoverSuite.ElectionImplementation.valueOf(arguments[0])) {
+            case ELECTION -> startCoordinator(processIndex, Boolean.parseBoolean(arguments[2]), arguments[3]);
+            case LATCH -> leaderLatch(processIndex, arguments[3]);
+            case INITIATOR -> startLeaderInitiator(processIndex, Integer.parseInt(arguments[3]));
         };
-        report("READY");
+        printEvent("READY");
         if (System.in.read() == '\n') {
-            report("STOPS");
+            printEvent("STOPS");
             stepDown.run();
         }
         int unused = System.in.read();
         Runtime.getRuntime().halt(0);
     }
 
-    static void report(String event) {
+    static void printEvent(String event) {
         System.out.println(event + " " + System.nanoTime());
     }
 
-    private static StepDown elect(int number, boolean fresh, String ports) throws InterruptedException {
+    private static StepDown startCoordinator(int processIndex, boolean isFirstStart, String ports) throws InterruptedException {
         Map<String, URI> members = new TreeMap<>();
         List<Integer> portNumbers =
                 List.of(ports.split(",")).stream().map(Integer::valueOf).toList();
@@ -79,13 +79,13 @@ final class ElectionProcess {
         }
         PeerGroup group = new PeerGroup(List.copyOf(members.keySet()), LEASE, Duration.ofSeconds(1), false);
         Voters.Node node = Voters.node(
-                "node-" + number,
-                portNumbers.get(number),
+                "node-" + processIndex,
+                portNumbers.get(processIndex),
                 members,
                 group,
                 new SystemTimeSource(),
                 transport -> transport,
-                fresh);
+                isFirstStart);
         InstanceCoordinator coordinator = new CoordinatorBuilder(node.self(), node.manager())
                 .group(GROUP, GroupSettings.defaults().withLease(LEASE))
                 .channel(node.channel())
@@ -93,7 +93,7 @@ final class ElectionProcess {
         Object unused = coordinator.watch(new LeadershipListener() {
             @Override
             public void elected(Leadership leadership) {
-                report("LEADS");
+                printEvent("LEADS");
             }
         });
         node.channel().start();
@@ -103,35 +103,35 @@ final class ElectionProcess {
         return () -> coordinator.stepDown(GROUP).toCompletableFuture().join();
     }
 
-    private static StepDown latch(int number, String servers) throws Exception {
+    private static StepDown leaderLatch(int processIndex, String servers) throws Exception {
         CuratorFramework client = CuratorFrameworkFactory.newClient(
                 servers, (int) LEASE.toMillis(), (int) LEASE.toMillis(), new RetryOneTime(100));
         client.start();
         client.blockUntilConnected();
-        LeaderLatch latch = new LeaderLatch(client, "/" + GROUP, "node-" + number);
-        latch.addListener(new LeaderLatchListener() {
+        LeaderLatch leaderLatch = new LeaderLatch(client, "/" + GROUP, "node-" + processIndex);
+        leaderLatch.addListener(new LeaderLatchListener() {
             @Override
             public void isLeader() {
-                report("LEADS");
+                printEvent("LEADS");
             }
 
             @Override
             public void notLeader() {}
         });
-        latch.start();
-        return latch::close;
+        leaderLatch.start();
+        return leaderLatch::close;
     }
 
-    private static StepDown initiate(int number, int port) {
+    private static StepDown startLeaderInitiator(int processIndex, int port) {
         LettuceConnectionFactory connection = new LettuceConnectionFactory(Loopback.host(), port);
         connection.afterPropertiesSet();
         connection.start();
         RedisLockRegistry registry = new RedisLockRegistry(connection, "leaders", LEASE.toMillis());
         LockRegistryLeaderInitiator initiator =
-                new LockRegistryLeaderInitiator(registry, new DefaultCandidate("node-" + number, GROUP) {
+                new LockRegistryLeaderInitiator(registry, new DefaultCandidate("node-" + processIndex, GROUP) {
                     @Override
                     public void onGranted(Context context) {
-                        report("LEADS");
+                        printEvent("LEADS");
                     }
                 });
         initiator.start();

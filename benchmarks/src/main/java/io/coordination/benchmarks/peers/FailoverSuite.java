@@ -7,7 +7,7 @@ import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Redis;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Latencies;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.Map;
 public final class FailoverSuite {
 
     private static final int MEMBERS = 3;
-    private static final int ECHOES = 5_000;
+    private static final int ECHO_COUNT = 5_000;
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final int rounds;
@@ -35,22 +35,22 @@ public final class FailoverSuite {
     }
 
     /** The leader election implementations that are compared. */
-    enum Contestant {
+    enum ElectionImplementation {
         ELECTION("**election**"),
         LATCH("Curator's `LeaderLatch`, three ZooKeepers"),
         INITIATOR("Spring Integration's `LockRegistryLeaderInitiator`, one Redis");
 
         private final String label;
 
-        Contestant(String label) {
+        ElectionImplementation(String label) {
             this.label = label;
         }
     }
 
-    public Page run() throws Exception {
+    public ResultPage run() throws Exception {
         LogSilencer.silence();
-        Page page = new Page("How long there is no leader");
-        page.list(List.of(
+        ResultPage page = new ResultPage("How long there is no leader");
+        page.addList(List.of(
                 "Three processes on one machine, one of which leads, with a lease, session or lock of "
                         + ElectionProcess.LEASE.toSeconds() + " s. All other settings are the defaults.",
                 "Killed: the time from `kill -9` until another process is notified that it leads."
@@ -58,96 +58,96 @@ public final class FailoverSuite {
                 "Steps down: the time from the call until another process is notified."
                         + " No work is in progress that would have to stop first.",
                 "The former leader is replaced before the next round."));
-        double roundTrip = roundTripMillis();
-        Map<Contestant, List<Double>> killed = new EnumMap<>(Contestant.class);
-        Map<Contestant, List<Double>> steppedDown = new EnumMap<>(Contestant.class);
+        double roundTrip = measureRoundTripMillis();
+        Map<ElectionImplementation, List<Double>> killed = new EnumMap<>(ElectionImplementation.class);
+        Map<ElectionImplementation, List<Double>> steppedDown = new EnumMap<>(ElectionImplementation.class);
         try (ZooKeeperEnsemble zooKeepers = new ZooKeeperEnsemble((int) ElectionProcess.LEASE.toMillis() / 4);
                 Redis redis = new Redis()) {
-            for (Contestant contestant : Contestant.values()) {
-                String address = switch (contestant) {
-                    case ELECTION -> ports();
+            for (ElectionImplementation implementation : ElectionImplementation.values()) {
+                String address = switch (implementation) {
+                    case ELECTION -> freePorts();
                     case LATCH -> zooKeepers.address();
                     case INITIATOR -> Integer.toString(redis.port());
                 };
-                try (Members members = new Members(contestant, address)) {
-                    killed.put(contestant, members.measure(rounds, true));
-                    steppedDown.put(contestant, members.measure(rounds, false));
+                try (Members members = new Members(implementation, address)) {
+                    killed.put(implementation, members.measure(rounds, true));
+                    steppedDown.put(implementation, members.measure(rounds, false));
                 }
-                System.out.println(contestant + ": killed " + killed.get(contestant) + ", stepped down "
-                        + steppedDown.get(contestant));
+                System.out.println(implementation + ": killed " + killed.get(implementation) + ", stepped down "
+                        + steppedDown.get(implementation));
             }
         }
         List<List<String>> rows = new ArrayList<>();
-        killed.forEach((contestant, times) -> rows.add(List.of(
-                contestant.label,
+        killed.forEach((implementation, times) -> rows.add(List.of(
+                implementation.label,
                 Spread.of(times).format(),
-                Spread.of(steppedDown.getOrDefault(contestant, List.of())).format())));
-        page.table("Milliseconds until another process leads", List.of("", "killed", "steps down"), rows);
-        page.paragraph("A bare round trip takes " + Spread.number(roundTrip) + " ms here.");
+                Spread.of(steppedDown.getOrDefault(implementation, List.of())).format())));
+        page.addTable("Milliseconds until another process leads", List.of("", "killed", "steps down"), rows);
+        page.addParagraph("A bare round trip takes " + Spread.formatNumber(roundTrip) + " ms here.");
         double limit = ElectionProcess.LEASE.toMillis() + 5 * roundTrip;
         new Goals()
-                .atMost(
+                .addUpperBound(
                         "ms until another process leads after a kill: the lease plus 5 round trips",
                         limit,
-                        Spread.of(killed.getOrDefault(Contestant.ELECTION, List.of())))
+                        Spread.of(killed.getOrDefault(ElectionImplementation.ELECTION, List.of())))
                 .addTo(page);
         return page;
     }
 
-    private static String ports() throws IOException {
-        List<String> ports = new ArrayList<>();
+    private static String freePorts() throws IOException {
+        List<String> freePorts = new ArrayList<>();
         for (int i = 0; i < MEMBERS; i++) {
-            ports.add(Integer.toString(Loopback.freePort()));
+            freePorts.add(Integer.toString(Loopback.freePort()));
         }
-        return String.join(",", ports);
+        return String.join(",", freePorts);
     }
 
-    private static double roundTripMillis() throws Exception {
+    private static double measureRoundTripMillis() throws Exception {
         try (RawEcho echo = new RawEcho()) {
             Locks.Client client = echo.client(0);
             Latencies latencies = new Latencies();
-            for (int i = 0; i < ECHOES; i++) {
+            for (int i = 0; i < ECHO_COUNT; i++) {
                 long startedAt = System.nanoTime();
                 client.acquire("");
-                if (i >= ECHOES / 2) {
+                if (i >= ECHO_COUNT / 2) {
                     latencies.add(System.nanoTime() - startedAt);
                 }
             }
-            return Latencies.micros(List.of(latencies), 0.5) / 1_000;
+            return Latencies.quantileMicros(List.of(latencies), 0.5) / 1_000;
         }
     }
 
     /** The three processes of one election implementation. */
     private static final class Members implements AutoCloseable {
 
-        private final Contestant contestant;
+        private final ElectionImplementation implementation;
         private final String address;
         private final List<ChildProcess> processes = new ArrayList<>();
 
-        Members(Contestant contestant, String address) throws IOException, InterruptedException {
-            this.contestant = contestant;
+        Members(ElectionImplementation implementation, String address) throws IOException, InterruptedException {
+            this.implementation = implementation;
             this.address = address;
             // Start them concurrently, because voters that are all new wait for each other.
-            List<Thread> starting = new ArrayList<>();
+            List<Thread> starterThreads = new ArrayList<>();
             ChildProcess[] started = new ChildProcess[MEMBERS];
             for (int i = 0; i < MEMBERS; i++) {
-                int number = i;
-                Thread thread = new Thread(() -> started[number] = start(number, true));
+                int processIndex = i;
+                Thread thread = new Thread(() -> started[processIndex] = start(processIndex, true));
                 thread.start();
-                starting.add(thread);
+                starterThreads.add(thread);
             }
-            for (Thread thread : starting) {
+            for (Thread thread : starterThreads) {
                 thread.join();
             }
             processes.addAll(List.of(started));
         }
 
-        private ChildProcess start(int number, boolean fresh) {
+        private ChildProcess start(int processIndex, boolean isFirstStart) {
             try {
                 return new ChildProcess(
                         List.of(),
                         ElectionProcess.class,
-                        List.of(contestant.name(), Integer.toString(number), Boolean.toString(fresh), address));
+                        List.of(implementation.name(), Integer.toString(processIndex), Boolean.toString(isFirstStart), address));
             } catch (IOException | InterruptedException e) {
                 throw new IllegalStateException("Failed to start a member.", e);
             }
@@ -155,14 +155,14 @@ public final class FailoverSuite {
 
         List<Double> measure(int rounds, boolean shouldKill) throws IOException, InterruptedException {
             List<Double> millis = new ArrayList<>();
-            long since = Long.MIN_VALUE;
+            long lastFailoverAt = Long.MIN_VALUE;
             for (int round = 0; round < rounds; round++) {
-                long last = since;
-                Await.until(() -> leader().lastPrintedAt("LEADS") > last, "a process leads");
+                long previousFailoverAt = lastFailoverAt;
+                Await.until(() -> findLeader().lastPrintedAt("LEADS") > previousFailoverAt, "a process leads");
                 // Wait until all processes know the leader, and vary the point within its lease in each round.
                 Thread.sleep(1_500 + 170L * round);
-                ChildProcess currentLeader = leader();
-                int number = processes.indexOf(currentLeader);
+                ChildProcess currentLeader = findLeader();
+                int processIndex = processes.indexOf(currentLeader);
                 long startedAt = System.nanoTime();
                 if (shouldKill) {
                     currentLeader.kill();
@@ -170,17 +170,17 @@ public final class FailoverSuite {
                     currentLeader.sendLine();
                 }
                 processes.remove(currentLeader);
-                Await.until(() -> leader().lastPrintedAt("LEADS") > startedAt, "another process leads");
-                since = startedAt;
-                long end = leader().lastPrintedAt("LEADS");
+                Await.until(() -> findLeader().lastPrintedAt("LEADS") > startedAt, "another process leads");
+                lastFailoverAt = startedAt;
+                long end = findLeader().lastPrintedAt("LEADS");
                 millis.add((end - (shouldKill ? startedAt : currentLeader.lastPrintedAt("STOPS"))) / NANOS_PER_MILLI);
                 currentLeader.close();
-                processes.add(number, start(number, false));
+                processes.add(processIndex, start(processIndex, false));
             }
             return millis;
         }
 
-        private ChildProcess leader() {
+        private ChildProcess findLeader() {
             return processes.stream()
                     .max(Comparator.comparingLong(member -> member.lastPrintedAt("LEADS")))
                     .orElseThrow();

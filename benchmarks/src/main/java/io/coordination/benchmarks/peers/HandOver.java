@@ -20,60 +20,60 @@ final class HandOver {
     private static final Duration PAUSE = Duration.ofMillis(5);
 
     private final List<? extends Client> clients;
-    private final int turns;
+    private final int handOvers;
     private final Latencies latencies = new Latencies();
-    private final List<Semaphore> mayAcquire = List.of(new Semaphore(0), new Semaphore(0));
-    private volatile long calledAt;
+    private final List<Semaphore> acquireSignals = List.of(new Semaphore(0), new Semaphore(0));
+    private volatile long releaseCalledAt;
 
-    HandOver(List<? extends Client> clients, int turns) {
+    HandOver(List<? extends Client> clients, int handOvers) {
         this.clients = clients;
-        this.turns = turns;
+        this.handOvers = handOvers;
     }
 
     /** Measures the time from one client's release call until the other client's acquire call returns. */
     Latencies run() throws Exception {
-        ExecutorService threads = Executors.newFixedThreadPool(2);
+        ExecutorService executor = Executors.newFixedThreadPool(2);
         try {
-            Future<?> first = threads.submit(() -> turns(0));
-            Future<?> second = threads.submit(() -> turns(1));
+            Future<?> first = executor.submit(() -> handOvers(0));
+            Future<?> second = executor.submit(() -> handOvers(1));
             first.get();
             second.get();
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
         return latencies;
     }
 
-    private @org.jspecify.annotations.Nullable Void turns(int index) throws Exception {
+    private @org.jspecify.annotations.Nullable Void handOvers(int index) throws Exception {
         Client client = clients.get(index);
         if (index == 0) {
-            client.acquire(Contest.NAME);
+            client.acquire(LockComparison.LOCK_NAME);
         }
-        for (int turn = 0; turn < turns; turn++) {
-            if (turn % 2 == index) {
-                mayAcquire.get(1 - index).release();
+        for (int handOver = 0; handOver < handOvers; handOver++) {
+            if (handOver % 2 == index) {
+                acquireSignals.get(1 - index).release();
                 TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
-                calledAt = System.nanoTime();
+                releaseCalledAt = System.nanoTime();
                 client.release();
             } else {
-                mayAcquire.get(index).acquire();
-                client.acquire(Contest.NAME);
-                latencies.add(System.nanoTime() - calledAt);
+                acquireSignals.get(index).acquire();
+                client.acquire(LockComparison.LOCK_NAME);
+                latencies.add(System.nanoTime() - releaseCalledAt);
             }
         }
-        if (turns % 2 == index) {
+        if (handOvers % 2 == index) {
             client.release();
         }
         return null;
     }
 
     /** Measures a single call made after the same pause. */
-    static Latencies measureBaseline(Client client, int turns) throws Exception {
+    static Latencies measureBaseline(Client client, int handOvers) throws Exception {
         Latencies latencies = new Latencies();
-        for (int turn = 0; turn < turns; turn++) {
+        for (int handOver = 0; handOver < handOvers; handOver++) {
             TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
             long startedAt = System.nanoTime();
-            client.acquire(Contest.NAME);
+            client.acquire(LockComparison.LOCK_NAME);
             latencies.add(System.nanoTime() - startedAt);
             client.release();
         }

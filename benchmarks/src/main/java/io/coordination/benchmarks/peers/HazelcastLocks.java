@@ -21,10 +21,10 @@ final class HazelcastLocks implements Locks {
     private final List<HazelcastInstance> instances = new ArrayList<>();
 
     /**
-     * Prepended to each name, so that the last instance owns {@link Contest#NAME} and the first instance must make a
+     * Prepended to each name, so that the last instance owns {@link LockComparison#LOCK_NAME} and the first instance must make a
      * remote call.
      */
-    private final String salt;
+    private final String namePrefix;
 
     HazelcastLocks() throws IOException, InterruptedException {
         System.setProperty("hazelcast.logging.type", "none");
@@ -41,16 +41,16 @@ final class HazelcastLocks implements Locks {
         for (HazelcastInstance instance : instances) {
             Await.until(instance.getPartitionService()::isClusterSafe, "the partition migration has finished");
         }
-        salt = salt();
+        namePrefix = namePrefix();
     }
 
-    private String salt() {
+    private String namePrefix() {
         HazelcastInstance last = instances.get(INSTANCES - 1);
         int number = 0;
         while (!last.getCluster()
                 .getLocalMember()
                 .equals(last.getPartitionService()
-                        .getPartition(number + Contest.NAME)
+                        .getPartition(number + LockComparison.LOCK_NAME)
                         .getOwner())) {
             number++;
         }
@@ -73,7 +73,7 @@ final class HazelcastLocks implements Locks {
 
     @Override
     public Client client(int instance) {
-        return new MapClient(instances.get(instance), salt);
+        return new MapClient(instances.get(instance), namePrefix);
     }
 
     @Override
@@ -84,23 +84,23 @@ final class HazelcastLocks implements Locks {
     private static final class MapClient implements Client {
 
         private final IMap<String, String> map;
-        private final String salt;
-        private @Nullable String held;
+        private final String namePrefix;
+        private @Nullable String heldName;
 
-        MapClient(HazelcastInstance instance, String salt) {
-            this.salt = salt;
+        MapClient(HazelcastInstance instance, String namePrefix) {
+            this.namePrefix = namePrefix;
             this.map = instance.getMap("locks");
         }
 
         @Override
         public void acquire(String name) {
-            held = salt + name;
-            map.lock(held);
+            heldName = namePrefix + name;
+            map.lock(heldName);
         }
 
         @Override
         public void release() {
-            String name = held;
+            String name = heldName;
             if (name != null) {
                 map.unlock(name);
             }

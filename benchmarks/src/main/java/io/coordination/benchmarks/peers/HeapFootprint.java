@@ -19,8 +19,8 @@ import java.util.Map;
 /** Measures the heap used by a held lease and by a link. */
 final class HeapFootprint {
 
-    private static final int LEASES = 2_000;
-    private static final int LINKS = 40;
+    private static final int LEASE_COUNT = 2_000;
+    private static final int LINK_COUNT = 40;
 
     private HeapFootprint() {}
 
@@ -28,14 +28,14 @@ final class HeapFootprint {
      * Returns the heap bytes per held lease, including the state of its holder and the state that three voters keep for
      * it.
      */
-    static double perLease() throws IOException, InterruptedException {
+    static double measureBytesPerLease() throws IOException, InterruptedException {
         Voters voters = new Voters();
         try {
             var manager = voters.nodes().get(0).manager();
-            hold(voters, "before").forEach(Lease::close);
-            long before = Heap.used();
-            List<Lease> leases = hold(voters, "seat");
-            double bytesPerLease = (double) Heap.growthSince(before, leases) / LEASES;
+            acquireLeases(voters, "before").forEach(Lease::close);
+            long before = Heap.usedBytes();
+            List<Lease> leases = acquireLeases(voters, "seat");
+            double bytesPerLease = (double) Heap.growthSince(before, leases) / LEASE_COUNT;
             leases.forEach(Lease::close);
             assert manager.locks().isEmpty();
             return bytesPerLease;
@@ -44,9 +44,9 @@ final class HeapFootprint {
         }
     }
 
-    private static List<Lease> hold(Voters voters, String name) throws InterruptedException {
-        List<Lease> leases = new ArrayList<>(LEASES);
-        for (int i = 0; i < LEASES; i++) {
+    private static List<Lease> acquireLeases(Voters voters, String name) throws InterruptedException {
+        List<Lease> leases = new ArrayList<>(LEASE_COUNT);
+        for (int i = 0; i < LEASE_COUNT; i++) {
             leases.add(voters.nodes()
                     .get(0)
                     .manager()
@@ -58,36 +58,36 @@ final class HeapFootprint {
     /**
      * Returns the heap bytes per link, including both ends but not the memory that a transport uses without any links.
      */
-    static double perLink() throws IOException, InterruptedException {
+    static double measureBytesPerLink() throws IOException, InterruptedException {
         SystemTimeSource time = new SystemTimeSource();
-        SystemScheduler timer = new SystemScheduler(time);
+        SystemScheduler scheduler = new SystemScheduler(time);
         int port = Loopback.freePort();
         Map<String, URI> members = Map.of("hub", Loopback.address(port));
         List<PeerChannel> workers = new ArrayList<>();
-        PeerChannel hub = channel("hub", port, members, time, timer);
+        PeerChannel server = createChannel("hub", port, members, time, scheduler);
         try {
-            hub.start();
-            for (int i = 0; i <= LINKS; i++) {
-                workers.add(channel("worker-" + i, 0, members, time, timer));
+            server.start();
+            for (int i = 0; i <= LINK_COUNT; i++) {
+                workers.add(createChannel("worker-" + i, 0, members, time, scheduler));
             }
             // The first link loads classes and allocates buffers that all links share.
-            workers.get(LINKS).start();
-            Await.until(() -> hub.counts().opened() == 1, "the first link is up");
-            long before = Heap.used();
-            workers.subList(0, LINKS).forEach(PeerChannel::start);
-            Await.until(() -> hub.counts().opened() == LINKS + 1, "all links are up");
-            return (double) Heap.growthSince(before, workers) / LINKS;
+            workers.get(LINK_COUNT).start();
+            Await.until(() -> server.counts().opened() == 1, "the first link is up");
+            long before = Heap.usedBytes();
+            workers.subList(0, LINK_COUNT).forEach(PeerChannel::start);
+            Await.until(() -> server.counts().opened() == LINK_COUNT + 1, "all links are up");
+            return (double) Heap.growthSince(before, workers) / LINK_COUNT;
         } finally {
             workers.forEach(PeerChannel::close);
-            hub.close();
-            timer.close();
+            server.close();
+            scheduler.close();
         }
     }
 
-    private static PeerChannel channel(
-            String node, int port, Map<String, URI> members, SystemTimeSource time, SystemScheduler timer) {
+    private static PeerChannel createChannel(
+            String node, int port, Map<String, URI> members, SystemTimeSource time, SystemScheduler scheduler) {
         return new PeerChannelBuilder(
-                        new ProcessId(node, System.currentTimeMillis()), Loopback.transport(port), time, timer)
+                        new ProcessId(node, System.currentTimeMillis()), Loopback.createTransport(port), time, scheduler)
                 .members(members)
                 .secret(Loopback.SECRET)
                 .build();

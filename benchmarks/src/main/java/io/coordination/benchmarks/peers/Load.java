@@ -24,28 +24,28 @@ final class Load {
         this.clients = clients;
         this.names = new String[names];
         for (int i = 0; i < names; i++) {
-            this.names[i] = name(i);
+            this.names[i] = lockName(i);
         }
     }
 
-    private static String name(int number) {
-        return number == 0 ? Contest.NAME : Contest.NAME + "-" + number;
+    private static String lockName(int number) {
+        return number == 0 ? LockComparison.LOCK_NAME : LockComparison.LOCK_NAME + "-" + number;
     }
 
-    Trial run(Duration length) throws Exception {
+    Trial run(Duration duration) throws Exception {
         List<Latencies> acquireLatencies = new ArrayList<>();
         List<Latencies> releaseLatencies = new ArrayList<>();
         List<Future<?>> futures = new ArrayList<>();
-        ExecutorService threads = Executors.newFixedThreadPool(clients.size());
+        ExecutorService executor = Executors.newFixedThreadPool(clients.size());
         long start = System.nanoTime();
         try {
             for (Client client : clients) {
-                Latencies acquire = new Latencies();
-                Latencies release = new Latencies();
-                acquireLatencies.add(acquire);
-                releaseLatencies.add(release);
-                futures.add(threads.submit(() -> {
-                    runLoop(client, start + length.toNanos(), acquire, release);
+                Latencies acquireTimes = new Latencies();
+                Latencies releaseTimes = new Latencies();
+                acquireLatencies.add(acquireTimes);
+                releaseLatencies.add(releaseTimes);
+                futures.add(executor.submit(() -> {
+                    runLoop(client, start + duration.toNanos(), acquireTimes, releaseTimes);
                     return null;
                 }));
             }
@@ -53,12 +53,12 @@ final class Load {
                 future.get();
             }
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
         return Trial.of((System.nanoTime() - start) / NANOS_PER_SECOND, acquireLatencies, releaseLatencies);
     }
 
-    private void runLoop(Client client, long end, Latencies acquire, Latencies release) throws Exception {
+    private void runLoop(Client client, long endNanos, Latencies acquireTimes, Latencies releaseTimes) throws Exception {
         long releasedAt = System.nanoTime();
         do {
             long startedAt = releasedAt;
@@ -69,8 +69,8 @@ final class Load {
             long acquiredAt = System.nanoTime();
             client.release();
             releasedAt = System.nanoTime();
-            acquire.add(acquiredAt - startedAt);
-            release.add(releasedAt - acquiredAt);
-        } while (releasedAt - end < 0);
+            acquireTimes.add(acquiredAt - startedAt);
+            releaseTimes.add(releasedAt - acquiredAt);
+        } while (releasedAt - endNanos < 0);
     }
 }

@@ -7,24 +7,24 @@ import org.jspecify.annotations.Nullable;
 /** A client for any implementation that provides {@link Lock}s by name. */
 final class LockClient implements Locks.Client {
 
-    private final Function<String, Lock> locks;
-    private @Nullable Lock held;
+    private final Function<String, Lock> lockProvider;
+    private @Nullable Lock heldLock;
 
-    LockClient(Function<String, Lock> locks) {
-        this.locks = locks;
+    LockClient(Function<String, Lock> lockProvider) {
+        this.lockProvider = lockProvider;
     }
 
     @Override
     @SuppressWarnings("LockNotBeforeTry") // the lock is released in a separate call
     public void acquire(String name) {
-        Lock lock = locks.apply(name);
+        Lock lock = lockProvider.apply(name);
         lock.lock();
-        held = lock;
+        heldLock = lock;
     }
 
     @Override
     public void release() {
-        Lock lock = held;
+        Lock lock = heldLock;
         if (lock != null) {
             lock.unlock();
         }

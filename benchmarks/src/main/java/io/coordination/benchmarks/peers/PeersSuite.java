@@ -5,7 +5,7 @@ import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Latencies;
 import io.coordination.benchmarks.report.Machine;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,8 +20,8 @@ import org.redisson.Redisson;
 /** Runs the lock comparison, and measures the product's network traffic and memory use. */
 public final class PeersSuite {
 
-    private static final int ALL_CLIENTS = 8;
-    private static final int MANY_NAMES = 1_000;
+    private static final int CLIENT_COUNT = 8;
+    private static final int LOCK_NAME_COUNT = 1_000;
 
     private static final List<String> COLUMNS = List.of(
             "",
@@ -34,47 +34,47 @@ public final class PeersSuite {
             "lease throughput ratio");
 
     private final int rounds;
-    private final Duration iteration;
+    private final Duration iterationDuration;
 
-    public PeersSuite(int rounds, Duration iteration) {
+    public PeersSuite(int rounds, Duration iterationDuration) {
         this.rounds = rounds;
-        this.iteration = iteration;
+        this.iterationDuration = iterationDuration;
     }
 
-    public Page run() throws Exception {
+    public ResultPage run() throws Exception {
         LogSilencer.silence();
-        Page page = new Page("Locks between instances");
-        page.list(notes());
-        try (Contest contest = new Contest(rounds, iteration)) {
-            Map<Contestant, List<Trial>> uncontended = contest.measureLoad(1, 1);
-            Map<Contestant, List<Trial>> contended = contest.measureLoad(ALL_CLIENTS, 1);
-            Map<Contestant, List<Trial>> spread = contest.measureLoad(ALL_CLIENTS, MANY_NAMES);
-            Map<Contestant, List<Latencies>> handOver = contest.measureHandOver();
-            page.table("One client, one name", COLUMNS, rows(uncontended));
-            page.table("8 clients of 3 instances, one name", COLUMNS, rows(contended));
-            page.table("8 clients of 3 instances, 1,000 names", COLUMNS, rows(spread));
-            page.table(
+        ResultPage page = new ResultPage("Locks between instances");
+        page.addList(notes());
+        try (LockComparison comparison = new LockComparison(rounds, iterationDuration)) {
+            Map<LockImplementation, List<Trial>> uncontended = comparison.measureLoad(1, 1);
+            Map<LockImplementation, List<Trial>> contended = comparison.measureLoad(CLIENT_COUNT, 1);
+            Map<LockImplementation, List<Trial>> manyNames = comparison.measureLoad(CLIENT_COUNT, LOCK_NAME_COUNT);
+            Map<LockImplementation, List<Latencies>> handOver = comparison.measureHandOver();
+            page.addTable("One client, one name", COLUMNS, rows(uncontended));
+            page.addTable("8 clients of 3 instances, one name", COLUMNS, rows(contended));
+            page.addTable("8 clients of 3 instances, 1,000 names", COLUMNS, rows(manyNames));
+            page.addTable(
                     "From the release call on one instance until the acquire call returns on another",
                     List.of("", "µs", "99th percentile", "round trips"),
                     handOverRows(handOver));
             new Goals()
-                    .atMost(
+                    .addUpperBound(
                             "acquire, one client, in round trips",
                             2,
-                            acquireInRoundTrips(uncontended, Contestant.LEASE))
-                    .atLeast("of Curator's throughput, one client", 3, throughputRatio(uncontended, Contestant.CURATOR))
-                    .atLeast("of Curator's throughput, contended", 5, throughputRatio(contended, Contestant.CURATOR))
-                    .atLeast("of Redisson's throughput, contended", 1, throughputRatio(contended, Contestant.REDISSON))
-                    .atMost("hand-over, in round trips", 2, inRoundTrips(handOver, Contestant.LEASE))
+                            acquireInRoundTrips(uncontended, LockImplementation.LEASE))
+                    .addLowerBound("of Curator's throughput, one client", 3, throughputRatio(uncontended, LockImplementation.CURATOR))
+                    .addLowerBound("of Curator's throughput, contended", 5, throughputRatio(contended, LockImplementation.CURATOR))
+                    .addLowerBound("of Redisson's throughput, contended", 1, throughputRatio(contended, LockImplementation.REDISSON))
+                    .addUpperBound("hand-over, in round trips", 2, inRoundTrips(handOver, LockImplementation.LEASE))
                     .addTo(page);
         }
         addTrafficTable(page);
-        page.table(
+        page.addTable(
                 "Heap bytes, summed over all instances",
                 List.of("", "bytes"),
                 List.of(
-                        List.of("a held lease: its holder and three voters", Spread.number(HeapFootprint.perLease())),
-                        List.of("a link: both ends", Spread.number(HeapFootprint.perLink()))));
+                        List.of("a held lease: its holder and three voters", Spread.formatNumber(HeapFootprint.measureBytesPerLease())),
+                        List.of("a link: both ends", Spread.formatNumber(HeapFootprint.measureBytesPerLink()))));
         return page;
     }
 
@@ -85,7 +85,7 @@ public final class PeersSuite {
                         + ", Hazelcast " + Machine.version(Hazelcast.class)
                         + ". All run in one JVM on the loopback interface, except Redis, which runs as a"
                         + " separate process.",
-                "A round trip is one message of " + RawEcho.BYTES
+                "A round trip is one message of " + RawEcho.MESSAGE_BYTES
                         + " bytes, the size of a lock request as a STOMP frame, from the JDK's WebSocket client"
                         + " to Tomcat and back.",
                 "The lease is a 10 s grant from a majority of three fully linked voters, with a secret"
@@ -107,81 +107,81 @@ public final class PeersSuite {
                         + " Ratios compare results from the same round.");
     }
 
-    private static List<List<String>> rows(Map<Contestant, List<Trial>> trials) {
+    private static List<List<String>> rows(Map<LockImplementation, List<Trial>> trials) {
         List<List<String>> rows = new ArrayList<>();
-        trials.forEach((contestant, subject) -> rows.add(List.of(
-                contestant.label(),
-                formatSpread(subject, Trial::perSecond),
-                formatMedian(subject, Trial::acquireMedian),
-                formatMedian(subject, Trial::acquireP99),
-                formatMedian(subject, Trial::releaseMedian),
-                formatMedian(subject, Trial::releaseP99),
-                acquireInRoundTrips(trials, contestant).format(),
-                throughputRatio(trials, contestant).format())));
+        trials.forEach((implementation, measured) -> rows.add(List.of(
+                implementation.label(),
+                formatSpread(measured, Trial::perSecond),
+                formatMedian(measured, Trial::acquireMedian),
+                formatMedian(measured, Trial::acquireP99),
+                formatMedian(measured, Trial::releaseMedian),
+                formatMedian(measured, Trial::releaseP99),
+                acquireInRoundTrips(trials, implementation).format(),
+                throughputRatio(trials, implementation).format())));
         return rows;
     }
 
-    private static List<List<String>> handOverRows(Map<Contestant, List<Latencies>> results) {
+    private static List<List<String>> handOverRows(Map<LockImplementation, List<Latencies>> results) {
         List<List<String>> rows = new ArrayList<>();
-        results.forEach((contestant, subject) -> rows.add(List.of(
-                contestant == Contestant.LIMIT ? "one bare round trip after the same pause" : contestant.label(),
-                formatSpread(subject, round -> Latencies.micros(List.of(round), 0.5)),
-                formatMedian(subject, round -> Latencies.micros(List.of(round), 0.99)),
-                inRoundTrips(results, contestant).format())));
+        results.forEach((implementation, measured) -> rows.add(List.of(
+                implementation == LockImplementation.LIMIT ? "one bare round trip after the same pause" : implementation.label(),
+                formatSpread(measured, round -> Latencies.quantileMicros(List.of(round), 0.5)),
+                formatMedian(measured, round -> Latencies.quantileMicros(List.of(round), 0.99)),
+                inRoundTrips(results, implementation).format())));
         return rows;
     }
 
-    private void addTrafficTable(Page page) throws Exception {
-        List<Traffic.Totals> sums = new Traffic(iteration.multipliedBy(60)).measure();
+    private void addTrafficTable(ResultPage page) throws Exception {
+        List<Traffic.Totals> trafficTotals = new Traffic(iterationDuration.multipliedBy(60)).measure();
         List<String> labels = List.of(
                 "per minute without any lock", "one client, per lock", "8 clients contending for one name, per lock");
         List<List<String>> rows = new ArrayList<>();
-        for (int i = 0; i < sums.size(); i++) {
-            Traffic.Totals sum = sums.get(i);
+        for (int i = 0; i < trafficTotals.size(); i++) {
+            Traffic.Totals totals = trafficTotals.get(i);
             rows.add(List.of(
                     labels.get(i),
-                    Spread.number(sum.frames()),
-                    Spread.number(sum.messages()),
-                    Spread.number(sum.bytes())));
+                    Spread.formatNumber(totals.frames()),
+                    Spread.formatNumber(totals.messages()),
+                    Spread.formatNumber(totals.bytes())));
         }
-        page.table(
+        page.addTable(
                 "Traffic between three voters, over all links and in both directions",
                 List.of("", "STOMP frames", "WebSocket messages", "bytes over TCP"),
                 rows);
-        page.paragraph("Frames and messages are counted where a pipe writes them, and bytes by a relay in"
+        page.addParagraph("Frames and messages are counted where a pipe writes them, and bytes by a relay in"
                 + " front of each port. Idle traffic is subtracted from the per-lock figures.");
     }
 
-    private static Spread acquireInRoundTrips(Map<Contestant, List<Trial>> results, Contestant subject) {
-        return ratios(results, subject, Contestant.LIMIT, Trial::acquireMedian);
+    private static Spread acquireInRoundTrips(Map<LockImplementation, List<Trial>> results, LockImplementation measured) {
+        return ratios(results, measured, LockImplementation.LIMIT, Trial::acquireMedian);
     }
 
-    private static Spread throughputRatio(Map<Contestant, List<Trial>> results, Contestant peer) {
-        return ratios(results, Contestant.LEASE, peer, Trial::perSecond);
+    private static Spread throughputRatio(Map<LockImplementation, List<Trial>> results, LockImplementation competitor) {
+        return ratios(results, LockImplementation.LEASE, competitor, Trial::perSecond);
     }
 
-    private static Spread inRoundTrips(Map<Contestant, List<Latencies>> results, Contestant subject) {
-        return ratios(results, subject, Contestant.LIMIT, round -> Latencies.micros(List.of(round), 0.5));
+    private static Spread inRoundTrips(Map<LockImplementation, List<Latencies>> results, LockImplementation measured) {
+        return ratios(results, measured, LockImplementation.LIMIT, round -> Latencies.quantileMicros(List.of(round), 0.5));
     }
 
     /** Computes the ratio separately for each round. */
     private static <T> Spread ratios(
-            Map<Contestant, List<T>> results, Contestant first, Contestant second, ToDoubleFunction<T> value) {
+            Map<LockImplementation, List<T>> results, LockImplementation first, LockImplementation second, ToDoubleFunction<T> metric) {
         return Spread.ofPairs(
-                values(Objects.requireNonNull(results.get(first)), value),
-                values(Objects.requireNonNull(results.get(second)), value),
+                values(Objects.requireNonNull(results.get(first)), metric),
+                values(Objects.requireNonNull(results.get(second)), metric),
                 (numerator, denominator) -> numerator / denominator);
     }
 
-    private static <T> String formatSpread(List<T> results, ToDoubleFunction<T> value) {
-        return Spread.of(values(results, value)).format();
+    private static <T> String formatSpread(List<T> results, ToDoubleFunction<T> metric) {
+        return Spread.of(values(results, metric)).format();
     }
 
-    private static <T> String formatMedian(List<T> results, ToDoubleFunction<T> value) {
-        return Spread.number(Spread.of(values(results, value)).median());
+    private static <T> String formatMedian(List<T> results, ToDoubleFunction<T> metric) {
+        return Spread.formatNumber(Spread.of(values(results, metric)).median());
     }
 
-    private static <T> List<Double> values(List<T> results, ToDoubleFunction<T> value) {
-        return results.stream().mapToDouble(value).boxed().toList();
+    private static <T> List<Double> values(List<T> results, ToDoubleFunction<T> metric) {
+        return results.stream().mapToDouble(metric).boxed().toList();
     }
 }

@@ -20,28 +20,28 @@ import org.jspecify.annotations.Nullable;
 final class RawEcho implements Locks {
 
     /** The total size of a lock request as a STOMP frame. */
-    static final int BYTES = 200;
+    static final int MESSAGE_BYTES = 200;
 
     private static final int THREADS = 2;
 
     private final EchoServer server;
-    private final List<ExecutorService> threads = new ArrayList<>();
-    private final List<HttpClient> dialers = new ArrayList<>();
+    private final List<ExecutorService> executors = new ArrayList<>();
+    private final List<HttpClient> httpClients = new ArrayList<>();
     private final List<WebSocket> sockets = new ArrayList<>();
 
     RawEcho() throws IOException, LifecycleException {
         server = new EchoServer();
         for (int i = 0; i < INSTANCES; i++) {
             ExecutorService pool = Executors.newFixedThreadPool(THREADS);
-            threads.add(pool);
-            dialers.add(HttpClient.newBuilder().executor(pool).build());
+            executors.add(pool);
+            httpClients.add(HttpClient.newBuilder().executor(pool).build());
         }
     }
 
     @Override
     public Client client(int instance) {
         EchoClient client = new EchoClient();
-        client.socket = dialers.get(instance)
+        client.socket = httpClients.get(instance)
                 .newWebSocketBuilder()
                 .buildAsync(server.address(), client)
                 .join();
@@ -53,12 +53,12 @@ final class RawEcho implements Locks {
     public void close() throws IOException {
         sockets.forEach(WebSocket::abort);
         server.close();
-        threads.forEach(ExecutorService::shutdownNow);
+        executors.forEach(ExecutorService::shutdownNow);
     }
 
     private static final class EchoClient implements Client, WebSocket.Listener {
 
-        private final ByteBuffer request = ByteBuffer.allocate(BYTES);
+        private final ByteBuffer request = ByteBuffer.allocate(MESSAGE_BYTES);
         private volatile CompletableFuture<Integer> response = new CompletableFuture<>();
         private int receivedBytes;
         private @Nullable WebSocket socket;
@@ -69,14 +69,14 @@ final class RawEcho implements Locks {
             if (currentSocket == null) {
                 throw new IOException("The client is not connected.");
             }
-            CompletableFuture<Integer> awaited = new CompletableFuture<>();
-            response = awaited;
+            CompletableFuture<Integer> pendingResponse = new CompletableFuture<>();
+            response = pendingResponse;
             var unused = currentSocket.sendBinary(request.duplicate(), true).whenComplete((result, failure) -> {
                 if (failure != null) {
-                    awaited.completeExceptionally(failure);
+                    pendingResponse.completeExceptionally(failure);
                 }
             });
-            awaited.get();
+            pendingResponse.get();
         }
 
         @Override
@@ -85,9 +85,9 @@ final class RawEcho implements Locks {
         @Override
         public @Nullable CompletionStage<?> onBinary(WebSocket webSocket, ByteBuffer bytes, boolean last) {
             receivedBytes += bytes.remaining();
-            if (receivedBytes >= BYTES) {
+            if (receivedBytes >= MESSAGE_BYTES) {
                 receivedBytes = 0;
-                response.complete(BYTES);
+                response.complete(MESSAGE_BYTES);
             }
             webSocket.request(1);
             return null;

@@ -33,15 +33,15 @@ final class Traffic {
 
     private final CountingTransport.Counts counts = new CountingTransport.Counts();
     private final AtomicLong bytes = new AtomicLong();
-    private final Duration length;
+    private final Duration idleDuration;
 
     /**
      * Creates the measurement.
      *
-     * @param length the duration of the idle phase; each load phase lasts a tenth of it
+     * @param idleDuration the duration of the idle phase; each load phase lasts a tenth of it
      */
-    Traffic(Duration length) {
-        this.length = length;
+    Traffic(Duration idleDuration) {
+        this.idleDuration = idleDuration;
     }
 
     /**
@@ -55,15 +55,15 @@ final class Traffic {
             TimeUnit.SECONDS.sleep(1);
             long start = System.nanoTime();
             Totals before = snapshot();
-            TimeUnit.NANOSECONDS.sleep(length.toNanos());
+            TimeUnit.NANOSECONDS.sleep(idleDuration.toNanos());
             Totals idle = snapshot().minus(before).times(NANOS_PER_MINUTE / (System.nanoTime() - start));
-            return List.of(idle, perOperation(voters, 1, idle), perOperation(voters, 8, idle));
+            return List.of(idle, measurePerOperation(voters, 1, idle), measurePerOperation(voters, 8, idle));
         } finally {
             voters.close();
         }
     }
 
-    private Totals perOperation(Voters voters, int clientCount, Totals idle) throws Exception {
+    private Totals measurePerOperation(Voters voters, int clientCount, Totals idle) throws Exception {
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < clientCount; i++) {
             clients.add(voters.client(i % Locks.INSTANCES));
@@ -72,7 +72,7 @@ final class Traffic {
         load.run(Duration.ofMillis(200));
         long start = System.nanoTime();
         Totals before = snapshot();
-        Trial trial = load.run(length.dividedBy(10));
+        Trial trial = load.run(idleDuration.dividedBy(10));
         double minutes = (System.nanoTime() - start) / NANOS_PER_MINUTE;
         Totals net = snapshot().minus(before).minus(idle.times(minutes));
         return net.times(1 / (trial.perSecond() * minutes * 60));

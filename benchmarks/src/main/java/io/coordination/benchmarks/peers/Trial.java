@@ -17,9 +17,9 @@ record Trial(double perSecond, double acquireMedian, double acquireP99, double r
         int operations = acquireLatencies.stream().mapToInt(Latencies::count).sum();
         return new Trial(
                 operations / seconds,
-                Latencies.micros(acquireLatencies, MEDIAN),
-                Latencies.micros(acquireLatencies, P99),
-                Latencies.micros(releaseLatencies, MEDIAN),
-                Latencies.micros(releaseLatencies, P99));
+                Latencies.quantileMicros(acquireLatencies, MEDIAN),
+                Latencies.quantileMicros(acquireLatencies, P99),
+                Latencies.quantileMicros(releaseLatencies, MEDIAN),
+                Latencies.quantileMicros(releaseLatencies, P99));
     }
 }

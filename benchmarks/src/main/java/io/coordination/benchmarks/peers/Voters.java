@@ -36,14 +36,14 @@ final class Voters implements Locks {
     static final LockOptions LONG_WAIT_OPTIONS =
             LockOptions.defaults().withWaitAtMost(Duration.ofMinutes(5)).withLease(Duration.ofSeconds(10));
 
-    private static final Duration GRANT = Duration.ofSeconds(10);
+    private static final Duration GRANT_DURATION = Duration.ofSeconds(10);
 
     private final List<Node> nodes = new ArrayList<>();
 
     /** One instance. */
     record Node(
             ProcessId self,
-            SystemScheduler timer,
+            SystemScheduler scheduler,
             PeerChannel channel,
             PeerLeaseStore store,
             DistributedLockManager manager) {}
@@ -68,7 +68,7 @@ final class Voters implements Locks {
             members.put("node-" + i, Loopback.address(advertisedPort.applyAsInt(port)));
         }
         SystemTimeSource time = new SystemTimeSource();
-        PeerGroup group = new PeerGroup(List.copyOf(members.keySet()), GRANT, Duration.ofSeconds(1), false);
+        PeerGroup group = new PeerGroup(List.copyOf(members.keySet()), GRANT_DURATION, Duration.ofSeconds(1), false);
         ports.forEach((node, port) -> nodes.add(node(node, port, members, group, time, decorator, true)));
         for (Node node : nodes) {
             node.channel.start();
@@ -82,7 +82,7 @@ final class Voters implements Locks {
     /**
      * Creates an instance without starting it.
      *
-     * @param fresh whether it is certain that no earlier process of any voter is still running
+     * @param isFirstStart whether it is certain that no earlier process of any voter is still running
      */
     static Node node(
             String name,
@@ -91,18 +91,18 @@ final class Voters implements Locks {
             PeerGroup group,
             SystemTimeSource time,
             UnaryOperator<Transport> decorator,
-            boolean fresh) {
+            boolean isFirstStart) {
         ProcessId self = new ProcessId(name, System.currentTimeMillis());
-        SystemScheduler timer = new SystemScheduler(time);
+        SystemScheduler scheduler = new SystemScheduler(time);
         HybridClock clock = new HybridClock();
-        PeerChannel channel = new PeerChannelBuilder(self, decorator.apply(Loopback.transport(port)), time, timer)
+        PeerChannel channel = new PeerChannelBuilder(self, decorator.apply(Loopback.createTransport(port)), time, scheduler)
                 .members(members)
                 .group(Long.toHexString(group.fingerprint()))
                 .secret(Loopback.SECRET)
                 .build();
-        PeerLeaseStore store = PeerLeaseStoreBuilder.over(channel, self, group, time, timer)
+        PeerLeaseStore store = PeerLeaseStoreBuilder.over(channel, self, group, time, scheduler)
                 .clock(clock)
-                .fresh(fresh)
+                .fresh(isFirstStart)
                 .build();
         DistributedLockManager manager = new LockManagerBuilder()
                 .process(self)
@@ -110,7 +110,7 @@ final class Voters implements Locks {
                 .timeSource(time)
                 .store(store)
                 .build();
-        return new Node(self, timer, channel, store, manager);
+        return new Node(self, scheduler, channel, store, manager);
     }
 
     List<Node> nodes() {
@@ -127,6 +127,6 @@ final class Voters implements Locks {
         nodes.forEach(node -> node.manager.close());
         nodes.forEach(node -> node.store.close());
         nodes.forEach(node -> node.channel.close());
-        nodes.forEach(node -> node.timer.close());
+        nodes.forEach(node -> node.scheduler.close());
     }
 }

@@ -17,8 +17,8 @@ final class ZooKeeperEnsemble implements Closeable {
 
     static final int DEFAULT_TICK = -1;
 
-    private static final int SERVERS = 3;
-    private static final Path MEMORY = Path.of("/dev/shm");
+    private static final int SERVER_COUNT = 3;
+    private static final Path RAM_DISK = Path.of("/dev/shm");
 
     private final Path directory;
     private final TestingCluster ensemble;
@@ -31,11 +31,11 @@ final class ZooKeeperEnsemble implements Closeable {
     ZooKeeperEnsemble(int tickMillis) throws Exception {
         System.setProperty("zookeeper.forceSync", "no");
         System.setProperty("zookeeper.admin.enableServer", "false");
-        directory = Files.isWritable(MEMORY)
-                ? Files.createTempDirectory(MEMORY, "zookeeper-")
+        directory = Files.isWritable(RAM_DISK)
+                ? Files.createTempDirectory(RAM_DISK, "zookeeper-")
                 : Files.createTempDirectory("zookeeper-");
         List<InstanceSpec> specs = new ArrayList<>();
-        for (int i = 0; i < SERVERS; i++) {
+        for (int i = 0; i < SERVER_COUNT; i++) {
             File data = Files.createDirectory(directory.resolve("server-" + i)).toFile();
             specs.add(new InstanceSpec(
                     data, Loopback.freePort(), Loopback.freePort(), Loopback.freePort(), true, i + 1, tickMillis, -1));

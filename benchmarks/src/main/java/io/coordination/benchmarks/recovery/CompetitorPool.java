@@ -12,12 +12,12 @@ final class CompetitorPool implements DisposableBean {
 
     private final HikariDataSource pool;
 
-    CompetitorPool(HikariDataSource application) {
+    CompetitorPool(HikariDataSource applicationPool) {
         HikariConfig config = new HikariConfig();
-        config.setJdbcUrl(application.getJdbcUrl());
-        config.setUsername(application.getUsername());
+        config.setJdbcUrl(applicationPool.getJdbcUrl());
+        config.setUsername(applicationPool.getUsername());
         // DBOS keeps one connection for notifications
-        config.setMaximumPoolSize(application.getMaximumPoolSize() + 1);
+        config.setMaximumPoolSize(applicationPool.getMaximumPoolSize() + 1);
         pool = new HikariDataSource(config);
     }
 

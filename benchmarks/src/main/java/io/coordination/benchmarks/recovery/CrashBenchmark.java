@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.recovery;
 
 import io.coordination.benchmarks.report.Goals;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.Servers;
 import java.io.IOException;
@@ -19,9 +19,9 @@ final class CrashBenchmark {
     private static final long RENEWAL_MILLIS = 1_000;
 
     private final Servers servers;
-    private final Page page;
+    private final ResultPage page;
 
-    CrashBenchmark(Servers servers, Page page) {
+    CrashBenchmark(Servers servers, ResultPage page) {
         this.servers = servers;
         this.page = page;
     }
@@ -30,15 +30,15 @@ final class CrashBenchmark {
         List<Double> withoutLock = new ArrayList<>();
         List<Double> withLock = new ArrayList<>();
         // Both applications are mostly idle, so they can be measured concurrently
-        try (Survivor plain = new Survivor(servers, "takeover", DEFAULT_CONCURRENCY);
-                Survivor locked = new Survivor(servers, "takeover_lock", DEFAULT_CONCURRENCY)) {
+        try (Survivor survivorWithoutLock = new Survivor(servers, "takeover", DEFAULT_CONCURRENCY);
+                Survivor survivorWithLock = new Survivor(servers, "takeover_lock", DEFAULT_CONCURRENCY)) {
             for (int round = 0; round < rounds; round++) {
                 // Each round kills at a different point between two renewals
                 long pause = RENEWAL_MILLIS * round / rounds;
-                crash(plain, Victim.Method.WITHOUT_LOCK, pause);
-                crash(locked, Victim.Method.WITH_LOCK, pause);
-                withoutLock.add(plain.awaitRecovery().secondsToFirstBegin());
-                withLock.add(locked.awaitRecovery().secondsToFirstBegin());
+                crash(survivorWithoutLock, Victim.Method.WITHOUT_LOCK, pause);
+                crash(survivorWithLock, Victim.Method.WITH_LOCK, pause);
+                withoutLock.add(survivorWithoutLock.awaitRecovery().secondsToFirstBegin());
+                withLock.add(survivorWithLock.awaitRecovery().secondsToFirstBegin());
             }
         }
         String title = "From `kill -9` to the rollback";
@@ -46,13 +46,13 @@ final class CrashBenchmark {
         for (Victim.Method method : Victim.Method.values()) {
             Spread seconds = Spread.of(method == Victim.Method.WITH_LOCK ? withLock : withoutLock);
             rows.add(List.of(method.label, seconds.format()));
-            goals.atMost(
+            goals.addUpperBound(
                     title + ", " + method.label + ": slowest round, s",
                     GOAL_SECONDS,
                     Spread.of(List.of(seconds.max())));
         }
-        page.table(title, List.of("", "seconds"), rows);
-        page.paragraph("A process with one open operation is killed."
+        page.addTable(title, List.of("", "seconds"), rows);
+        page.addParagraph("A process with one open operation is killed."
                 + " The measurement ends at the first line of the rollback method, on a running instance"
                 + " with the default settings. Locks are in PostgreSQL.");
     }
@@ -65,7 +65,7 @@ final class CrashBenchmark {
     }
 
     void measureBacklogs() throws IOException, InterruptedException {
-        page.table(
+        page.addTable(
                 "Recovery of many open operations",
                 List.of(
                         "operations",
@@ -75,14 +75,14 @@ final class CrashBenchmark {
                         "rollbacks per second",
                         "repeated rollbacks"),
                 List.of(
-                        backlog(1_000, DEFAULT_CONCURRENCY),
-                        backlog(1_000, TYPICAL_CONCURRENCY),
-                        backlog(10_000, TYPICAL_CONCURRENCY)));
-        page.paragraph(
+                        measureBacklog(1_000, DEFAULT_CONCURRENCY),
+                        measureBacklog(1_000, TYPICAL_CONCURRENCY),
+                        measureBacklog(10_000, TYPICAL_CONCURRENCY)));
+        page.addParagraph(
                 "A process opens asynchronous operations that commit a sale and never complete. Then it is killed. Each rollback inserts a refund in a transaction, and both times end at the last of those commits. The survivor has the default settings, except for `coordination.operations.concurrency`. Each row is measured once. The run fails unless each sale has a refund.");
     }
 
-    private List<String> backlog(int operations, int concurrency) throws IOException, InterruptedException {
+    private List<String> measureBacklog(int operations, int concurrency) throws IOException, InterruptedException {
         try (Survivor survivor = new Survivor(servers, "backlog_" + operations + "_" + concurrency, concurrency)) {
             survivor.startVictim(Victim.Method.WITHOUT_LOCK, operations);
             survivor.killVictim();
@@ -90,11 +90,11 @@ final class CrashBenchmark {
             System.out.println(operations + " open operations, concurrency " + concurrency + ": " + recovery);
             double seconds = recovery.secondsToLastCommit() - recovery.secondsToFirstBegin();
             return List.of(
-                    Spread.number(operations),
+                    Spread.formatNumber(operations),
                     Integer.toString(concurrency),
-                    Spread.number(recovery.secondsToLastCommit()),
-                    Spread.number(seconds),
-                    Spread.number(operations / seconds),
+                    Spread.formatNumber(recovery.secondsToLastCommit()),
+                    Spread.formatNumber(seconds),
+                    Spread.formatNumber(operations / seconds),
                     Integer.toString(recovery.repeatedRollbacks()));
         }
     }

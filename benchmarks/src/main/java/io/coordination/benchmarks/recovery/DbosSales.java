@@ -42,7 +42,7 @@ final class DbosSales implements Seller, DisposableBean {
     }
 
     @Override
-    public void verify(long sales, Order last) {
+    public void verify(long sales, Order lastOrder) {
         String query = "select count(*) from dbos.workflow_status where status = 'SUCCESS'";
         Ledger.verify("successful workflows", sales, Objects.requireNonNull(jdbc.queryForObject(query, Long.class)));
     }

@@ -10,11 +10,11 @@ record IdempotentSales(Sales sales) implements Seller {
 
     /** Repeats a call. If its body ran again, the ledger would show a second sale. */
     @Override
-    public void verify(long count, Order last) {
-        Receipt stored = sell(last);
-        if (stored.orderId() != last.id()) {
+    public void verify(long count, Order lastOrder) {
+        Receipt stored = sell(lastOrder);
+        if (stored.orderId() != lastOrder.id()) {
             throw new IllegalStateException(
-                    "A repeated call must return the receipt of " + last + ", but returned " + stored + ".");
+                    "A repeated call must return the receipt of " + lastOrder + ", but returned " + stored + ".");
         }
     }
 }

@@ -15,7 +15,7 @@ final class Ledger {
         this.jdbc = jdbc;
     }
 
-    void create(int accounts) {
+    void createTables(int accounts) {
         jdbc.execute("create table account (id int primary key, spent bigint not null)");
         jdbc.execute("create table sale (order_id bigint not null, price bigint not null)");
         jdbc.execute("create table refund (order_id bigint not null)");
@@ -26,8 +26,8 @@ final class Ledger {
     }
 
     Receipt sell(Order order) {
-        if (order.body() == Body.READ_UPDATE_INSERT) {
-            long spent = number("select spent from account where id = ?", order.account());
+        if (order.workload() == Workload.READ_UPDATE_INSERT) {
+            long spent = queryLong("select spent from account where id = ?", order.account());
             jdbc.update("update account set spent = ? where id = ?", spent + PRICE, order.account());
         }
         jdbc.update("insert into sale values (?, ?)", order.id(), PRICE);
@@ -40,18 +40,18 @@ final class Ledger {
 
     /** Fails unless there are exactly this many sales after the given id, each for a different order. */
     void verifySales(long afterId, long sales) {
-        verify("sales", sales, number("select count(*) from sale where order_id > ?", afterId));
-        verify("sold orders", sales, number("select count(distinct order_id) from sale where order_id > ?", afterId));
+        verify("sales", sales, queryLong("select count(*) from sale where order_id > ?", afterId));
+        verify("sold orders", sales, queryLong("select count(distinct order_id) from sale where order_id > ?", afterId));
     }
 
     /** Fails unless the accounts have been charged for exactly this many sales since the start. */
     void verifyCharges(long sales) {
-        verify("charges", sales, number("select sum(spent) from account") / PRICE);
+        verify("charges", sales, queryLong("select sum(spent) from account") / PRICE);
     }
 
     /** Fails unless exactly this many orders have been refunded since the start. A rollback may run more than once. */
     void verifyRefunds(long orders) {
-        verify("refunded orders", orders, number("select count(distinct order_id) from refund"));
+        verify("refunded orders", orders, queryLong("select count(distinct order_id) from refund"));
     }
 
     static void verify(String name, long expected, long actual) {
@@ -61,7 +61,7 @@ final class Ledger {
         }
     }
 
-    private long number(String query, Object... arguments) {
+    private long queryLong(String query, Object... arguments) {
         return Objects.requireNonNull(jdbc.queryForObject(query, Long.class, arguments));
     }
 }

@@ -30,7 +30,7 @@ class OpenSales {
 
     @Transactional
     public void refund(Order order) {
-        rollbacks.began(order);
+        rollbacks.onRollbackStarted(order);
         ledger.refund(order);
     }
 

@@ -6,7 +6,7 @@ import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.EnumVariables;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.stores.Schedule;
 import io.coordination.benchmarks.stores.Servers;
 import io.coordination.benchmarks.stores.Store;
@@ -24,43 +24,43 @@ import java.util.Set;
 public final class RecoverySuite {
 
     /** Spring Boot's default pool size. */
-    private static final int SMALL_POOL = 10;
+    private static final int SMALL_POOL_SIZE = 10;
 
     private static final int THREADS = Shop.MAXIMUM_THREADS;
-    private static final List<Body> BODIES = List.of(Body.values());
+    private static final List<Workload> WORKLOADS = List.of(Workload.values());
 
     private final Schedule schedule;
     private final Set<Part> parts;
-    private final Set<Contender> contenders;
-    private final Page page = new Page("Durable operations, and their recovery");
+    private final Set<Implementation> implementations;
+    private final ResultPage page = new ResultPage("Durable operations, and their recovery");
     private final Goals goals = new Goals();
 
     public RecoverySuite(int rounds, Duration iteration, Map<String, String> environment) {
         this.schedule = new Schedule(rounds, iteration);
         this.parts = parts(environment);
-        this.contenders = contenders(environment);
+        this.implementations = implementations(environment);
     }
 
     /** Whether all parts and implementations are selected. */
     public static boolean isComplete(Map<String, String> environment) {
         return parts(environment).size() == Part.values().length
-                && contenders(environment).size() == Contender.values().length;
+                && implementations(environment).size() == Implementation.values().length;
     }
 
     private static Set<Part> parts(Map<String, String> environment) {
         return EnumVariables.parse(environment, "RECOVERY", Part.class);
     }
 
-    private static Set<Contender> contenders(Map<String, String> environment) {
-        Set<Contender> contenders = EnumVariables.parse(environment, "CONTENDERS", Contender.class);
+    private static Set<Implementation> implementations(Map<String, String> environment) {
+        Set<Implementation> implementations = EnumVariables.parse(environment, "CONTENDERS", Implementation.class);
         // Always included, because each table shows ratios to it
-        contenders.add(Contender.PLAIN);
-        return contenders;
+        implementations.add(Implementation.PLAIN);
+        return implementations;
     }
 
-    public Page run() throws Exception {
+    public ResultPage run() throws Exception {
         LogSilencer.silence();
-        describe();
+        addDescription();
         try (Servers servers = new Servers()) {
             measureRates(new Throughput(servers, schedule, page, goals));
             CrashBenchmark crashes = new CrashBenchmark(servers, page);
@@ -84,21 +84,21 @@ public final class RecoverySuite {
             threadCounts.add(THREADS);
         }
         if (!threadCounts.isEmpty()) {
-            throughput.measure(Store.POSTGRESQL, SMALL_POOL, threadCounts, BODIES, contenders);
+            throughput.measure(Store.POSTGRESQL, SMALL_POOL_SIZE, threadCounts, WORKLOADS, implementations);
         }
         if (parts.contains(Part.LARGE_POOL)) {
-            throughput.measure(Store.POSTGRESQL, THREADS, List.of(THREADS), BODIES, contenders);
+            throughput.measure(Store.POSTGRESQL, THREADS, List.of(THREADS), WORKLOADS, implementations);
         }
         if (parts.contains(Part.MARIADB)) {
             throughput.measure(
-                    Store.MARIADB, SMALL_POOL, List.of(1, THREADS), List.of(Body.READ_UPDATE_INSERT), contenders);
+                    Store.MARIADB, SMALL_POOL_SIZE, List.of(1, THREADS), List.of(Workload.READ_UPDATE_INSERT), implementations);
         }
     }
 
-    private void describe() {
-        page.list(
+    private void addDescription() {
+        page.addList(
                 List.of(
-                        "The servers are those of [stores](stores.md): each response takes " + Servers.DELAY.toMillis()
+                        "The servers are those of [stores](stores.md): each response takes " + Servers.DEFAULT_DELAY.toMillis()
                                 + " ms, and the databases flush each commit.",
                         "The rows of a table take turns in one Spring Boot application, with the same pool and tables. Each thread sells to its own account, and waits for each result. The run fails unless each call has made exactly one sale, and none was refunded.",
                         "**`durable`** is `@AtomicOperation(durable = true, rollback = ...)` on the `@Transactional` method. It has `store: jdbc`, `coordination.operations.concurrency: "

@@ -17,34 +17,34 @@ final class RollbackRecorder {
      */
     record Times(long firstBegin, long lastCommit, int calls) {}
 
-    private final Map<Long, Long> begins = new ConcurrentHashMap<>();
-    private final Map<Long, Long> commits = new ConcurrentHashMap<>();
+    private final Map<Long, Long> beginTimes = new ConcurrentHashMap<>();
+    private final Map<Long, Long> commitTimes = new ConcurrentHashMap<>();
     private final AtomicInteger calls = new AtomicInteger();
 
     /** Records the start of a rollback. Must be called within a transaction. */
-    void began(Order order) {
-        begins.putIfAbsent(order.id(), System.nanoTime());
+    void onRollbackStarted(Order order) {
+        beginTimes.putIfAbsent(order.id(), System.nanoTime());
         calls.incrementAndGet();
-        AfterCommit.run(() -> commits.putIfAbsent(order.id(), System.nanoTime()));
+        AfterCommit.register(() -> commitTimes.putIfAbsent(order.id(), System.nanoTime()));
     }
 
     /**
      * Waits until the rollbacks of the given number of orders have committed, and then resets the recorded times. Fails
      * if progress stops.
      */
-    Times await(int orders) throws InterruptedException {
-        for (int seen = commits.size(); seen < orders; seen = commits.size()) {
+    Times awaitRollbacks(int orders) throws InterruptedException {
+        for (int seen = commitTimes.size(); seen < orders; seen = commitTimes.size()) {
             int before = seen;
             Await.until(
-                    () -> commits.size() > before, "more than " + before + " of " + orders + " orders are refunded");
+                    () -> commitTimes.size() > before, "more than " + before + " of " + orders + " orders are refunded");
         }
-        Times times = new Times(range(begins).getMin(), range(commits).getMax(), calls.getAndSet(0));
-        begins.clear();
-        commits.clear();
+        Times times = new Times(summarize(beginTimes).getMin(), summarize(commitTimes).getMax(), calls.getAndSet(0));
+        beginTimes.clear();
+        commitTimes.clear();
         return times;
     }
 
-    private static LongSummaryStatistics range(Map<Long, Long> times) {
+    private static LongSummaryStatistics summarize(Map<Long, Long> times) {
         return times.values().stream().mapToLong(Long::longValue).summaryStatistics();
     }
 }

@@ -20,11 +20,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** db-scheduler with one task for each sale. It stores no result, so the caller waits for a future in memory. */
 final class ScheduledSales implements Seller, DisposableBean {
 
-    private final Map<Long, CompletableFuture<Receipt>> waiting = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<Receipt>> pendingReceipts = new ConcurrentHashMap<>();
     private final DbScheduler<Order> scheduler;
 
-    ScheduledSales(Ledger ledger, DataSource application, CompetitorPool pool, TransactionTemplate transaction) {
-        DataSource connections = new TransactionAwareDataSourceProxy(application) {
+    ScheduledSales(Ledger ledger, DataSource applicationDataSource, CompetitorPool pool, TransactionTemplate transaction) {
+        DataSource dataSource = new TransactionAwareDataSourceProxy(applicationDataSource) {
             @Override
             public Connection getConnection() throws SQLException {
                 return TransactionSynchronizationManager.isActualTransactionActive()
@@ -32,25 +32,25 @@ final class ScheduledSales implements Seller, DisposableBean {
                         : pool.dataSource().getConnection();
             }
         };
-        scheduler = new DbScheduler<>(connections, transaction, Shop.MAXIMUM_THREADS, Order.class, order -> {
+        scheduler = new DbScheduler<>(dataSource, transaction, Shop.MAXIMUM_THREADS, Order.class, order -> {
             Receipt receipt = ledger.sell(order);
-            AfterCommit.run(
-                    () -> Objects.requireNonNull(waiting.remove(order.id())).complete(receipt));
+            AfterCommit.register(
+                    () -> Objects.requireNonNull(pendingReceipts.remove(order.id())).complete(receipt));
         });
     }
 
     @Override
     public Receipt sell(Order order) throws InterruptedException, ExecutionException, TimeoutException {
         CompletableFuture<Receipt> receipt = new CompletableFuture<>();
-        waiting.put(order.id(), receipt);
+        pendingReceipts.put(order.id(), receipt);
         scheduler.schedule(order.id(), order);
-        scheduler.wake();
+        scheduler.triggerPoll();
         return receipt.get(1, TimeUnit.MINUTES);
     }
 
     @Override
-    public void verify(long sales, Order last) {
-        if (scheduler.hasRows()) {
+    public void verify(long sales, Order lastOrder) {
+        if (scheduler.hasStoredTasks()) {
             throw new IllegalStateException("db-scheduler must have deleted all tasks, but some remain.");
         }
     }

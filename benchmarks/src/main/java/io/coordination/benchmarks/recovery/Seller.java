@@ -9,5 +9,5 @@ interface Seller {
     /**
      * Fails unless the implementation's own records match the sales made so far, of which the given order is the last.
      */
-    default void verify(long sales, Order last) throws Exception {}
+    default void verify(long sales, Order lastOrder) throws Exception {}
 }

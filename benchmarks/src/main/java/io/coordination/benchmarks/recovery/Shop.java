@@ -39,30 +39,30 @@ final class Shop implements AutoCloseable {
     private final Ledger ledger;
     private final CommitCounter commits;
     private final AtomicLong lastId = new AtomicLong();
-    private final Map<Contender, Long> sales = new EnumMap<>(Contender.class);
-    private long charges;
+    private final Map<Implementation, Long> sales = new EnumMap<>(Implementation.class);
+    private long expectedCharges;
 
-    Shop(Servers servers, Store store, int poolSize, Set<Contender> contenders) throws Exception {
-        List<String> properties = new ArrayList<>(servers.properties(store, Servers.DELAY, "shop_" + poolSize));
+    Shop(Servers servers, Store store, int poolSize, Set<Implementation> implementations) throws Exception {
+        List<String> properties = new ArrayList<>(servers.properties(store, Servers.DEFAULT_DELAY, "shop_" + poolSize));
         properties.add("spring.application.name=shop");
         properties.add("spring.datasource.hikari.maximum-pool-size=" + poolSize);
         properties.add("coordination.operations.concurrency=" + CONCURRENCY);
         List<Class<?>> beans = new ArrayList<>(List.of(Ledger.class, Sales.class));
-        boolean hasCompetitors = contenders.stream().anyMatch(Contender::isCompetitor);
+        boolean hasCompetitors = implementations.stream().anyMatch(Implementation::isCompetitor);
         if (hasCompetitors) {
             beans.addAll(List.of(CompetitorPool.class, DbosSales.class, ScheduledSales.class));
         }
         instance = new Instance(properties, beans.toArray(Class<?>[]::new));
         ledger = instance.bean(Ledger.class);
-        ledger.create(MAXIMUM_THREADS);
+        ledger.createTables(MAXIMUM_THREADS);
         commits = new CommitCounter(store, instance.bean(JdbcTemplate.class));
-        awaitFull(instance.bean(HikariDataSource.class));
+        awaitPoolFilled(instance.bean(HikariDataSource.class));
         if (hasCompetitors) {
-            awaitFull(instance.bean(CompetitorPool.class).dataSource());
+            awaitPoolFilled(instance.bean(CompetitorPool.class).dataSource());
         }
     }
 
-    private static void awaitFull(HikariDataSource pool) throws InterruptedException {
+    private static void awaitPoolFilled(HikariDataSource pool) throws InterruptedException {
         Await.until(
                 () -> pool.getHikariPoolMXBean().getTotalConnections() == pool.getMaximumPoolSize(),
                 "the pool has opened its connections");
@@ -72,38 +72,38 @@ final class Shop implements AutoCloseable {
      * Runs a trial in which each thread sells to its own account without a pause. Fails unless the implementation has
      * done all of its work.
      */
-    Result run(Contender contender, Body body, int threads, Duration length) throws Exception {
-        Seller seller = seller(contender);
+    Result run(Implementation implementation, Workload workload, int threads, Duration duration) throws Exception {
+        Seller seller = seller(implementation);
         long afterId = lastId.get();
         Order[] lastOrders = new Order[threads];
         Load load = new Load(threads, account -> () -> {
-            lastOrders[account] = new Order(lastId.incrementAndGet(), account, body);
+            lastOrders[account] = new Order(lastId.incrementAndGet(), account, workload);
             Receipt unused = seller.sell(lastOrders[account]);
         });
         long commitsBefore = commits.count();
-        Trial trial = load.run(length);
-        if (contender.usesStarter()) {
+        Trial trial = load.run(duration);
+        if (implementation.usesStarter()) {
             Thread.sleep(CLEANUP_MILLIS);
         }
         double commitsPerSale = (double) (commits.count() - commitsBefore) / trial.succeeded();
 
-        Ledger.verify("failed calls of " + contender.label, 0, trial.failed());
-        seller.verify(sales.merge(contender, trial.succeeded(), Long::sum), lastOrders[0]);
-        charges += body == Body.READ_UPDATE_INSERT ? trial.succeeded() : 0;
+        Ledger.verify("failed calls of " + implementation.label, 0, trial.failed());
+        seller.verify(sales.merge(implementation, trial.succeeded(), Long::sum), lastOrders[0]);
+        expectedCharges += workload == Workload.READ_UPDATE_INSERT ? trial.succeeded() : 0;
         ledger.verifySales(afterId, trial.succeeded());
-        ledger.verifyCharges(charges);
+        ledger.verifyCharges(expectedCharges);
         ledger.verifyRefunds(0);
         // A single caller cannot share its commits with other callers
-        if (threads == 1 && contender != Contender.PLAIN && commitsPerSale < 2) {
-            throw new IllegalStateException(contender.label + " must commit a record before each sale, but made "
+        if (threads == 1 && implementation != Implementation.PLAIN && commitsPerSale < 2) {
+            throw new IllegalStateException(implementation.label + " must commit a record before each sale, but made "
                     + commitsPerSale + " commits for each.");
         }
         return new Result(trial, commitsPerSale);
     }
 
-    private Seller seller(Contender contender) {
+    private Seller seller(Implementation implementation) {
         Sales bean = instance.bean(Sales.class);
-        return switch (contender) {
+        return switch (implementation) {
             case PLAIN -> bean::sell;
             case DURABLE -> bean::sellDurably;
             case DURABLE_ID -> new IdempotentSales(bean);

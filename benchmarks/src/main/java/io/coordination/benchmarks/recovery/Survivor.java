@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** An instance in this JVM that undoes the operations of successive {@link Victim}s. Not thread-safe. */
 final class Survivor implements AutoCloseable {
 
-    private static final String CONCURRENCY = "coordination.operations.concurrency=";
+    private static final String CONCURRENCY_PROPERTY = "coordination.operations.concurrency=";
 
     /** The result of one recovery. Times are measured from the kill. */
     record Recovery(double secondsToFirstBegin, double secondsToLastCommit, int repeatedRollbacks) {}
@@ -22,45 +22,45 @@ final class Survivor implements AutoCloseable {
     private final Instance instance;
     private final Ledger ledger;
     private @Nullable ChildProcess victim;
-    private long refunded;
+    private long refundedCount;
     private int openOperations;
     private long killedAt;
 
     Survivor(Servers servers, String database, int concurrency) throws IOException {
-        properties = new ArrayList<>(servers.properties(Store.POSTGRESQL, Servers.DELAY, database));
+        properties = new ArrayList<>(servers.properties(Store.POSTGRESQL, Servers.DEFAULT_DELAY, database));
         properties.add("spring.application.name=" + database);
         List<String> survivorProperties = new ArrayList<>(properties);
-        survivorProperties.add(CONCURRENCY + concurrency);
+        survivorProperties.add(CONCURRENCY_PROPERTY + concurrency);
         instance = Victim.start(survivorProperties);
         ledger = instance.bean(Ledger.class);
-        ledger.create(1);
+        ledger.createTables(1);
     }
 
     /** Starts a new victim and returns once it has the given number of operations open. */
     void startVictim(Victim.Method method, int operations) throws IOException, InterruptedException {
         List<String> arguments =
-                new ArrayList<>(List.of(method.name(), Long.toString(refunded), Integer.toString(operations)));
+                new ArrayList<>(List.of(method.name(), Long.toString(refundedCount), Integer.toString(operations)));
         arguments.addAll(properties);
         // One execution slot is reserved for critical operations
-        arguments.add(CONCURRENCY + (operations + 1));
-        arguments.add("coordination.node-id=victim-" + refunded);
+        arguments.add(CONCURRENCY_PROPERTY + (operations + 1));
+        arguments.add("coordination.node-id=victim-" + refundedCount);
         // The victim's speed is not measured, and this option shortens its startup
         victim = new ChildProcess(List.of("-XX:TieredStopAtLevel=1"), Victim.class, arguments);
         openOperations = operations;
-        ledger.verifySales(refunded, openOperations);
+        ledger.verifySales(refundedCount, openOperations);
     }
 
     void killVictim() throws InterruptedException {
         // The operations of a live process must not be undone
-        ledger.verifyRefunds(refunded);
+        ledger.verifyRefunds(refundedCount);
         killedAt = System.nanoTime();
         Objects.requireNonNull(victim).kill();
     }
 
     Recovery awaitRecovery() throws InterruptedException {
-        RollbackRecorder.Times times = instance.bean(RollbackRecorder.class).await(openOperations);
-        refunded += openOperations;
-        ledger.verifyRefunds(refunded);
+        RollbackRecorder.Times times = instance.bean(RollbackRecorder.class).awaitRollbacks(openOperations);
+        refundedCount += openOperations;
+        ledger.verifyRefunds(refundedCount);
         return new Recovery(
                 (times.firstBegin() - killedAt) / 1e9,
                 (times.lastCommit() - killedAt) / 1e9,

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.recovery;
 
 import io.coordination.benchmarks.report.Goals;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.stores.Schedule;
 import io.coordination.benchmarks.stores.Servers;
@@ -36,10 +36,10 @@ final class Throughput {
 
     private final Servers servers;
     private final Schedule schedule;
-    private final Page page;
+    private final ResultPage page;
     private final Goals goals;
 
-    Throughput(Servers servers, Schedule schedule, Page page, Goals goals) {
+    Throughput(Servers servers, Schedule schedule, ResultPage page, Goals goals) {
         this.servers = servers;
         this.schedule = schedule;
         this.page = page;
@@ -47,19 +47,19 @@ final class Throughput {
     }
 
     /** Adds a table for each number of threads and each workload. */
-    void measure(Store store, int poolSize, List<Integer> threadCounts, List<Body> bodies, Set<Contender> selected)
+    void measure(Store store, int poolSize, List<Integer> threadCounts, List<Workload> workloads, Set<Implementation> selected)
             throws Exception {
-        Set<Contender> contenders = EnumSet.copyOf(selected);
+        Set<Implementation> implementations = EnumSet.copyOf(selected);
         // DBOS runs on PostgreSQL only
-        contenders.removeIf(contender -> contender.isCompetitor() && store != Store.POSTGRESQL);
-        try (Shop shop = new Shop(servers, store, poolSize, contenders)) {
-            for (Contender contender : contenders) {
-                warmUp(shop, contender, bodies);
+        implementations.removeIf(implementation -> implementation.isCompetitor() && store != Store.POSTGRESQL);
+        try (Shop shop = new Shop(servers, store, poolSize, implementations)) {
+            for (Implementation implementation : implementations) {
+                warmUp(shop, implementation, workloads);
             }
             for (int threads : threadCounts) {
-                for (Body body : bodies) {
+                for (Workload workload : workloads) {
                     String callers = threads == 1 ? "1 thread" : threads + " threads, pool of " + poolSize;
-                    addTable(store.label() + ", " + callers + ", " + body.label, shop, contenders, body, threads);
+                    addTable(store.label() + ", " + callers + ", " + workload.label, shop, implementations, workload, threads);
                 }
             }
         }
@@ -69,53 +69,53 @@ final class Throughput {
      * Runs trials until the JIT compiler is idle. On two cores, it uses a third of the CPU for up to a minute, which
      * slows the implementation under test.
      */
-    private void warmUp(Shop shop, Contender contender, List<Body> bodies) throws Exception {
+    private void warmUp(Shop shop, Implementation implementation, List<Workload> workloads) throws Exception {
         CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
-        Duration length = schedule.iteration().multipliedBy(3);
+        Duration duration = schedule.iteration().multipliedBy(3);
         for (int trial = 0; trial < MAXIMUM_WARM_UP_TRIALS; trial++) {
             long before = compiler.getTotalCompilationTime();
-            Shop.Result unused = shop.run(contender, bodies.get(trial % bodies.size()), Shop.MAXIMUM_THREADS, length);
-            if (compiler.getTotalCompilationTime() - before < IDLE_COMPILER_FRACTION * length.toMillis()) {
+            Shop.Result unused = shop.run(implementation, workloads.get(trial % workloads.size()), Shop.MAXIMUM_THREADS, duration);
+            if (compiler.getTotalCompilationTime() - before < IDLE_COMPILER_FRACTION * duration.toMillis()) {
                 return;
             }
         }
     }
 
-    private void addTable(String title, Shop shop, Set<Contender> contenders, Body body, int threads) throws Exception {
-        Duration length = threads == 1
+    private void addTable(String title, Shop shop, Set<Implementation> implementations, Workload workload, int threads) throws Exception {
+        Duration duration = threads == 1
                 ? schedule.iteration()
                 : schedule.iteration().multipliedBy(3).dividedBy(2);
-        Map<Contender, Trials> trials = new EnumMap<>(Contender.class);
-        Map<Contender, List<Double>> commits = new EnumMap<>(Contender.class);
+        Map<Implementation, Trials> trials = new EnumMap<>(Implementation.class);
+        Map<Implementation, List<Double>> commits = new EnumMap<>(Implementation.class);
         for (int round = 1; round <= schedule.rounds(); round++) {
-            for (Contender contender : contenders) {
-                Shop.Result result = shop.run(contender, body, threads, length);
-                System.out.println(title + ", round " + round + ", " + contender.label + ": " + result.trial());
-                trials.computeIfAbsent(contender, key -> new Trials()).add(result.trial());
-                commits.computeIfAbsent(contender, key -> new ArrayList<>()).add(result.commitsPerSale());
+            for (Implementation implementation : implementations) {
+                Shop.Result result = shop.run(implementation, workload, threads, duration);
+                System.out.println(title + ", round " + round + ", " + implementation.label + ": " + result.trial());
+                trials.computeIfAbsent(implementation, key -> new Trials()).add(result.trial());
+                commits.computeIfAbsent(implementation, key -> new ArrayList<>()).add(result.commitsPerSale());
             }
         }
         List<List<String>> rows = new ArrayList<>();
-        trials.forEach((contender, rounds) -> {
-            List<String> row = new ArrayList<>(rounds.labelRateAndLatencies(contender.label));
-            row.add(Trials.ratio(trials, contender, Contender.PLAIN).format());
-            row.add(Spread.number(
-                    Spread.of(Objects.requireNonNull(commits.get(contender))).median()));
+        trials.forEach((implementation, rounds) -> {
+            List<String> row = new ArrayList<>(rounds.leadingCells(implementation.label));
+            row.add(Trials.ratio(trials, implementation, Implementation.PLAIN).format());
+            row.add(Spread.formatNumber(
+                    Spread.of(Objects.requireNonNull(commits.get(implementation))).median()));
             rows.add(row);
         });
-        page.table(title, COLUMNS, rows);
-        contenders.stream()
-                .filter(Contender::usesStarter)
-                .forEach(contender -> addGoals(title, contender, trials, threads));
+        page.addTable(title, COLUMNS, rows);
+        implementations.stream()
+                .filter(Implementation::usesStarter)
+                .forEach(implementation -> addGoals(title, implementation, trials, threads));
     }
 
-    private void addGoals(String title, Contender contender, Map<Contender, Trials> trials, int threads) {
-        String prefix = title + ", " + contender.label.replace("**", "") + ": ratio to ";
-        for (Contender other : trials.keySet()) {
+    private void addGoals(String title, Implementation implementation, Map<Implementation, Trials> trials, int threads) {
+        String prefix = title + ", " + implementation.label.replace("**", "") + ": ratio to ";
+        for (Implementation other : trials.keySet()) {
             if (other.isCompetitor()) {
-                goals.atLeast(prefix + other.label, 1, Trials.ratio(trials, contender, other));
-            } else if (other == Contender.PLAIN && threads > 1) {
-                goals.atLeast(prefix + other.label, 0.7, Trials.ratio(trials, contender, other));
+                goals.addLowerBound(prefix + other.label, 1, Trials.ratio(trials, implementation, other));
+            } else if (other == Implementation.PLAIN && threads > 1) {
+                goals.addLowerBound(prefix + other.label, 0.7, Trials.ratio(trials, implementation, other));
             }
         }
     }

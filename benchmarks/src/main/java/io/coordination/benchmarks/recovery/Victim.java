@@ -37,7 +37,7 @@ final class Victim {
         List<String> properties = List.of(arguments).subList(3, arguments.length);
         OpenSales sales = start(properties).bean(OpenSales.class);
         List<Callable<Object>> calls = LongStream.rangeClosed(afterId + 1, afterId + Integer.parseInt(arguments[2]))
-                .mapToObj(id -> new Order(id, 0, Body.INSERT))
+                .mapToObj(id -> new Order(id, 0, Workload.INSERT))
                 .<Callable<Object>>map(
                         order -> () -> method == Method.WITH_LOCK ? sales.openWithLock(order) : sales.open(order))
                 .toList();

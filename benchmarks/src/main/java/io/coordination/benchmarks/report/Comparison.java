@@ -9,19 +9,19 @@ import org.openjdk.jmh.runner.options.TimeValue;
  */
 public final class Comparison {
 
-    private final Rounds rounds;
+    private final RoundRunner rounds;
 
     /**
      * Creates a comparison with the given number of rounds. Each fork runs fifteen iterations of the given duration in
      * milliseconds.
      */
     public Comparison(int rounds, long millis) {
-        this.rounds = new Rounds(rounds, TimeValue.milliseconds(millis));
+        this.rounds = new RoundRunner(rounds, TimeValue.milliseconds(millis));
     }
 
-    public Page run(Suite suite) throws RunnerException {
-        Page page = new Page(suite.question());
-        page.list(suite.notes());
+    public ResultPage run(Suite suite) throws RunnerException {
+        ResultPage page = new ResultPage(suite.title());
+        page.addList(suite.notes());
         for (Setting setting : suite.settings()) {
             addTo(page, suite.subjects(), setting);
         }
@@ -29,14 +29,14 @@ public final class Comparison {
     }
 
     /** Returns the time of the current code divided by the time with the given product jars. */
-    public Spread timeRatioTo(String jars, Subject subject, Setting setting) throws RunnerException {
-        return rounds.timeRatioTo(jars, subject, setting);
+    public Spread measureTimeRatio(String jars, Subject subject, Setting setting) throws RunnerException {
+        return rounds.measureTimeRatio(jars, subject, setting);
     }
 
     /** Measures the subjects and adds the table to a page. */
-    public ComparisonResult addTo(Page page, List<Subject> subjects, Setting setting) throws RunnerException {
+    public ComparisonResult addTo(ResultPage page, List<Subject> subjects, Setting setting) throws RunnerException {
         ComparisonResult result = new ComparisonResult(subjects, rounds.measure(subjects, setting));
-        page.table(setting.label(), ComparisonResult.COLUMNS, result.rows());
+        page.addTable(setting.label(), ComparisonResult.COLUMNS, result.rows());
         return result;
     }
 }

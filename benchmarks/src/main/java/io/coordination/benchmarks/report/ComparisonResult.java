@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.report;
 
-import io.coordination.benchmarks.report.Rounds.Measurements;
+import io.coordination.benchmarks.report.RoundRunner.Measurements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,15 +13,15 @@ public final class ComparisonResult {
             List.of("", "ns per operation", "times the reference", "ns more than the reference", "bytes per operation");
 
     private final List<Subject> subjects;
-    private final Map<Subject, Measurements> measured;
+    private final Map<Subject, Measurements> measurementsBySubject;
 
-    ComparisonResult(List<Subject> subjects, Map<Subject, Measurements> measured) {
+    ComparisonResult(List<Subject> subjects, Map<Subject, Measurements> measurementsBySubject) {
         this.subjects = subjects;
-        this.measured = measured;
+        this.measurementsBySubject = measurementsBySubject;
     }
 
     /** Returns a subject's throughput as a fraction of its reference's throughput. Higher is better. */
-    public Spread throughput(Subject subject) {
+    public Spread relativeThroughput(Subject subject) {
         return Spread.ofPairs(
                 measurementsOf(reference(subject)).nanos,
                 measurementsOf(subject).nanos,
@@ -46,13 +46,13 @@ public final class ComparisonResult {
                                     reference.nanos,
                                     (subjectNanos, referenceNanos) -> subjectNanos - referenceNanos)
                             .format(),
-                    Spread.number(Spread.of(measurements.bytes).median())));
+                    Spread.formatNumber(Spread.of(measurements.bytes).median())));
         }
         return rows;
     }
 
     private Measurements measurementsOf(Subject subject) {
-        return Objects.requireNonNull(measured.get(subject), () -> subject + " was not measured");
+        return Objects.requireNonNull(measurementsBySubject.get(subject), () -> subject + " was not measured");
     }
 
     private Subject reference(Subject subject) {

@@ -13,13 +13,13 @@ public record Cost(double micros, double bytes) {
      * {@code fill}.
      */
     public static Cost of(int items, Work fill, Work drain) throws Exception {
-        long before = Heap.used();
-        long nanos = time(fill);
+        long before = Heap.usedBytes();
+        long nanos = measureNanos(fill);
         long bytes = Heap.growthSince(before, drain);
-        return new Cost((nanos + time(drain)) / 1e3 / items, (double) bytes / items);
+        return new Cost((nanos + measureNanos(drain)) / 1e3 / items, (double) bytes / items);
     }
 
-    private static long time(Work work) throws Exception {
+    private static long measureNanos(Work work) throws Exception {
         long start = System.nanoTime();
         work.run();
         return System.nanoTime() - start;

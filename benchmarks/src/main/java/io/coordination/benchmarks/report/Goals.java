@@ -8,20 +8,20 @@ public final class Goals {
 
     private final List<List<String>> rows = new ArrayList<>();
 
-    public Goals atMost(String description, double goal, Spread measured) {
-        return add(description, "≤ " + Spread.number(goal), measured, measured.median() <= goal);
+    public Goals addUpperBound(String description, double goal, Spread measured) {
+        return add(description, "≤ " + Spread.formatNumber(goal), measured, measured.median() <= goal);
     }
 
-    public Goals atLeast(String description, double goal, Spread measured) {
-        return add(description, "≥ " + Spread.number(goal), measured, measured.median() >= goal);
+    public Goals addLowerBound(String description, double goal, Spread measured) {
+        return add(description, "≥ " + Spread.formatNumber(goal), measured, measured.median() >= goal);
     }
 
-    public void addTo(Page page) {
-        page.table("Goals", List.of("", "goal", "measured", ""), rows);
+    public void addTo(ResultPage page) {
+        page.addTable("Goals", List.of("", "goal", "measured", ""), rows);
     }
 
-    private Goals add(String description, String goal, Spread measured, boolean met) {
-        rows.add(List.of(description, goal, measured.format(), met ? "met" : "missed"));
+    private Goals add(String description, String goal, Spread measured, boolean isMet) {
+        rows.add(List.of(description, goal, measured.format(), isMet ? "met" : "missed"));
         return this;
     }
 }

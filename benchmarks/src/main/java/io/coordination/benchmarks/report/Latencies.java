@@ -23,13 +23,13 @@ public final class Latencies {
         return count;
     }
 
-    private LongStream all() {
+    private LongStream stream() {
         return Arrays.stream(nanos, 0, count);
     }
 
     /** Returns the given quantile of the combined latencies, in microseconds. */
-    public static double micros(List<Latencies> parts, double quantile) {
-        long[] sorted = parts.stream().flatMapToLong(Latencies::all).sorted().toArray();
+    public static double quantileMicros(List<Latencies> recorders, double quantile) {
+        long[] sorted = recorders.stream().flatMapToLong(Latencies::stream).sorted().toArray();
         return sorted[(int) Math.min(sorted.length - 1L, Math.round(quantile * sorted.length))] / NANOS_PER_MICRO;
     }
 }

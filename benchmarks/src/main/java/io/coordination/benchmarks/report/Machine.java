@@ -16,7 +16,7 @@ public final class Machine {
     private Machine() {}
 
     static String describe() {
-        return Runtime.getRuntime().availableProcessors() + " cores of " + processor() + ", "
+        return Runtime.getRuntime().availableProcessors() + " cores of " + processorName() + ", "
                 + System.getProperty("os.name") + ", "
                 + System.getProperty("java.vm.name") + " " + System.getProperty("java.vm.version") + ". Spring Boot "
                 + SpringBootVersion.getVersion() + ", Spring " + SpringVersion.getVersion() + ", Spring Integration "
@@ -24,7 +24,7 @@ public final class Machine {
                 + version(Lock4j.class) + ".";
     }
 
-    private static String processor() {
+    private static String processorName() {
         try (Stream<String> lines = Files.lines(Path.of("/proc/cpuinfo"))) {
             return lines.filter(line -> line.startsWith("model name"))
                     .map(line -> line.substring(line.indexOf(':') + 1).strip())

@@ -33,11 +33,11 @@ public record Spread(double min, double median, double max) {
 
     /** Formats the median, followed by the range in parentheses. */
     public String format() {
-        return min == max ? number(median) : number(median) + " (" + number(min) + " to " + number(max) + ")";
+        return min == max ? formatNumber(median) : formatNumber(median) + " (" + formatNumber(min) + " to " + formatNumber(max) + ")";
     }
 
     /** Formats a number with a precision that suits its magnitude. */
-    public static String number(double value) {
+    public static String formatNumber(double value) {
         double magnitude = Math.abs(value);
         return String.format(Locale.ROOT, magnitude < 10 ? "%.2f" : magnitude < 100 ? "%.1f" : "%,.0f", value);
     }

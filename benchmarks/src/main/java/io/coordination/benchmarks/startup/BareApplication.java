@@ -14,12 +14,12 @@ public class BareApplication {
     }
 
     @Bean
-    Office office() {
-        return new Office();
+    BoxOffice office() {
+        return new BoxOffice();
     }
 
     /** A bean whose methods use no lock. */
-    public static class Office {
+    public static class BoxOffice {
 
         public void report() {}
 

@@ -18,12 +18,12 @@ public class LockedApplication {
     }
 
     @Bean
-    Office office() {
-        return new Office();
+    BoxOffice office() {
+        return new BoxOffice();
     }
 
     /** A bean whose methods are locked. */
-    public static class Office {
+    public static class BoxOffice {
 
         @WithLock(name = "report")
         public void report() {}

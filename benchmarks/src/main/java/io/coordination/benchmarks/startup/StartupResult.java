@@ -23,26 +23,26 @@ record StartupResult(double millis, double cpuMillis, List<String> threads) {
                 .web(WebApplicationType.NONE)
                 .properties("spring.main.banner-mode=off", "logging.level.root=warn", "coordination.store=local")
                 .run()) {
-            long ready = System.currentTimeMillis();
-            long started = ManagementFactory.getRuntimeMXBean().getStartTime();
+            long readyAt = System.currentTimeMillis();
+            long startedAt = ManagementFactory.getRuntimeMXBean().getStartTime();
             String threads = Thread.getAllStackTraces().keySet().stream()
                     .map(Thread::getName)
                     .sorted()
                     .collect(Collectors.joining(","));
-            System.out.println("ready-millis=" + (ready - started));
-            System.out.println("cpu-millis=" + processorMillis());
+            System.out.println("ready-millis=" + (readyAt - startedAt));
+            System.out.println("cpu-millis=" + processCpuMillis());
             System.out.println("threads=" + threads);
         }
     }
 
-    static StartupResult read(String output) {
+    static StartupResult parse(String output) {
         return new StartupResult(
-                Double.parseDouble(value(output, "ready-millis=")),
-                Double.parseDouble(value(output, "cpu-millis=")),
-                List.of(value(output, "threads=").split(",", -1)));
+                Double.parseDouble(findValue(output, "ready-millis=")),
+                Double.parseDouble(findValue(output, "cpu-millis=")),
+                List.of(findValue(output, "threads=").split(",", -1)));
     }
 
-    private static String value(String output, String key) {
+    private static String findValue(String output, String key) {
         return output.lines()
                 .filter(line -> line.startsWith(key))
                 .map(line -> line.substring(key.length()))
@@ -50,7 +50,7 @@ record StartupResult(double millis, double cpuMillis, List<String> threads) {
                 .orElseThrow(() -> new IllegalStateException("No " + key + " in:\n" + output));
     }
 
-    private static long processorMillis() {
+    private static long processCpuMillis() {
         var system = ManagementFactory.getOperatingSystemMXBean();
         return system instanceof com.sun.management.OperatingSystemMXBean process
                 ? TimeUnit.NANOSECONDS.toMillis(process.getProcessCpuTime())

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.startup;
 
-import io.coordination.benchmarks.report.Jvm;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.JvmLauncher;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import java.io.File;
 import java.io.IOException;
@@ -22,7 +22,7 @@ public final class StartupSuite {
     private StartupSuite() {}
 
     /** Measures the given number of pairs of starts. */
-    public static Page measure(int pairs) throws IOException, InterruptedException {
+    public static ResultPage measure(int pairs) throws IOException, InterruptedException {
         List<StartupResult> withoutStarter = new ArrayList<>();
         List<StartupResult> withStarter = new ArrayList<>();
         start(BareApplication.class);
@@ -31,21 +31,21 @@ public final class StartupSuite {
             withoutStarter.add(start(BareApplication.class));
             withStarter.add(start(LockedApplication.class));
         }
-        List<Double> wall = new ArrayList<>();
-        List<Double> cpu = new ArrayList<>();
+        List<Double> wallTimeDifferences = new ArrayList<>();
+        List<Double> cpuTimeDifferences = new ArrayList<>();
         for (int i = 0; i < pairs; i++) {
-            wall.add(withStarter.get(i).millis() - withoutStarter.get(i).millis());
-            cpu.add(withStarter.get(i).cpuMillis() - withoutStarter.get(i).cpuMillis());
+            wallTimeDifferences.add(withStarter.get(i).millis() - withoutStarter.get(i).millis());
+            cpuTimeDifferences.add(withStarter.get(i).cpuMillis() - withoutStarter.get(i).cpuMillis());
         }
         TreeSet<String> threads = new TreeSet<>();
         withStarter.forEach(result -> threads.addAll(result.threads()));
         withoutStarter.forEach(result -> threads.removeAll(result.threads()));
-        Page page = new Page("Startup overhead of the starter");
-        page.paragraph("An application with Actuator, one bean and no web server."
+        ResultPage page = new ResultPage("Startup overhead of the starter");
+        page.addParagraph("An application with Actuator, one bean and no web server."
                 + " With the starter, two methods of the bean are locked."
                 + " The time is measured from the start of the JVM until the application is ready, in " + pairs
                 + " alternating pairs.");
-        page.table(
+        page.addTable(
                 "Milliseconds",
                 List.of("", "until ready", "CPU time"),
                 List.of(
@@ -53,9 +53,9 @@ public final class StartupSuite {
                         row("with the starter", withStarter),
                         List.of(
                                 "**difference within a pair**",
-                                Spread.of(wall).format(),
-                                Spread.of(cpu).format())));
-        page.paragraph("Threads that only the application with the starter has: "
+                                Spread.of(wallTimeDifferences).format(),
+                                Spread.of(cpuTimeDifferences).format())));
+        page.addParagraph("Threads that only the application with the starter has: "
                 + (threads.isEmpty() ? "none" : threads) + ".");
         return page;
     }
@@ -69,16 +69,16 @@ public final class StartupSuite {
     }
 
     private static StartupResult start(Class<?> application) throws IOException, InterruptedException {
-        return StartupResult.read(Jvm.run(classPath(application == LockedApplication.class), List.of(), application));
+        return StartupResult.parse(JvmLauncher.run(classPath(application == LockedApplication.class), List.of(), application));
     }
 
     /**
      * Returns the class path of this JVM without the libraries used for comparison, and optionally without the starter.
      */
-    private static String classPath(boolean starter) {
+    private static String classPath(boolean includeStarter) {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .filter(entry -> !entry.matches(".*(" + OTHER_LIBRARIES + ").*"))
-                .filter(entry -> starter || !entry.matches(".*coordination-(core|spring-boot-starter).*"))
+                .filter(entry -> includeStarter || !entry.matches(".*coordination-(core|spring-boot-starter).*"))
                 .collect(Collectors.joining(File.pathSeparator));
     }
 }

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.state;
 
 import com.github.oxo42.stateless4j.StateMachine;
-import io.coordination.benchmarks.state.Door.Event;
+import io.coordination.benchmarks.state.DoorStateMachines.Event;
 import io.coordination.state.AtomicStateManager;
 import io.coordination.state.StateManagers;
 import java.util.concurrent.TimeUnit;
@@ -23,14 +23,14 @@ import reactor.core.publisher.Mono;
 public class StateBenchmark {
 
     private final ReentrantLock lock = new ReentrantLock(true);
-    private final StateMachine<Door.State, Event> stateless = Door.stateless();
+    private final StateMachine<DoorStateMachines.State, Event> statelessMachine = DoorStateMachines.createStateless4j();
     private final StateManagers managers = StateManagers.create();
-    private final AtomicStateManager<Door.State, Event> manager = Door.stateManager(managers);
-    private final org.springframework.statemachine.StateMachine<Door.State, Event> spring;
+    private final AtomicStateManager<DoorStateMachines.State, Event> manager = DoorStateMachines.createStateManager(managers);
+    private final org.springframework.statemachine.StateMachine<DoorStateMachines.State, Event> springMachine;
 
     public StateBenchmark() {
         try {
-            spring = Door.spring();
+            springMachine = DoorStateMachines.createSpringStatemachine();
         } catch (Exception e) {
             throw new IllegalStateException("Spring Statemachine failed to start.", e);
         }
@@ -40,13 +40,13 @@ public class StateBenchmark {
     public Object statelessUnderLock() {
         fireStateless(Event.OPEN);
         fireStateless(Event.CLOSE);
-        return stateless.getState();
+        return statelessMachine.getState();
     }
 
     private void fireStateless(Event event) {
         lock.lock();
         try {
-            stateless.fire(event);
+            statelessMachine.fire(event);
         } finally {
             lock.unlock();
         }
@@ -65,7 +65,7 @@ public class StateBenchmark {
     }
 
     private @Nullable Object fireSpring(Event event) {
-        return spring.sendEvent(Mono.just(MessageBuilder.withPayload(event).build()))
+        return springMachine.sendEvent(Mono.just(MessageBuilder.withPayload(event).build()))
                 .count()
                 .block();
     }

@@ -6,7 +6,7 @@ import io.coordination.benchmarks.report.ComparisonResult;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Heap;
 import io.coordination.benchmarks.report.Machine;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Setting;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.benchmarks.report.Subject;
@@ -36,9 +36,9 @@ public final class StateSuite {
         this.comparison = comparison;
     }
 
-    public Page run() throws Exception {
-        Page page = new Page("State transitions");
-        page.list(List.of(
+    public ResultPage run() throws Exception {
+        ResultPage page = new ResultPage("State transitions");
+        page.addList(List.of(
                 "stateless4j " + Machine.version(StateMachine.class) + ", Spring Statemachine "
                         + Machine.version(org.springframework.statemachine.StateMachine.class)
                         + ", which is built for Spring 6.",
@@ -46,40 +46,40 @@ public final class StateSuite {
                 "stateless4j has no thread safety, rollback or history."
                         + " It serves as the upper limit, measured under the lock that it requires."));
         measure(page);
-        page.table(
+        page.addTable(
                 "Heap bytes for each unused state machine",
                 List.of("", "bytes"),
                 List.of(
-                        List.of(STATELESS.label(), bytesPerInstance(10_000, Door::stateless)),
+                        List.of(STATELESS.label(), bytesPerInstance(10_000, DoorStateMachines::createStateless4j)),
                         List.of(STATE_MANAGER.label(), bytesPerInstance(10_000, stateManagerFactory())),
-                        List.of(SPRING.label(), bytesPerInstance(500, Door::spring))));
+                        List.of(SPRING.label(), bytesPerInstance(500, DoorStateMachines::createSpringStatemachine))));
         return page;
     }
 
     private static Callable<Object> stateManagerFactory() {
         StateManagers managers = StateManagers.create();
-        return () -> Door.stateManager(managers);
+        return () -> DoorStateMachines.createStateManager(managers);
     }
 
-    private void measure(Page page) throws RunnerException {
+    private void measure(ResultPage page) throws RunnerException {
         ComparisonResult result = comparison.addTo(
                 page, List.of(STATELESS, STATE_MANAGER, SPRING), new Setting("One thread", 1, Map.of()));
         new Goals()
-                .atLeast("Throughput: ratio to stateless4j under a lock", 0.8, result.throughput(STATE_MANAGER))
-                .atMost(
+                .addLowerBound("Throughput: ratio to stateless4j under a lock", 0.8, result.relativeThroughput(STATE_MANAGER))
+                .addUpperBound(
                         "The same ratio for Spring Statemachine: at most a twentieth of ours",
-                        result.throughput(STATE_MANAGER).median() / 20,
-                        result.throughput(SPRING))
+                        result.relativeThroughput(STATE_MANAGER).median() / 20,
+                        result.relativeThroughput(SPRING))
                 .addTo(page);
     }
 
     private static String bytesPerInstance(int count, Callable<?> factory) throws Exception {
         List<Object> instances = new ArrayList<>(count);
         factory.call();
-        long before = Heap.used();
+        long before = Heap.usedBytes();
         for (int i = 0; i < count; i++) {
             instances.add(factory.call());
         }
-        return Spread.number((double) Heap.growthSince(before, instances) / count);
+        return Spread.formatNumber((double) Heap.growthSince(before, instances) / count);
     }
 }

@@ -35,7 +35,7 @@ final class DelayingRelay implements Closeable {
         void run() throws IOException, InterruptedException;
     }
 
-    private final ServerSocket listener = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
+    private final ServerSocket serverSocket = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
     private final int serverPort;
     private final long delayNanos;
     private final @Nullable Tap tap;
@@ -44,17 +44,17 @@ final class DelayingRelay implements Closeable {
         this.tap = tap;
         this.serverPort = serverPort;
         this.delayNanos = delay.toNanos();
-        start(this::accept, listener);
+        startTransfer(this::acceptConnections, serverSocket);
     }
 
     int port() {
-        return listener.getLocalPort();
+        return serverSocket.getLocalPort();
     }
 
-    private void accept() throws IOException {
+    private void acceptConnections() throws IOException {
         while (true) {
-            Socket client = listener.accept();
-            start(() -> relay(client), client);
+            Socket client = serverSocket.accept();
+            startTransfer(() -> relay(client), client);
         }
     }
 
@@ -63,8 +63,8 @@ final class DelayingRelay implements Closeable {
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
             BlockingQueue<Chunk> responses = new LinkedBlockingQueue<>();
-            start(() -> forward(client.getInputStream(), server.getOutputStream()), server);
-            start(() -> receive(server, responses), server);
+            startTransfer(() -> forward(client.getInputStream(), server.getOutputStream()), server);
+            startTransfer(() -> receive(server, responses), server);
             deliver(responses, client);
         }
     }
@@ -124,7 +124,7 @@ final class DelayingRelay implements Closeable {
      * Runs the transfer on a new thread. Closes the socket when the transfer ends, which also ends the other threads of
      * its connection.
      */
-    private static void start(Transfer transfer, Closeable socket) {
+    private static void startTransfer(Transfer transfer, Closeable socket) {
         Thread thread = new Thread(
                 () -> {
                     try (socket) {
@@ -143,6 +143,6 @@ final class DelayingRelay implements Closeable {
     /** Stops accepting connections. Open connections remain until their client or server closes them. */
     @Override
     public void close() throws IOException {
-        listener.close();
+        serverSocket.close();
     }
 }

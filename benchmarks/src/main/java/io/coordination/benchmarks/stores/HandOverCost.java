@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.stores;
 
 import io.coordination.benchmarks.report.Goals;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockOptions;
@@ -18,11 +18,11 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 /** Counts the scripts that Redis runs for each hand-over of one lock, with few and with many instances. */
 final class HandOverCost implements Measurement {
 
-    private static final int FEW = 2;
-    private static final int MANY = 20;
-    private static final Duration HOLD = Duration.ofMillis(20);
+    private static final int FEW_INSTANCES = 2;
+    private static final int MANY_INSTANCES = 20;
+    private static final Duration HOLD_TIME = Duration.ofMillis(20);
     private static final Resource LOCK = Resource.named("contended");
-    private static final int WARM_UP = 1;
+    private static final int WARM_UP_ITERATIONS = 1;
     private static final int ITERATIONS = 3;
 
     /** A line of {@code INFO commandstats} for a command that runs a script or a function. */
@@ -37,43 +37,43 @@ final class HandOverCost implements Measurement {
     }
 
     @Override
-    public void addTo(Page page, Goals goals) throws Exception {
-        List<Double> few = scriptsPerHandOver(FEW);
-        List<Double> many = scriptsPerHandOver(MANY);
-        page.table(
+    public void addTo(ResultPage page, Goals goals) throws Exception {
+        List<Double> withFewInstances = measureScriptsPerHandOver(FEW_INSTANCES);
+        List<Double> withManyInstances = measureScriptsPerHandOver(MANY_INSTANCES);
+        page.addTable(
                 "Instances contending for one lock, Redis",
                 List.of("", "scripts for each hand-over"),
                 List.of(
-                        List.of(FEW + " instances", Spread.of(few).format()),
-                        List.of(MANY + " instances", Spread.of(many).format())));
-        page.paragraph("Each instance has one thread, which holds the lock for " + HOLD.toMillis()
+                        List.of(FEW_INSTANCES + " instances", Spread.of(withFewInstances).format()),
+                        List.of(MANY_INSTANCES + " instances", Spread.of(withManyInstances).format())));
+        page.addParagraph("Each instance has one thread, which holds the lock for " + HOLD_TIME.toMillis()
                 + " ms and immediately requests it again. Each grant counts as a hand-over."
                 + " The scripts are counted by `INFO commandstats`.");
-        goals.atMost(
-                "Scripts for each hand-over: ratio of " + MANY + " instances to " + FEW,
+        goals.addUpperBound(
+                "Scripts for each hand-over: ratio of " + MANY_INSTANCES + " instances to " + FEW_INSTANCES,
                 2,
-                Spread.ofPairs(many, few, (manyScripts, fewScripts) -> manyScripts / fewScripts));
+                Spread.ofPairs(withManyInstances, withFewInstances, (manyScripts, fewScripts) -> manyScripts / fewScripts));
     }
 
     /**
      * Returns one value per round. No other instances run at the same time, because idle instances also run scripts.
      */
-    private List<Double> scriptsPerHandOver(int count) throws Exception {
-        List<String> properties = servers.properties(Store.REDIS, Servers.DELAY);
+    private List<Double> measureScriptsPerHandOver(int count) throws Exception {
+        List<String> properties = servers.properties(Store.REDIS, Servers.DEFAULT_DELAY);
         try (Instances instances = new Instances()) {
             List<Instance> started = Stream.generate(() -> instances.start(properties))
                     .limit(count)
                     .toList();
             Load load = new Load(count, thread -> {
                 DistributedLockManager locks = started.get(thread).locks();
-                return () -> locks.run(LOCK, LockOptions.defaults(), lease -> Thread.sleep(HOLD.toMillis()));
+                return () -> locks.run(LOCK, LockOptions.defaults(), lease -> Thread.sleep(HOLD_TIME.toMillis()));
             });
-            schedule.warmUp(load, WARM_UP);
+            schedule.warmUp(load, WARM_UP_ITERATIONS);
             List<Double> values = new ArrayList<>();
             for (int round = 1; round <= schedule.rounds(); round++) {
-                long before = scriptCalls(started.get(0));
+                long before = countScriptCalls(started.get(0));
                 Trial trial = load.run(schedule.iteration().multipliedBy(ITERATIONS));
-                long scripts = scriptCalls(started.get(0)) - before;
+                long scripts = countScriptCalls(started.get(0)) - before;
                 System.out.println(count + " instances, round " + round + ": " + trial + ", " + scripts + " scripts");
                 values.add((double) scripts / trial.succeeded());
             }
@@ -81,7 +81,7 @@ final class HandOverCost implements Measurement {
         }
     }
 
-    private static long scriptCalls(Instance instance) {
+    private static long countScriptCalls(Instance instance) {
         try (RedisConnection redis =
                 instance.bean(LettuceConnectionFactory.class).getConnection()) {
             return Objects.requireNonNull(redis.serverCommands().info("commandstats")).entrySet().stream()

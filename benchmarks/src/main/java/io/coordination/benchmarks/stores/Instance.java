@@ -47,7 +47,7 @@ public final class Instance {
         return context.getBean(type);
     }
 
-    void beforeClose(Runnable action) {
+    void addCloseAction(Runnable action) {
         closeActions.add(action);
     }
 

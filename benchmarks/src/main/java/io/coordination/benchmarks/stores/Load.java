@@ -28,8 +28,8 @@ public final class Load {
      * Runs the load for the given duration. Each thread makes at least one call, and the trial lasts until the last
      * call has returned.
      */
-    public Trial run(Duration length) throws InterruptedException {
-        Run run = new Run(calls.size(), length);
+    public Trial run(Duration duration) throws InterruptedException {
+        Run run = new Run(calls.size(), duration);
         List<Latencies> latencies = new ArrayList<>();
         for (Call call : calls) {
             Latencies threadLatencies = new Latencies();
@@ -40,26 +40,26 @@ public final class Load {
         }
         run.finished.await();
         double seconds = (System.nanoTime() - run.start) / 1e9;
-        long failed = run.failed.get();
+        long failureCount = run.failureCount.get();
         return new Trial(
-                latencies.stream().mapToLong(Latencies::count).sum() - failed,
-                failed,
+                latencies.stream().mapToLong(Latencies::count).sum() - failureCount,
+                failureCount,
                 seconds,
-                Latencies.micros(latencies, 0.5) / 1_000,
-                Latencies.micros(latencies, 0.99) / 1_000);
+                Latencies.quantileMicros(latencies, 0.5) / 1_000,
+                Latencies.quantileMicros(latencies, 0.99) / 1_000);
     }
 
     /** The state that the threads of one trial share. */
     private static final class Run {
 
-        private final long lengthNanos;
+        private final long durationNanos;
         private final Phaser ready;
         private final CountDownLatch finished;
-        private final AtomicLong failed = new AtomicLong();
+        private final AtomicLong failureCount = new AtomicLong();
         private volatile long start;
 
-        Run(int threads, Duration length) {
-            this.lengthNanos = length.toNanos();
+        Run(int threads, Duration duration) {
+            this.durationNanos = duration.toNanos();
             this.finished = new CountDownLatch(threads);
             // The clock starts when all threads exist, because creating thousands of them is slow
             this.ready = new Phaser(threads) {
@@ -77,20 +77,20 @@ public final class Load {
                 long now = System.nanoTime();
                 do {
                     long before = now;
-                    attempt(call);
+                    runCountingFailures(call);
                     now = System.nanoTime();
                     latencies.add(now - before);
-                } while (now - start < lengthNanos);
+                } while (now - start < durationNanos);
             } finally {
                 finished.countDown();
             }
         }
 
-        private void attempt(Call call) {
+        private void runCountingFailures(Call call) {
             try {
                 call.run();
             } catch (Exception e) {
-                if (failed.incrementAndGet() == 1) {
+                if (failureCount.incrementAndGet() == 1) {
                     System.err.println("A call failed. Further failures of this trial are only counted: " + e);
                 }
             }

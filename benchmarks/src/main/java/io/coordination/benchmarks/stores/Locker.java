@@ -11,7 +11,7 @@ interface Locker {
     void acquireAndRelease(String key) throws Exception;
 
     /** Returns a locker that uses the starter's locks, with default options. */
-    static Locker leases(Instance instance) {
+    static Locker forStarter(Instance instance) {
         DistributedLockManager locks = instance.locks();
         return key -> locks.run(Resource.of("benchmark", key), LockOptions.defaults(), lease -> {});
     }

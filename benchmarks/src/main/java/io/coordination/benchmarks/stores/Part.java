@@ -18,7 +18,7 @@ enum Part {
         this.stores = Set.of(stores);
     }
 
-    boolean usesAnyOf(Set<Store> selected) {
+    boolean usesAnyStore(Set<Store> selected) {
         return !Collections.disjoint(stores, selected);
     }
 }

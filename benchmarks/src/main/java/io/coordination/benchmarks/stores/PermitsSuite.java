@@ -3,7 +3,7 @@ package io.coordination.benchmarks.stores;
 import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
@@ -23,7 +23,7 @@ public final class PermitsSuite {
     private static final String REDISSON = "Redis, Redisson `RPermitExpirableSemaphore`";
 
     /** The number of warm-up iterations for each subject before the first round. */
-    private static final int WARM_UP = 5;
+    private static final int WARM_UP_ITERATIONS = 5;
 
     /** The single-threaded setting comes last, because its few calls would never trigger JIT compilation. */
     private enum Setting {
@@ -46,7 +46,7 @@ public final class PermitsSuite {
             this.workMillis = workMillis;
         }
 
-        void work() throws InterruptedException {
+        void simulateWork() throws InterruptedException {
             TimeUnit.MILLISECONDS.sleep(workMillis);
         }
     }
@@ -60,12 +60,12 @@ public final class PermitsSuite {
         this.schedule = new Schedule(rounds, iteration);
     }
 
-    public Page run() throws Exception {
+    public ResultPage run() throws Exception {
         LogSilencer.silence();
-        Page page = new Page("Permits");
-        page.list(List.of(
+        ResultPage page = new ResultPage("Permits");
+        page.addList(List.of(
                 "The servers and instances are those of [stores](stores.md): each response takes "
-                        + Servers.DELAY.toMillis() + " ms, and the databases flush each commit.",
+                        + Servers.DEFAULT_DELAY.toMillis() + " ms, and the databases flush each commit.",
                 "The threads are spread over two instances, and all use one lock. A call takes a permit, sleeps for its work, and releases the permit.",
                 "Redisson " + Machine.version(Redisson.class)
                         + " has its own connections, and does not renew its permits."));
@@ -73,16 +73,16 @@ public final class PermitsSuite {
         try (Servers servers = new Servers();
                 Instances instances = new Instances()) {
             for (Store store : Store.values()) {
-                List<String> properties = servers.properties(store, Servers.DELAY);
+                List<String> properties = servers.properties(store, Servers.DEFAULT_DELAY);
                 addSubjects(store, List.of(instances.start(properties), instances.start(properties)));
             }
             for (Load load : loads(Setting.FREE).values()) {
-                schedule.warmUp(load, WARM_UP);
+                schedule.warmUp(load, WARM_UP_ITERATIONS);
             }
             for (Setting setting : Setting.values()) {
                 Map<String, Trials> results = schedule.measure(setting.label, loads(setting), 1);
                 Trials.addTable(page, setting.label, "calls", results);
-                goals.atLeast(
+                goals.addLowerBound(
                         setting.label + ", Redis: ratio to Redisson",
                         1,
                         Trials.ratio(results, label(Store.REDIS), REDISSON));
@@ -93,10 +93,10 @@ public final class PermitsSuite {
     }
 
     private void addSubjects(Store store, List<Instance> instances) {
-        subjects.put(label(store), instances.stream().map(PermitsSuite::leases).toList());
+        subjects.put(label(store), instances.stream().map(PermitsSuite::starterCallFactory).toList());
         if (store == Store.REDIS) {
             subjects.put(
-                    REDISSON, instances.stream().map(PermitsSuite::redisson).toList());
+                    REDISSON, instances.stream().map(PermitsSuite::redissonCallFactory).toList());
         }
     }
 
@@ -114,24 +114,24 @@ public final class PermitsSuite {
         return store.label() + ", **permits**";
     }
 
-    private static Function<Setting, Load.Call> leases(Instance instance) {
+    private static Function<Setting, Load.Call> starterCallFactory(Instance instance) {
         DistributedLockManager locks = instance.locks();
         return setting -> {
             Resource lock = Resource.of("benchmark", setting.name());
             LockOptions options = LockOptions.defaults().withPermits(setting.permits);
-            return () -> locks.run(lock, options, lease -> setting.work());
+            return () -> locks.run(lock, options, lease -> setting.simulateWork());
         };
     }
 
-    private static Function<Setting, Load.Call> redisson(Instance instance) {
-        RedissonClient client = OtherLibraries.redissonClient(instance);
+    private static Function<Setting, Load.Call> redissonCallFactory(Instance instance) {
+        RedissonClient client = ThirdPartyLockers.redissonClient(instance);
         return setting -> {
             RPermitExpirableSemaphore semaphore = client.getPermitExpirableSemaphore("redisson:" + setting.name());
             semaphore.trySetPermits(setting.permits);
             return () -> {
-                String permit = semaphore.acquire(OtherLibraries.EXPIRY.toSeconds(), TimeUnit.SECONDS);
+                String permit = semaphore.acquire(ThirdPartyLockers.EXPIRY.toSeconds(), TimeUnit.SECONDS);
                 try {
-                    setting.work();
+                    setting.simulateWork();
                 } finally {
                     semaphore.release(permit);
                 }

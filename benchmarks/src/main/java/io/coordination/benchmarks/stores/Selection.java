@@ -27,7 +27,7 @@ public final class Selection {
     }
 
     List<Part> parts() {
-        return parts.stream().filter(part -> part.usesAnyOf(stores)).toList();
+        return parts.stream().filter(part -> part.usesAnyStore(stores)).toList();
     }
 
     Set<Store> stores() {

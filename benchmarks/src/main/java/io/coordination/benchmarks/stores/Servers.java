@@ -22,11 +22,11 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 public final class Servers implements Closeable {
 
     /** The default delay of a response. */
-    public static final Duration DELAY = Duration.ofMillis(2);
+    public static final Duration DEFAULT_DELAY = Duration.ofMillis(2);
 
     private final Map<Store, Integer> ports = new EnumMap<>(Store.class);
     private final Set<String> postgresDatabases = new HashSet<>();
-    private final Deque<Closeable> running = new ArrayDeque<>();
+    private final Deque<Closeable> closeables = new ArrayDeque<>();
 
     /** Returns the properties for an application that receives each server response after the given delay. */
     List<String> properties(Store store, Duration delay) throws IOException {
@@ -45,7 +45,7 @@ public final class Servers implements Closeable {
     }
 
     private int relay(DelayingRelay relay) {
-        running.push(relay);
+        closeables.push(relay);
         return relay.port();
     }
 
@@ -71,7 +71,7 @@ public final class Servers implements Closeable {
                 .setServerConfig("fsync", "on")
                 .setServerConfig("synchronous_commit", "on")
                 .start();
-        running.push(server);
+        closeables.push(server);
         // The library also passes an option that turns fsync off
         String fsync = new JdbcTemplate(server.getPostgresDatabase()).queryForObject("show fsync", String.class);
         if (!"on".equals(fsync)) {
@@ -90,20 +90,20 @@ public final class Servers implements Closeable {
                 .addArg("--innodb-flush-log-at-trx-commit=1")
                 .build());
         server.start();
-        running.push(server::stop);
+        closeables.push(server::stop);
         return port;
     }
 
     private int startRedis() throws IOException {
         Redis server = new Redis();
-        running.push(server);
+        closeables.push(server);
         return server.port();
     }
 
     @Override
     public void close() throws IOException {
-        while (!running.isEmpty()) {
-            running.pop().close();
+        while (!closeables.isEmpty()) {
+            closeables.pop().close();
         }
     }
 }

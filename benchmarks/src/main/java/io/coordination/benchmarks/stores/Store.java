@@ -13,7 +13,7 @@ public enum Store {
     REDIS("Redis");
 
     /** Actuator would observe each Redis command, which slows down the bare commands. */
-    private static final String EXCLUDE =
+    private static final String EXCLUDE_PROPERTY_PREFIX =
             "spring.autoconfigure.exclude=" + LettuceObservationAutoConfiguration.class.getName() + ",";
 
     private final String label;
@@ -34,25 +34,25 @@ public enum Store {
     List<String> properties(int port, String database) {
         String address = Loopback.host() + ":" + port;
         return switch (this) {
-            case POSTGRESQL -> jdbc("jdbc:postgresql://" + address + "/" + database, "postgres");
+            case POSTGRESQL -> jdbcProperties("jdbc:postgresql://" + address + "/" + database, "postgres");
             case MARIADB ->
-                jdbc("jdbc:mariadb://" + address + "/" + database + "?createDatabaseIfNotExist=true", "root");
+                jdbcProperties("jdbc:mariadb://" + address + "/" + database + "?createDatabaseIfNotExist=true", "root");
             case REDIS ->
                 List.of(
                         "coordination.store=redis",
                         "spring.data.redis.host=" + Loopback.host(),
                         "spring.data.redis.port=" + port,
                         "spring.data.redis.repositories.enabled=false",
-                        EXCLUDE + DataSourceAutoConfiguration.class.getName());
+                        EXCLUDE_PROPERTY_PREFIX + DataSourceAutoConfiguration.class.getName());
         };
     }
 
-    private static List<String> jdbc(String url, String user) {
+    private static List<String> jdbcProperties(String url, String user) {
         return List.of(
                 "coordination.store=jdbc",
                 "coordination.jdbc.initialize-schema=always",
                 "spring.datasource.url=" + url,
                 "spring.datasource.username=" + user,
-                EXCLUDE + DataRedisAutoConfiguration.class.getName());
+                EXCLUDE_PROPERTY_PREFIX + DataRedisAutoConfiguration.class.getName());
     }
 }

@@ -16,7 +16,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 public final class StoreGrowth {
 
-    private static final Duration LENGTH = Duration.ofSeconds(2);
+    private static final Duration TRIAL_DURATION = Duration.ofSeconds(2);
 
     /** Links between all pairs of instances would cost more than their locks. */
     private static final String NO_LINKS = "coordination.peers.enabled=false";
@@ -27,11 +27,11 @@ public final class StoreGrowth {
      * Measures the cost with the given number of rows. The memory figure is the size of a PostgreSQL row, including its
      * index.
      */
-    public static Cost rows(int count) throws Exception {
+    public static Cost measureWithRows(int count) throws Exception {
         try (Servers servers = new Servers();
                 Instances instances = new Instances()) {
             Instance instance = instances.start(properties(servers, Store.POSTGRESQL, NO_LINKS));
-            Locker locker = Locker.leases(instance);
+            Locker locker = Locker.forStarter(instance);
             locker.acquireAndRelease("first");
             JdbcTemplate jdbc = instance.bean(JdbcTemplate.class);
             // A flush would hide the cost of the table's size
@@ -48,7 +48,7 @@ public final class StoreGrowth {
             jdbc.execute("vacuum analyze coordination_lock");
             double bytes = Objects.requireNonNull(
                     jdbc.queryForObject("select pg_total_relation_size('coordination_lock')", Double.class));
-            return new Cost(micros(List.of(locker), 1_000), bytes / count);
+            return new Cost(measureMicrosPerLock(List.of(locker), 1_000), bytes / count);
         }
     }
 
@@ -56,15 +56,15 @@ public final class StoreGrowth {
      * Measures the cost with the given number of instances, each with one thread. The memory figure covers the whole
      * application.
      */
-    public static Cost instances(int count, int names) throws Exception {
+    public static Cost instances(int count, int lockNameCount) throws Exception {
         try (Servers servers = new Servers();
                 Instances instances = new Instances()) {
             List<String> properties = properties(servers, Store.REDIS, NO_LINKS);
-            long before = Heap.used();
-            List<Locker> lockers = Stream.generate(() -> Locker.leases(instances.start(properties)))
+            long before = Heap.usedBytes();
+            List<Locker> lockers = Stream.generate(() -> Locker.forStarter(instances.start(properties)))
                     .limit(count)
                     .toList();
-            return new Cost(micros(lockers, names), (double) Heap.growthSince(before, instances) / count);
+            return new Cost(measureMicrosPerLock(lockers, lockNameCount), (double) Heap.growthSince(before, instances) / count);
         }
     }
 
@@ -73,12 +73,12 @@ public final class StoreGrowth {
                 .toList();
     }
 
-    private static double micros(List<Locker> lockers, int names) throws InterruptedException {
+    private static double measureMicrosPerLock(List<Locker> lockers, int lockNameCount) throws InterruptedException {
         Load load = new Load(
                 lockers.size(),
                 thread -> () -> lockers.get(thread)
-                        .acquireAndRelease("name-" + ThreadLocalRandom.current().nextInt(names)));
-        Trial unused = load.run(LENGTH);
-        return 1e6 / load.run(LENGTH).perSecond();
+                        .acquireAndRelease("name-" + ThreadLocalRandom.current().nextInt(lockNameCount)));
+        Trial unused = load.run(TRIAL_DURATION);
+        return 1e6 / load.run(TRIAL_DURATION).perSecond();
     }
 }

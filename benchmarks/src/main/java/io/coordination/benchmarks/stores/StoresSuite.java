@@ -2,7 +2,7 @@ package io.coordination.benchmarks.stores;
 
 import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,12 +18,12 @@ public final class StoresSuite {
         this.selection = selection;
     }
 
-    public Page run() throws Exception {
+    public ResultPage run() throws Exception {
         LogSilencer.silence();
-        Page page = new Page("Locks in a database and in Redis");
-        page.list(List.of(
+        ResultPage page = new ResultPage("Locks in a database and in Redis");
+        page.addList(List.of(
                 "The servers run on this machine, without replicas." + " A TCP relay delays each response by "
-                        + Servers.DELAY.toMillis() + " ms.",
+                        + Servers.DEFAULT_DELAY.toMillis() + " ms.",
                 "PostgreSQL and MariaDB flush each commit to disk. Redis keeps nothing on disk.",
                 "Each instance is a Spring Boot application with Actuator and default settings, so its pool has 10 connections. All instances share one JVM.",
                 "The subjects are interleaved in each round. Each time covers one whole call, which"
@@ -44,10 +44,10 @@ public final class StoresSuite {
     private Measurement measurement(Part part, Servers servers) {
         return switch (part) {
             case THROUGHPUT -> new Throughput(servers, selection.stores(), schedule);
-            case GROWTH -> new ThreadGrowth(servers, selection.stores(), schedule);
-            case TRANSACTIONS -> new Transactions(servers, schedule);
+            case GROWTH -> new ThreadScalingMeasurement(servers, selection.stores(), schedule);
+            case TRANSACTIONS -> new TransactionMeasurement(servers, schedule);
             case HANDOVER -> new HandOverCost(servers, schedule);
-            case LEASES -> new HeldLeases(servers, selection.stores(), schedule.iteration());
+            case LEASES -> new HeldLeasesMeasurement(servers, selection.stores(), schedule.iteration());
         };
     }
 }

@@ -2,7 +2,7 @@ package io.coordination.benchmarks.stores;
 
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,21 +20,21 @@ final class Throughput implements Measurement {
      * The number of warm-up iterations for each subject before the first round. The JIT compiler occupies a core until
      * the code is compiled.
      */
-    private static final int WARM_UP = 6;
+    private static final int WARM_UP_ITERATIONS = 6;
 
     /** The single-threaded settings come last, because their few calls would never trigger JIT compilation. */
     private enum Setting {
-        MANY_REUSED("200 threads, reused keys", MANY_THREADS, Keys.REUSED),
-        MANY_NEW("200 threads, new keys", MANY_THREADS, Keys.NEW),
-        MANY_HOT("200 threads in two instances, one hot key", MANY_THREADS, Keys.HOT),
-        ONE_REUSED("One thread, reused keys", 1, Keys.REUSED),
-        ONE_NEW("One thread, new keys", 1, Keys.NEW);
+        MANY_REUSED("200 threads, reused keys", MANY_THREADS, KeyPattern.REUSED),
+        MANY_NEW("200 threads, new keys", MANY_THREADS, KeyPattern.NEW),
+        MANY_HOT("200 threads in two instances, one hot key", MANY_THREADS, KeyPattern.HOT),
+        ONE_REUSED("One thread, reused keys", 1, KeyPattern.REUSED),
+        ONE_NEW("One thread, new keys", 1, KeyPattern.NEW);
 
         final String label;
         final int threads;
-        final Keys keys;
+        final KeyPattern keys;
 
-        Setting(String label, int threads, Keys keys) {
+        Setting(String label, int threads, KeyPattern keys) {
             this.label = label;
             this.threads = threads;
             this.keys = keys;
@@ -62,21 +62,21 @@ final class Throughput implements Measurement {
     }
 
     @Override
-    public void addTo(Page page, Goals goals) throws Exception {
-        page.list(List.of(
+    public void addTo(ResultPage page, Goals goals) throws Exception {
+        page.addList(List.of(
                 "A new key was never used before. With reused keys, each thread cycles through "
-                        + Keys.REUSED_PER_THREAD + " keys of its own.",
+                        + KeyPattern.REUSED_KEYS_PER_THREAD + " keys of its own.",
                 "Redisson " + Machine.version(Redisson.class)
                         + " has its own connections. The bare calls and the other libraries use those of the application.",
-                "ShedLock cannot wait, so a refused thread retries after " + OtherLibraries.SHEDLOCK_RETRY.toMillis()
+                "ShedLock cannot wait, so a refused thread retries after " + ThirdPartyLockers.SHEDLOCK_RETRY_DELAY.toMillis()
                         + " ms. `RedisLockRegistry` uses `PUB_SUB_LOCK`."));
         try (Instances instances = new Instances()) {
             for (Store store : stores) {
-                List<String> properties = servers.properties(store, Servers.DELAY);
+                List<String> properties = servers.properties(store, Servers.DEFAULT_DELAY);
                 addSubjects(store, instances.start(properties), instances.start(properties));
             }
             for (Load load : loads(Setting.MANY_NEW).values()) {
-                schedule.warmUp(load, WARM_UP);
+                schedule.warmUp(load, WARM_UP_ITERATIONS);
             }
             for (Setting setting : Setting.values()) {
                 Map<Subject, Trials> results = measure(setting);
@@ -89,7 +89,7 @@ final class Throughput implements Measurement {
     private void addSubjects(Store store, Instance first, Instance second) {
         for (Library library : Library.values()) {
             if (library.supports(store)) {
-                List<Instance> instances = library.supports(Keys.HOT) ? List.of(first, second) : List.of(first);
+                List<Instance> instances = library.supports(KeyPattern.HOT) ? List.of(first, second) : List.of(first);
                 lockers.put(
                         new Subject(store, library),
                         instances.stream().map(library::createLocker).toList());
@@ -99,10 +99,10 @@ final class Throughput implements Measurement {
 
     private Map<Subject, Trials> measure(Setting setting) throws InterruptedException {
         Map<Subject, Load> loads = loads(setting);
-        if (setting.keys == Keys.REUSED) {
+        if (setting.keys == KeyPattern.REUSED) {
             // Use each key once before the first round. With a duration of zero, each thread makes exactly one call.
             for (Load load : loads.values()) {
-                for (int key = 0; key < Keys.REUSED_PER_THREAD; key++) {
+                for (int key = 0; key < KeyPattern.REUSED_KEYS_PER_THREAD; key++) {
                     schedule.warmUp(load, 0);
                 }
             }
@@ -116,9 +116,9 @@ final class Throughput implements Measurement {
             if (subject.library().supports(setting.keys)) {
                 loads.put(
                         subject,
-                        setting.keys.load(
+                        setting.keys.createLoad(
                                 setting.threads,
-                                setting.keys == Keys.HOT ? instanceLockers : instanceLockers.subList(0, 1)));
+                                setting.keys == KeyPattern.HOT ? instanceLockers : instanceLockers.subList(0, 1)));
             }
         });
         return loads;
@@ -135,12 +135,12 @@ final class Throughput implements Measurement {
         } else {
             return;
         }
-        goals.atLeast(
+        goals.addLowerBound(
                 setting.label + ", " + store.label() + ": ratio to the bare calls",
                 goal,
                 Trials.ratio(
                         results,
                         new Subject(store, Library.LEASE),
-                        new Subject(store, Library.bare(store, setting.keys))));
+                        new Subject(store, Library.baselineFor(store, setting.keys))));
     }
 }

@@ -11,7 +11,7 @@ public record Trial(long succeeded, long failed, double seconds, double medianMi
 
     @Override
     public String toString() {
-        return Spread.number(perSecond()) + "/s, median " + Spread.number(medianMillis) + " ms, p99 "
-                + Spread.number(p99Millis) + " ms, " + failed + " failed";
+        return Spread.formatNumber(perSecond()) + "/s, median " + Spread.formatNumber(medianMillis) + " ms, p99 "
+                + Spread.formatNumber(p99Millis) + " ms, " + failed + " failed";
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.stores;
 
-import io.coordination.benchmarks.report.Page;
+import io.coordination.benchmarks.report.ResultPage;
 import io.coordination.benchmarks.report.Spread;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +14,10 @@ public final class Trials {
     private final List<Trial> rounds = new ArrayList<>();
 
     /** Adds a table with one row for each load. The keys are the labels. */
-    static void addTable(Page page, String heading, String unit, Map<?, Trials> results) {
+    static void addTable(ResultPage page, String heading, String unit, Map<?, Trials> results) {
         List<List<String>> rows = new ArrayList<>();
         results.forEach((label, trials) -> rows.add(trials.row(label.toString())));
-        page.table(
+        page.addTable(
                 heading, List.of("", unit + " per second", "median, ms", "99th percentile, ms", "failed calls"), rows);
     }
 
@@ -34,16 +34,16 @@ public final class Trials {
     }
 
     /** The first cells of a row: the label, the rate, the median and the 99th percentile. */
-    public List<String> labelRateAndLatencies(String label) {
+    public List<String> leadingCells(String label) {
         return List.of(
                 label,
                 Spread.of(values(Trial::perSecond)).format(),
-                Spread.number(Spread.of(values(Trial::medianMillis)).median()),
-                Spread.number(Spread.of(values(Trial::p99Millis)).median()));
+                Spread.formatNumber(Spread.of(values(Trial::medianMillis)).median()),
+                Spread.formatNumber(Spread.of(values(Trial::p99Millis)).median()));
     }
 
     private List<String> row(String label) {
-        List<String> row = new ArrayList<>(labelRateAndLatencies(label));
+        List<String> row = new ArrayList<>(leadingCells(label));
         row.add(Long.toString(rounds.stream().mapToLong(Trial::failed).sum()));
         return row;
     }

@@ -68,7 +68,7 @@ public final class Boot3HealthIndicator implements InvocationHandler {
             builderType.getMethod("status", String.class).invoke(builder, result.status());
             builderType.getMethod("withDetails", Map.class).invoke(builder, result.details());
         } catch (RuntimeException failure) {
-            log.warn(HealthCheck.FAILED, failure);
+            log.warn(HealthCheck.FAILURE_MESSAGE, failure);
             builderType.getMethod("down", Throwable.class).invoke(builder, failure);
         }
         return builderType.getMethod("build").invoke(builder);

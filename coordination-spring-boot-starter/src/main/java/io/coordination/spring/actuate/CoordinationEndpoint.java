@@ -88,84 +88,84 @@ public final class CoordinationEndpoint {
     public CoordinationReport report(
             @org.springframework.lang.Nullable @Nullable String name,
             @org.springframework.lang.Nullable @Nullable Integer limit) {
-        int maximum = rows(limit);
-        List<LockStatus> all = locks.locks();
-        LockTotals now = LockTotals.of(all);
+        int maxRows = rows(limit);
+        List<LockStatus> statuses = locks.locks();
+        LockTotals totals = LockTotals.of(statuses);
         return new CoordinationReport(
                 node.id(),
                 node.scope(),
                 node.store(),
-                new Totals(now.held(), now.waiting(), now.atRisk(), history.ended(), history.lost()),
-                held(named(name, all), maximum),
-                waiting(named(name, all), maximum),
-                ended(name, maximum),
+                new Totals(totals.held(), totals.waiting(), totals.atRisk(), history.ended(), history.lost()),
+                held(filterByName(name, statuses), maxRows),
+                waiting(filterByName(name, statuses), maxRows),
+                ended(name, maxRows),
                 peers == null ? null : peers.report(),
-                operations == null ? null : operations.report(name, maximum),
-                messages == null ? null : messages.report(name, maximum),
-                coordinator == null ? null : elections(coordinator, name, maximum),
-                states == null ? null : states.states(name, maximum),
-                states == null ? null : states.connections(name, maximum),
-                permits(name, maximum),
-                durable == null ? null : durable.report(name, maximum),
-                journal == null ? null : journal.report(name, maximum),
-                jobs == null ? null : jobs.report(name, maximum));
+                operations == null ? null : operations.report(name, maxRows),
+                messages == null ? null : messages.report(name, maxRows),
+                coordinator == null ? null : elections(coordinator, name, maxRows),
+                states == null ? null : states.states(name, maxRows),
+                states == null ? null : states.connections(name, maxRows),
+                permits(name, maxRows),
+                durable == null ? null : durable.report(name, maxRows),
+                journal == null ? null : journal.report(name, maxRows),
+                jobs == null ? null : jobs.report(name, maxRows));
     }
 
     /** Validates the {@code limit} parameter of a request and returns the maximum number of rows. */
     static int rows(@Nullable Integer limit) {
-        int maximum = limit == null ? DEFAULT_LIMIT : limit;
-        if (maximum < 1 || maximum > MAX_LIMIT) {
-            String reason = "limit must be from 1 to " + MAX_LIMIT + ", but was " + maximum + ".";
+        int maxRows = limit == null ? DEFAULT_LIMIT : limit;
+        if (maxRows < 1 || maxRows > MAX_LIMIT) {
+            String reason = "limit must be from 1 to " + MAX_LIMIT + ", but was " + maxRows + ".";
             throw new InvalidEndpointRequestException(reason, reason);
         }
-        return maximum;
+        return maxRows;
     }
 
-    private @Nullable List<PermitsRow> permits(@Nullable String name, int maximum) {
+    private @Nullable List<PermitsRow> permits(@Nullable String name, int maxRows) {
         List<PermitsRow> rows = locks.permits().stream()
                 .map(PermitsRow::of)
                 .filter(row -> name == null || row.name().equals(name))
                 .sorted(Comparator.comparing(PermitsRow::name).thenComparing(PermitsRow::key))
-                .limit(maximum)
+                .limit(maxRows)
                 .toList();
         return rows.isEmpty() ? null : rows;
     }
 
-    private static List<ElectionRow> elections(InstanceCoordinator coordinator, @Nullable String name, int maximum) {
+    private static List<ElectionRow> elections(InstanceCoordinator coordinator, @Nullable String name, int maxRows) {
         return coordinator.groups().stream()
                 .filter(group -> name == null || group.group().equals(name))
-                .limit(maximum)
+                .limit(maxRows)
                 .map(ElectionRow::of)
                 .toList();
     }
 
-    private static Stream<LockStatus> named(@Nullable String name, List<LockStatus> locks) {
+    private static Stream<LockStatus> filterByName(@Nullable String name, List<LockStatus> locks) {
         return locks.stream()
                 .filter(lock -> name == null || lock.resource().name().equals(name));
     }
 
-    private static List<HeldRow> held(Stream<LockStatus> locks, int maximum) {
+    private static List<HeldRow> held(Stream<LockStatus> locks, int maxRows) {
         return locks.filter(lock -> lock.held() != null)
                 .map(HeldRow::of)
                 .sorted(Comparator.comparing(HeldRow::since)
                         .thenComparing(HeldRow::name)
                         .thenComparing(HeldRow::key))
-                .limit(maximum)
+                .limit(maxRows)
                 .toList();
     }
 
-    private static List<WaitingRow> waiting(Stream<LockStatus> locks, int maximum) {
+    private static List<WaitingRow> waiting(Stream<LockStatus> locks, int maxRows) {
         return locks.filter(lock -> lock.held() == null && lock.waiting() > 0)
                 .map(WaitingRow::of)
                 .sorted(Comparator.comparing(WaitingRow::name).thenComparing(WaitingRow::key))
-                .limit(maximum)
+                .limit(maxRows)
                 .toList();
     }
 
-    private List<EndedRow> ended(@Nullable String name, int maximum) {
+    private List<EndedRow> ended(@Nullable String name, int maxRows) {
         return history.newestFirst().stream()
                 .filter(lease -> name == null || lease.resource().name().equals(name))
-                .limit(maximum)
+                .limit(maxRows)
                 .map(EndedRow::of)
                 .toList();
     }

@@ -32,7 +32,7 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
     }
 
     public CoordinationHealthIndicator(Diagnosis diagnosis) {
-        super(HealthCheck.FAILED);
+        super(HealthCheck.FAILURE_MESSAGE);
         this.check = new HealthCheck(diagnosis);
     }
 

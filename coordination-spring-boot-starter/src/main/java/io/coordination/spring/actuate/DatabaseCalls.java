@@ -22,7 +22,7 @@ final class DatabaseCalls {
 
     private final boolean hideData;
     private final Logger log;
-    private final Executor threads = Workers.atMost(4, 4, "coordination-action");
+    private final Executor executor = Workers.atMost(4, 4, "coordination-action");
 
     DatabaseCalls(boolean hideData, Logger log) {
         this.hideData = hideData;
@@ -39,19 +39,19 @@ final class DatabaseCalls {
     }
 
     /** Logs a failure, and returns its description for the operator. */
-    String failed(Throwable failure) {
+    String reportFailure(Throwable failure) {
         log.warn("An operator action failed.", failure);
         return ReportText.failedCall("database", failure, hideData);
     }
 
-    private <T> T withTimeout(Supplier<T> call, Function<String, T> fallback, String timeoutText) {
+    private <T> T withTimeout(Supplier<T> call, Function<String, T> fallback, String timeoutMessage) {
         try {
-            return CompletableFuture.supplyAsync(call, threads)
+            return CompletableFuture.supplyAsync(call, executor)
                     .exceptionally(
-                            wrapped -> fallback.apply(failed(Objects.requireNonNullElse(wrapped.getCause(), wrapped))))
-                    .completeOnTimeout(fallback.apply(timeoutText), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                            wrapped -> fallback.apply(reportFailure(Objects.requireNonNullElse(wrapped.getCause(), wrapped))))
+                    .completeOnTimeout(fallback.apply(timeoutMessage), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
-        } catch (RejectedExecutionException full) {
+        } catch (RejectedExecutionException rejected) {
             return fallback.apply("Refused: too many earlier actions are waiting for the database. Retry later.");
         }
     }

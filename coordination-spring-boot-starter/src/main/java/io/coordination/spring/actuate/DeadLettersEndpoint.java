@@ -35,20 +35,20 @@ public final class DeadLettersEndpoint {
     private static final String NOT_DURABLE =
             "This instance has no durable topic, so it cannot read stored dead letters.";
 
-    private final KeptDeadLetters letters;
+    private final KeptDeadLetters deadLetters;
     private final ApplicationEventPublisher events;
-    private final @Nullable DurableActions stored;
+    private final @Nullable DurableActions durableActions;
 
     /** Creates an endpoint that can neither list nor discard dead letters. */
-    public DeadLettersEndpoint(KeptDeadLetters letters, ApplicationEventPublisher events) {
-        this(letters, events, null);
+    public DeadLettersEndpoint(KeptDeadLetters deadLetters, ApplicationEventPublisher events) {
+        this(deadLetters, events, null);
     }
 
-    /** @param stored the actions on stored dead letters; null if there is no durable topic */
+    /** @param durableActions the actions on stored dead letters; null if there is no durable topic */
     public DeadLettersEndpoint(
-            KeptDeadLetters letters, ApplicationEventPublisher events, @Nullable DurableActions stored) {
-        this.stored = stored;
-        this.letters = letters;
+            KeptDeadLetters deadLetters, ApplicationEventPublisher events, @Nullable DurableActions durableActions) {
+        this.durableActions = durableActions;
+        this.deadLetters = deadLetters;
         this.events = events;
     }
 
@@ -70,7 +70,7 @@ public final class DeadLettersEndpoint {
             @org.springframework.lang.Nullable @Nullable String subscriber,
             @org.springframework.lang.Nullable @Nullable Integer limit) {
         int maximum = CoordinationEndpoint.rows(limit);
-        return stored == null ? new StoredLetters(null, NOT_DURABLE) : stored.list(subscriber, maximum);
+        return durableActions == null ? new StoredLetters(null, NOT_DURABLE) : durableActions.list(subscriber, maximum);
     }
 
     /**
@@ -92,7 +92,7 @@ public final class DeadLettersEndpoint {
             throw new InvalidEndpointRequestException(reason, reason);
         }
         Result result =
-                stored == null ? new Result(0, NOT_DURABLE) : stored.discard(subscriber, id, Operator.of(security));
+                durableActions == null ? new Result(0, NOT_DURABLE) : durableActions.discard(subscriber, id, Operator.of(security));
         return new Discarded(result.count(), result.outcome());
     }
 
@@ -105,24 +105,24 @@ public final class DeadLettersEndpoint {
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
     public GivenAgain giveAgain(
             String subscriber, @org.springframework.lang.Nullable @Nullable String message, SecurityContext security) {
-        List<DeadLetter> kept = stored == null ? letters.letters() : letters.inMemory();
-        List<DeadLetter> wanted = kept.stream()
+        List<DeadLetter> candidates = durableActions == null ? deadLetters.letters() : deadLetters.inMemory();
+        List<DeadLetter> matching = candidates.stream()
                 .filter(letter -> letter.subscriber().equals(subscriber))
                 .filter(letter -> message == null || letter.id().toString().equals(message))
                 .toList();
-        if (wanted.isEmpty() && stored != null) {
-            Result result = stored.redeliver(subscriber, message, Operator.of(security));
+        if (matching.isEmpty() && durableActions != null) {
+            Result result = durableActions.redeliver(subscriber, message, Operator.of(security));
             return new GivenAgain(result.count(), result.outcome());
         }
-        if (wanted.isEmpty()) {
+        if (matching.isEmpty()) {
             return new GivenAgain(
                     0, "This instance has no such dead letter. Call the instance on which the subscriber failed.");
         }
         int given = 0;
         String outcome = "The dead letters are being redelivered.";
         try {
-            for (DeadLetter letter : wanted) {
-                Object unused = letters.redeliver(letter);
+            for (DeadLetter letter : matching) {
+                Object unused = deadLetters.redeliver(letter);
                 given++;
             }
         } catch (MessageRefusedException | IllegalStateException refused) {

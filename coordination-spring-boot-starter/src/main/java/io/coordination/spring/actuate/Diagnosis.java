@@ -82,11 +82,11 @@ public record Diagnosis(
     public List<Finding> findings(LockTotals totals) {
         return Stream.of(
                         unavailableStore(),
-                        voting(),
+                        votingProblems(),
                         leasesAtRisk(totals.atRisk()),
                         blockedOperations(),
-                        discovery(),
-                        differentPermits(),
+                        discoveryProblems(),
+                        permitMismatches(),
                         missingLeaders(),
                         failingListeners(),
                         unreachableInstances())
@@ -104,7 +104,7 @@ public record Diagnosis(
                         failure.toString()));
     }
 
-    private Stream<Finding> voting() {
+    private Stream<Finding> votingProblems() {
         if (peers == null) {
             return Stream.empty();
         }
@@ -153,7 +153,7 @@ public record Diagnosis(
                         "Take a thread dump to see where they hang, or restart the instance."));
     }
 
-    private Stream<Finding> discovery() {
+    private Stream<Finding> discoveryProblems() {
         return Stream.ofNullable(peers == null ? null : peers.problem())
                 .map(problem -> new Finding(
                         "discovery " + node.id(),
@@ -163,15 +163,15 @@ public record Diagnosis(
                         problem));
     }
 
-    private Stream<Finding> differentPermits() {
+    private Stream<Finding> permitMismatches() {
         return Stream.ofNullable(permits)
                 .flatMap(limits -> limits.disagreements().stream())
                 .map(
-                        it -> new Finding(
-                                "permits " + it.name(),
+                        mismatch -> new Finding(
+                                "permits " + mismatch.name(),
                                 Status.UP,
-                                it.name() + " has " + it.ours() + " permits on " + node.id() + ", but " + it.theirs()
-                                        + " on " + it.node() + ".",
+                                mismatch.name() + " has " + mismatch.localPermits() + " permits on " + node.id() + ", but " + mismatch.remotePermits()
+                                        + " on " + mismatch.node() + ".",
                                 "The larger number applies. Give all instances the same number, unless an update is in progress."));
     }
 
@@ -206,11 +206,11 @@ public record Diagnosis(
     private Stream<Finding> unreachableInstances() {
         return Stream.ofNullable(peers)
                 .flatMap(status -> status.unreachable().stream())
-                .map(other -> new Finding(
-                        unreachableId(other.node()),
+                .map(member -> new Finding(
+                        unreachableId(member.node()),
                         Status.UP,
-                        other.node() + " is registered, but cannot be reached: "
-                                + Objects.requireNonNullElse(other.problem(), "it does not respond."),
+                        member.node() + " is registered, but cannot be reached: "
+                                + Objects.requireNonNullElse(member.problem(), "it does not respond."),
                         Discovery.UNREACHABLE_ADVICE));
     }
 }

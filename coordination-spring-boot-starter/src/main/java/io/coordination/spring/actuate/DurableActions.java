@@ -63,10 +63,10 @@ public final class DurableActions {
             @Nullable String problem) {}
 
     /** @param listener the name of a listener; null for all listeners */
-    StoredLetters list(@Nullable String listener, int maximum) {
+    StoredLetters list(@Nullable String listener, int maxRows) {
         return calls.read(
                 () -> new StoredLetters(
-                        listeners.deadLetters(listener, maximum).stream()
+                        listeners.deadLetters(listener, maxRows).stream()
                                 .map(letter -> StoredLetterRow.of(letter, hideData))
                                 .toList(),
                         null),
@@ -97,8 +97,8 @@ public final class DurableActions {
             if (!listeners.retire(topic, listener)) {
                 return new Result(0, "The topic \"" + topic + "\" has no listener \"" + listener + "\".");
             }
-        } catch (IllegalStateException inUse) {
-            return new Result(0, "Refused: " + inUse.getMessage());
+        } catch (IllegalStateException listenerInUse) {
+            return new Result(0, "Refused: " + listenerInUse.getMessage());
         }
         log.warn("The listener {} of the topic {} was retired at the request of {}.", listener, topic, operator.name());
         operator.audit(events, RETIRE_AUDIT_TYPE, Map.of("topic", topic, "listener", listener));
@@ -139,7 +139,7 @@ public final class DurableActions {
                             .forEach(this::change);
                 }
             } catch (RuntimeException failure) {
-                problem = calls.failed(failure);
+                problem = calls.reportFailure(failure);
             }
             int changed = count.get();
             if (changed == 0 && problem == null) {
@@ -168,18 +168,18 @@ public final class DurableActions {
                 }
             }
             List<StoredDeadLetter> batch;
-            int before;
+            int countBefore;
             do {
-                before = count.get();
+                countBefore = count.get();
                 batch = listeners.deadLetters(listener, MAX_LETTERS);
                 for (StoredDeadLetter letter : batch) {
                     // A retired listener has no count, but it cannot receive new dead letters either
-                    Long remaining = remainingByTopic.computeIfPresent(letter.topic(), (topic, left) -> left - 1);
+                    Long remaining = remainingByTopic.computeIfPresent(letter.topic(), (topic, remainingCount) -> remainingCount - 1);
                     if (remaining == null || remaining >= 0) {
                         change(letter);
                     }
                 }
-            } while (batch.size() == MAX_LETTERS && count.get() > before);
+            } while (batch.size() == MAX_LETTERS && count.get() > countBefore);
         }
 
         private void change(StoredDeadLetter letter) {
@@ -187,8 +187,8 @@ public final class DurableActions {
                 if (change.test(letter.id())) {
                     count.incrementAndGet();
                 }
-            } catch (IllegalStateException retired) {
-                problem = retired.getMessage();
+            } catch (IllegalStateException listenerRetired) {
+                problem = listenerRetired.getMessage();
             }
         }
     }

@@ -87,14 +87,14 @@ public record DurableReport(
         }
 
         StoredLetterRow shortened() {
-            return with(ReportText.shortened(failure), payload == null ? null : ReportText.shortened(payload));
+            return copyWith(ReportText.shortened(failure), payload == null ? null : ReportText.shortened(payload));
         }
 
         StoredLetterRow withoutPayload() {
-            return with(failure, null);
+            return copyWith(failure, null);
         }
 
-        private StoredLetterRow with(String newFailure, @Nullable String newPayload) {
+        private StoredLetterRow copyWith(String newFailure, @Nullable String newPayload) {
             return new StoredLetterRow(id, subscriber, topic, message, node, attempts, newFailure, at, newPayload);
         }
     }

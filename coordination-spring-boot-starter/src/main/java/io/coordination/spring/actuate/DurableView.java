@@ -17,9 +17,9 @@ public final class DurableView {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
 
-    private static final int MAX_LISTENERS_WITH_LETTERS = 16;
-    private static final int LETTERS_PER_LISTENER = 16;
-    private static final int LETTERS_SEARCHED_FOR_RETIRED = 100;
+    private static final int MAX_LISTENERS_WITH_DEAD_LETTERS = 16;
+    private static final int DEAD_LETTERS_PER_LISTENER = 16;
+    private static final int RETIRED_LISTENER_SCAN_LIMIT = 100;
 
     private final DurableListeners listeners;
     private final boolean hideData;
@@ -42,20 +42,20 @@ public final class DurableView {
     }
 
     /** @param name the name of a topic or listener; null for all */
-    DurableReport report(@Nullable String name, int maximum) {
-        DurableReport all = report();
+    DurableReport report(@Nullable String name, int maxRows) {
+        DurableReport fullReport = report();
         return new DurableReport(
-                all.listeners().stream()
+                fullReport.listeners().stream()
                         .filter(row -> MessagesView.isNamed(name, row.listener(), row.topic()))
-                        .limit(maximum)
+                        .limit(maxRows)
                         .toList(),
-                all.deadLetters().stream()
+                fullReport.deadLetters().stream()
                         .filter(row -> MessagesView.isNamed(name, row.subscriber(), row.topic()))
-                        .limit(maximum)
+                        .limit(maxRows)
                         .map(StoredLetterRow::withoutPayload)
                         .toList(),
-                all.readAt(),
-                all.problem());
+                fullReport.readAt(),
+                fullReport.problem());
     }
 
     /**
@@ -68,12 +68,12 @@ public final class DurableView {
         Stream<String> registered =
                 backlogs.stream().filter(row -> row.deadLetters() > 0).map(ListenerRow::listener);
         // A retired listener has no backlog, so it can only be found through its dead letters
-        Stream<String> ofOldestLetters = listeners.deadLetters(null, LETTERS_SEARCHED_FOR_RETIRED).stream()
+        Stream<String> listenersOfOldestLetters = listeners.deadLetters(null, RETIRED_LISTENER_SCAN_LIMIT).stream()
                 .map(StoredDeadLetter::listener);
-        List<StoredLetterRow> letters = Stream.concat(ofOldestLetters, registered)
+        List<StoredLetterRow> letters = Stream.concat(listenersOfOldestLetters, registered)
                 .distinct()
-                .limit(MAX_LISTENERS_WITH_LETTERS)
-                .flatMap(listener -> listeners.deadLetters(listener, LETTERS_PER_LISTENER).stream())
+                .limit(MAX_LISTENERS_WITH_DEAD_LETTERS)
+                .flatMap(listener -> listeners.deadLetters(listener, DEAD_LETTERS_PER_LISTENER).stream())
                 .map(letter -> StoredLetterRow.of(letter, hideData).shortened())
                 .sorted(Comparator.comparing(StoredLetterRow::at))
                 .toList();

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HealthCheck {
 
-    static final String FAILED = "The coordination health check failed";
+    static final String FAILURE_MESSAGE = "The coordination health check failed";
 
     private static final Resource PROBE = Resource.named("coordination-health");
     private static final int MAX_FINDINGS_PER_REMEDY = 3;
@@ -74,7 +74,7 @@ final class HealthCheck {
         return byRemedy.entrySet().stream()
                 .map(group -> group.getValue().stream()
                         .limit(MAX_FINDINGS_PER_REMEDY)
-                        .map(it -> it.cause() == null ? it.sentence() : it.sentence() + " (" + it.cause() + ")")
+                        .map(finding -> finding.cause() == null ? finding.sentence() : finding.sentence() + " (" + finding.cause() + ")")
                         .collect(Collectors.joining(" ", "", " " + group.getKey())))
                 .toList();
     }
@@ -136,7 +136,7 @@ final class HealthCheck {
         if (peers.isLockStore()) {
             details.put("state", ReportText.of(peers.state()));
             details.put("votersUp", peers.describeVotersUp());
-            details.put("tokensRiseBy", peers.tokensRiseBy());
+            details.put("tokensRiseBy", peers.describeTokenSource());
         }
         List<String> unreachable =
                 peers.unreachable().stream().map(Member::node).toList();

@@ -23,14 +23,14 @@ final class JobsQuery {
      * A skipped run may leave the status unchanged, so each call also refreshes this many of the oldest cached
      * histories.
      */
-    private static final int REREAD = 16;
+    private static final int HISTORIES_REFRESHED_PER_CALL = 16;
 
     /** @param readIn the sequence number of the call that read the history */
     record Job(JobStatus status, List<RunRow> history, long readIn) {}
 
     private final ScheduledJobs jobs;
     private Map<String, Job> cache = Map.of();
-    private long calls;
+    private long callCount;
 
     JobsQuery(ScheduledJobs jobs) {
         this.jobs = jobs;
@@ -39,28 +39,28 @@ final class JobsQuery {
     /** Returns the jobs by name. Blocks, and throws an exception if the store does not respond. */
     Map<String, Job> read() {
         List<JobStatus> statuses = jobs.statuses();
-        Map<String, List<JobRun>> histories = jobs.histories(toRead(statuses));
-        calls++;
+        Map<String, List<JobRun>> histories = jobs.histories(namesToRefresh(statuses));
+        callCount++;
         Map<String, Job> current = new HashMap<>();
         for (JobStatus status : statuses) {
             List<JobRun> runs = histories.get(status.name());
-            Job before = cache.get(status.name());
+            Job cached = cache.get(status.name());
             if (runs != null) {
                 current.put(
                         status.name(),
-                        new Job(status, runs.stream().map(RunRow::of).toList(), calls));
-            } else if (before != null) {
-                current.put(status.name(), new Job(status, before.history, before.readIn));
+                        new Job(status, runs.stream().map(RunRow::of).toList(), callCount));
+            } else if (cached != null) {
+                current.put(status.name(), new Job(status, cached.history, cached.readIn));
             }
         }
         cache = current;
         return current;
     }
 
-    private Set<String> toRead(List<JobStatus> statuses) {
+    private Set<String> namesToRefresh(List<JobStatus> statuses) {
         Stream<JobStatus> oldest = cache.values().stream()
                 .sorted(Comparator.comparingLong(Job::readIn))
-                .limit(REREAD)
+                .limit(HISTORIES_REFRESHED_PER_CALL)
                 .map(Job::status);
         return Stream.concat(statuses.stream().filter(this::mayHaveRun), oldest)
                 .map(JobStatus::name)
@@ -71,11 +71,11 @@ final class JobsQuery {
      * Returns whether the job may have run since it was cached. The next run of a running job is ignored, because it
      * advances with the clock.
      */
-    private boolean mayHaveRun(JobStatus now) {
-        Job before = cache.get(now.name());
-        return before == null
-                || !Objects.equals(before.status.lastSuccess(), now.lastSuccess())
-                || before.status.failures() != now.failures()
-                || (now.running() == null && !Objects.equals(before.status.nextRun(), now.nextRun()));
+    private boolean mayHaveRun(JobStatus status) {
+        Job cached = cache.get(status.name());
+        return cached == null
+                || !Objects.equals(cached.status.lastSuccess(), status.lastSuccess())
+                || cached.status.failures() != status.failures()
+                || (status.running() == null && !Objects.equals(cached.status.nextRun(), status.nextRun()));
     }
 }

@@ -69,7 +69,7 @@ public record JobsReport(
                     status.lastSuccess(),
                     status.failures(),
                     status.overdue(),
-                    status.keepsFailing(),
+                    status.isFailingRepeatedly(),
                     history);
         }
 

@@ -22,42 +22,42 @@ public final class JobsView {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.job");
 
     private final ScheduledJobs jobs;
-    private final SharedQuery<Map<String, JobsQuery.Job>> stored;
+    private final SharedQuery<Map<String, JobsQuery.Job>> storedJobs;
 
     /** @param hideData whether to omit exception messages */
     public JobsView(ScheduledJobs jobs, TimeSource time, boolean hideData) {
         this.jobs = jobs;
-        this.stored = new SharedQuery<>("store", new JobsQuery(jobs)::read, Map.of(), time, hideData, log);
+        this.storedJobs = new SharedQuery<>("store", new JobsQuery(jobs)::read, Map.of(), time, hideData, log);
     }
 
     /** {@return the jobs, including the history of the named job only; null if this instance has no jobs} */
-    public @Nullable JobsReport summary(String withHistory, int maximum) {
-        return report(row -> Stream.of(row.name().equals(withHistory) ? row : row.withoutHistory()), maximum);
+    public @Nullable JobsReport summary(String jobWithHistory, int maxRows) {
+        return report(row -> Stream.of(row.name().equals(jobWithHistory) ? row : row.withoutHistory()), maxRows);
     }
 
     /** @param name the name of a job or of its lock; null for all */
     @Nullable
-    JobsReport report(@Nullable String name, int maximum) {
-        return report(row -> name == null || isNamed(row.name(), name) ? Stream.of(row) : Stream.empty(), maximum);
+    JobsReport report(@Nullable String name, int maxRows) {
+        return report(row -> name == null || isNamed(row.name(), name) ? Stream.of(row) : Stream.empty(), maxRows);
     }
 
     private static boolean isNamed(String job, String name) {
         return job.equals(name) || job.startsWith(name + " [") || job.startsWith(name + " (");
     }
 
-    private @Nullable JobsReport report(Function<JobRow, Stream<JobRow>> selection, int maximum) {
+    private @Nullable JobsReport report(Function<JobRow, Stream<JobRow>> selection, int maxRows) {
         List<String> names = jobs.names();
         if (names.isEmpty()) {
             return null;
         }
-        SharedQuery.Reading<Map<String, JobsQuery.Job>> reading = stored.read();
+        SharedQuery.Reading<Map<String, JobsQuery.Job>> reading = storedJobs.read();
         return new JobsReport(
                 names.size(),
                 names.stream()
                         .flatMap(name -> row(name, reading).stream())
                         .flatMap(selection)
                         .sorted(JobRow.PROBLEMS_FIRST)
-                        .limit(maximum)
+                        .limit(maxRows)
                         .toList(),
                 jobs.warning().orElse(null),
                 reading.readAt(),
@@ -72,6 +72,6 @@ public final class JobsView {
         JobsQuery.Job job = reading.value().get(name);
         Optional<JobStatus> status =
                 job == null || reading.problem() != null ? jobs.status(name) : Optional.of(job.status());
-        return status.map(it -> JobRow.of(it, job == null ? List.of() : job.history()));
+        return status.map(jobStatus -> JobRow.of(jobStatus, job == null ? List.of() : job.history()));
     }
 }

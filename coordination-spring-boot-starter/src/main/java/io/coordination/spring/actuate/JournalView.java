@@ -44,7 +44,7 @@ public final class JournalView {
 
     /** @param name the name of an operation or of one of its steps; null for all */
     @Nullable
-    JournalReport report(@Nullable String name, int maximum) {
+    JournalReport report(@Nullable String name, int maxRows) {
         if (!operations.isInUse()) {
             return null;
         }
@@ -57,7 +57,7 @@ public final class JournalView {
                         .filter(row -> name == null
                                 || row.name().equals(name)
                                 || row.steps().contains(name))
-                        .limit(maximum)
+                        .limit(maxRows)
                         .toList(),
                 reading.readAt(),
                 reading.problem());

@@ -36,7 +36,7 @@ public final class LockHistory implements LockObserver {
 
     /** {@return the total number of ended leases, including lost leases} */
     public long ended() {
-        return leases.added();
+        return leases.addedCount();
     }
 
     public long lost() {

@@ -71,7 +71,7 @@ public final class LockReleaseEndpoint {
                 token,
                 loss.holder(),
                 operator.name());
-        String outcome = fenceOff(loss);
+        String outcome = invalidateToken(loss);
         Map<String, Object> data = Map.of(
                 "name", resource.name(),
                 "key", resource.key(),
@@ -91,7 +91,7 @@ public final class LockReleaseEndpoint {
         }
     }
 
-    private String fenceOff(LeaseLoss loss) {
+    private String invalidateToken(LeaseLoss loss) {
         String released = "The lock is released. The former holder keeps running, unless it asked to be interrupted. ";
         if (fences.isEmpty()) {
             return released + "This instance checks no fencing tokens, so its writes are not rejected.";

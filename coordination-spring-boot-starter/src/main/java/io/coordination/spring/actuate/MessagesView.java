@@ -26,7 +26,7 @@ public final class MessagesView {
     }
 
     /** @param name the name of a topic or subscriber; null for all */
-    MessagesReport report(@Nullable String name, int maximum) {
+    MessagesReport report(@Nullable String name, int maxRows) {
         MessagesStatus status = synchronizer.status();
         List<DeadLetterRow> deadLetters = history == null ? List.of() : history.deadLetters();
         List<SkippedRow> skipped = history == null ? List.of() : history.skipped();
@@ -35,18 +35,18 @@ public final class MessagesView {
                 ReportText.of(status.state()),
                 status.clock().entries(),
                 MessagesReport.Now.of(status),
-                status.members().stream().map(MemberRow::of).limit(maximum).toList(),
+                status.members().stream().map(MemberRow::of).limit(maxRows).toList(),
                 status.subscribers().stream()
                         .filter(subscriber -> isNamed(name, subscriber.name(), subscriber.topic()))
                         .map(SubscriberRow::of)
-                        .limit(maximum)
+                        .limit(maxRows)
                         .toList(),
-                status.heldBack().stream().map(HeldBackRow::of).limit(maximum).toList(),
+                status.heldBack().stream().map(HeldBackRow::of).limit(maxRows).toList(),
                 deadLetters.stream()
                         .filter(letter -> isNamed(name, letter.subscriber(), letter.topic()))
-                        .limit(maximum)
+                        .limit(maxRows)
                         .toList(),
-                skipped.stream().limit(maximum).toList());
+                skipped.stream().limit(maxRows).toList());
     }
 
     List<SubscriberProgress> subscribers() {
@@ -62,20 +62,20 @@ public final class MessagesView {
             case RESYNCING ->
                 state
                         + ": it has missed messages that are no longer kept, and is copying the state of another instance";
-            case JOINED -> state + leftBehind(status);
+            case JOINED -> state + describeLaggingMembers(status);
             case NEW, CLOSED -> state;
         };
     }
 
-    private static String leftBehind(MessagesStatus status) {
-        String behind = status.members().stream()
+    private static String describeLaggingMembers(MessagesStatus status) {
+        String lagging = status.members().stream()
                 .filter(member -> !member.waitedFor())
                 .map(MemberProgress::process)
                 .map(Object::toString)
                 .collect(Collectors.joining(", "));
-        return behind.isEmpty()
+        return lagging.isEmpty()
                 ? ""
-                : "; no longer waits for " + behind + ", which was unreachable or behind for too long";
+                : "; no longer waits for " + lagging + ", which was unreachable or behind for too long";
     }
 
     static boolean isNamed(@Nullable String name, String subscriber, String topic) {

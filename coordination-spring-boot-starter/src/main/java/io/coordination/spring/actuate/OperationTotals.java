@@ -44,8 +44,8 @@ public final class OperationTotals implements OperationObserver {
     }
 
     public long ended(OperationOutcome outcome) {
-        LongAdder number = ended.get(outcome);
-        return number == null ? 0 : number.sum();
+        LongAdder count = ended.get(outcome);
+        return count == null ? 0 : count.sum();
     }
 
     public long rejected() {

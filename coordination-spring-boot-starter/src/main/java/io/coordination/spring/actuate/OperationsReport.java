@@ -183,7 +183,7 @@ public record OperationsReport(
                     .filter(operation -> operation.attempts() > 0)
                     .collect(Collectors.groupingBy(EndedRow::name, TreeMap::new, Collectors.toList()));
             return byName.entrySet().stream()
-                    .map(each -> of(each.getKey(), each.getValue()))
+                    .map(entry -> of(entry.getKey(), entry.getValue()))
                     .toList();
         }
 

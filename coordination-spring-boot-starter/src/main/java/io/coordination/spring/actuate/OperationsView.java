@@ -22,9 +22,9 @@ public final class OperationsView {
         this.history = history;
     }
 
-    OperationsReport report(@Nullable String name, int maximum) {
-        List<EndedRow> all = history == null ? List.of() : history.newestFirst();
-        List<EndedRow> ended = all.stream()
+    OperationsReport report(@Nullable String name, int maxRows) {
+        List<EndedRow> recent = history == null ? List.of() : history.newestFirst();
+        List<EndedRow> ended = recent.stream()
                 .filter(operation -> name == null || operation.name().equals(name))
                 .toList();
         return new OperationsReport(
@@ -32,11 +32,11 @@ public final class OperationsView {
                 OperationsReport.Totals.of(totals),
                 executor.operations().stream()
                         .filter(operation -> name == null || operation.name().equals(name))
-                        .limit(maximum)
+                        .limit(maxRows)
                         .map(CurrentRow::of)
                         .toList(),
-                ended.stream().limit(maximum).toList(),
-                OperationsReport.TimesRow.of(ended).stream().limit(maximum).toList());
+                ended.stream().limit(maxRows).toList(),
+                OperationsReport.TimesRow.of(ended).stream().limit(maxRows).toList());
     }
 
     OperationCounts counts() {

@@ -22,16 +22,16 @@ public final class PeerStatus {
     private final @Nullable Discovery discovery;
     private final Channel channel;
     private final @Nullable PeerLeaseStore store;
-    private final boolean keepsTokens;
+    private final boolean persistsTokens;
 
-    /** @param keepsTokens whether the highest token is stored on disk and therefore survives a restart */
+    /** @param persistsTokens whether the highest token is stored on disk and therefore survives a restart */
     public PeerStatus(
             String node,
             String cluster,
             PeerGroup group,
             Channel channel,
             @Nullable PeerLeaseStore store,
-            boolean keepsTokens) {
+            boolean persistsTokens) {
         this.node = node;
         this.cluster = cluster;
         this.voters = group.voters();
@@ -39,7 +39,7 @@ public final class PeerStatus {
         this.discovery = null;
         this.channel = channel;
         this.store = store;
-        this.keepsTokens = keepsTokens;
+        this.persistsTokens = persistsTokens;
     }
 
     /** Creates the status for instances that discover each other through the store and do not vote. */
@@ -51,7 +51,7 @@ public final class PeerStatus {
         this.discovery = discovery;
         this.channel = discovery.channel();
         this.store = null;
-        this.keepsTokens = false;
+        this.persistsTokens = false;
     }
 
     /** Returns the reason why discovery through the store is failing, or null if it works or a member list is used. */
@@ -91,12 +91,12 @@ public final class PeerStatus {
 
     /** Returns the voters that have no working link, or whose group settings differ. */
     private List<String> unreachableVoters() {
-        List<String> up = channel.members().stream()
+        List<String> reachable = channel.members().stream()
                 .filter(member -> member.state() == MemberState.UP && !Boolean.FALSE.equals(member.sameGroup()))
                 .map(Member::node)
                 .toList();
         return voters.stream()
-                .filter(voter -> !voter.equals(node) && !up.contains(voter))
+                .filter(voter -> !voter.equals(node) && !reachable.contains(voter))
                 .toList();
     }
 
@@ -122,7 +122,7 @@ public final class PeerStatus {
     }
 
     /** Names the mechanism that keeps tokens increasing after all voters have restarted. */
-    String tokensRiseBy() {
-        return keepsTokens ? "data directory" : "wall clocks";
+    String describeTokenSource() {
+        return persistsTokens ? "data directory" : "wall clocks";
     }
 }

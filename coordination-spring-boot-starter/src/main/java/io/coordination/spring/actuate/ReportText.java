@@ -35,8 +35,8 @@ final class ReportText {
      * hidden, because an overridden {@code toString} may start with application data.
      */
     static String exceptionClass(String error) {
-        String start = error.split(":", 2)[0];
-        return start.matches("[\\w$]+\\.[\\w$.]+") ? start : HIDDEN;
+        String prefix = error.split(":", 2)[0];
+        return prefix.matches("[\\w$]+\\.[\\w$.]+") ? prefix : HIDDEN;
     }
 
     static String failedCall(String source, Throwable failure, boolean hideData) {

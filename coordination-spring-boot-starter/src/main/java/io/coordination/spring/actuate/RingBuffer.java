@@ -11,11 +11,11 @@ public final class RingBuffer<T> {
     private final AtomicReferenceArray<Entry<T>> slots;
     private final AtomicLong next = new AtomicLong();
 
-    /** @param element what an element is called in error messages */
-    public RingBuffer(int capacity, String element) {
+    /** @param elementName what an element is called in error messages */
+    public RingBuffer(int capacity, String elementName) {
         if (capacity < 1) {
             throw new IllegalArgumentException(
-                    "A history must keep at least one " + element + ", but its capacity was " + capacity + ".");
+                    "A history must keep at least one " + elementName + ", but its capacity was " + capacity + ".");
         }
         slots = new AtomicReferenceArray<>(capacity);
     }
@@ -25,7 +25,7 @@ public final class RingBuffer<T> {
         slots.set(slot(number), new Entry<>(number, value));
     }
 
-    long added() {
+    long addedCount() {
         return next.get();
     }
 

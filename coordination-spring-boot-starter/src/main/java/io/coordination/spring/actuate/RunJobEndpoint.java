@@ -37,7 +37,7 @@ public final class RunJobEndpoint {
     public Requested run(String name, SecurityContext security) {
         try {
             jobs.runNow(name);
-        } catch (IllegalArgumentException unknown) {
+        } catch (IllegalArgumentException unknownJob) {
             return new Requested(
                     false,
                     "This instance has no job of this name. Check the name, or call an instance that has the job.");

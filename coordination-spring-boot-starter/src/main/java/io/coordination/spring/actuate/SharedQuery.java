@@ -38,7 +38,7 @@ final class SharedQuery<T> {
     private final TimeSource time;
     private final boolean hideData;
     private final Logger log;
-    private final Executor thread = Workers.onDemand("coordination-report");
+    private final Executor executor = Workers.onDemand("coordination-report");
     private volatile Reading<T> latest;
 
     /** Completes with true if the running query finishes in time. Null while no query is running. */
@@ -46,15 +46,15 @@ final class SharedQuery<T> {
 
     /**
      * @param source "database" or "store", as used in problem descriptions
-     * @param empty the value to report until the first query succeeds
+     * @param initialValue the value to report until the first query succeeds
      */
-    SharedQuery(String source, Supplier<T> query, T empty, TimeSource time, boolean hideData, Logger log) {
+    SharedQuery(String source, Supplier<T> query, T initialValue, TimeSource time, boolean hideData, Logger log) {
         this.source = source;
         this.query = query;
         this.time = time;
         this.hideData = hideData;
         this.log = log;
-        this.latest = new Reading<>(empty, null, null);
+        this.latest = new Reading<>(initialValue, null, null);
     }
 
     /** Returns the latest reading. Blocks for at most 2 s. */
@@ -63,14 +63,14 @@ final class SharedQuery<T> {
     }
 
     private CompletableFuture<Boolean> runningQuery() {
-        CompletableFuture<Boolean> inTime = new CompletableFuture<>();
+        CompletableFuture<Boolean> completedInTime = new CompletableFuture<>();
         synchronized (this) {
             if (running != null) {
                 return running;
             }
-            running = inTime;
+            running = completedInTime;
         }
-        thread.execute(() -> {
+        executor.execute(() -> {
             try {
                 latest = new Reading<>(query.get(), Instant.EPOCH.plus(time.micros(), ChronoUnit.MICROS), null);
             } catch (RuntimeException failure) {
@@ -80,9 +80,9 @@ final class SharedQuery<T> {
                 synchronized (this) {
                     running = null;
                 }
-                inTime.complete(true);
+                completedInTime.complete(true);
             }
         });
-        return inTime.completeOnTimeout(false, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        return completedInTime.completeOnTimeout(false, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

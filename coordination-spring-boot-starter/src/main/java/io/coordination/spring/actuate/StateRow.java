@@ -46,7 +46,7 @@ public record StateRow(
         }
     }
 
-    static StateRow of(AtomicStateManager<?, ?> manager, int maximum) {
+    static StateRow of(AtomicStateManager<?, ?> manager, int maxRows) {
         List<RequestRow> history = new ArrayList<>();
         manager.history().forEach(request -> history.add(RequestRow.of(request)));
         Collections.reverse(history);
@@ -55,7 +55,7 @@ public record StateRow(
                 manager.definition().name(),
                 String.valueOf(manager.state()),
                 manager.version(),
-                List.copyOf(history.subList(0, Math.min(maximum, history.size()))),
+                List.copyOf(history.subList(0, Math.min(maxRows, history.size()))),
                 manager.definition().toMermaid());
     }
 }

@@ -19,22 +19,22 @@ public final class StatesView {
     }
 
     /** @param name the name of a state manager or of its definition; null for all */
-    List<StateRow> states(@Nullable String name, int maximum) {
+    List<StateRow> states(@Nullable String name, int maxRows) {
         return managers.get().stream()
-                .filter(each -> name == null
-                        || each.name().equals(name)
-                        || each.definition().name().equals(name))
-                .limit(maximum)
-                .map(each -> StateRow.of(each, maximum))
+                .filter(manager -> name == null
+                        || manager.name().equals(name)
+                        || manager.definition().name().equals(name))
+                .limit(maxRows)
+                .map(manager -> StateRow.of(manager, maxRows))
                 .toList();
     }
 
-    List<ConnectionRow> connections(@Nullable String name, int maximum) {
+    List<ConnectionRow> connections(@Nullable String name, int maxRows) {
         return connections == null
                 ? List.of()
                 : connections.connections().stream()
                         .filter(connection -> name == null || connection.name().equals(name))
-                        .limit(maximum)
+                        .limit(maxRows)
                         .map(ConnectionRow::of)
                         .toList();
     }

@@ -67,13 +67,13 @@ public final class StuckOperationsEndpoint {
     @ReadOperation
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
     public StuckOperations list(@org.springframework.lang.Nullable @Nullable Integer limit) {
-        int maximum = CoordinationEndpoint.rows(limit);
+        int maxRows = CoordinationEndpoint.rows(limit);
         if (!operations.isInUse()) {
             return new StuckOperations(null, NOT_IN_USE);
         }
         return calls.read(
                 () -> new StuckOperations(
-                        operations.stuck(maximum).stream()
+                        operations.stuck(maxRows).stream()
                                 .map(operation -> StuckRow.of(operation, hideData))
                                 .toList(),
                         null),

@@ -28,7 +28,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
     private final @Nullable LockProvider previous;
     private final Map<String, Lease> leases = new ConcurrentHashMap<>();
 
-    private volatile @Nullable ScheduledCalls scheduled;
+    private volatile @Nullable ScheduledCalls scheduledCalls;
 
     /**
      * Set while the previous provider is being called. That provider may decorate another wrapped bean, which must not
@@ -69,7 +69,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         if (previous != null && IN_PREVIOUS_PROVIDER.get() != null) {
             return previous.lock(configuration);
         }
-        ScheduledCalls calls = scheduled;
+        ScheduledCalls calls = scheduledCalls;
         ScheduledCall call = calls == null ? null : calls.enter(configuration.getName());
         return call == null
                 ? acquire(configuration)
@@ -78,7 +78,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
 
     /** Makes scheduled methods claim their tick (the scheduled execution time) before they acquire a lock. */
     void enableTickClaims(ScheduledCalls calls) {
-        scheduled = calls;
+        scheduledCalls = calls;
     }
 
     private Optional<SimpleLock> acquire(LockConfiguration configuration) {
@@ -132,10 +132,10 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         return Optional.of(new HeldLock(lease, config, previousLock));
     }
 
-    private static Duration clamp(Duration time, Duration minimum) {
-        return time.compareTo(minimum) < 0
+    private static Duration clamp(Duration duration, Duration minimum) {
+        return duration.compareTo(minimum) < 0
                 ? minimum
-                : time.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : time;
+                : duration.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : duration;
     }
 
     private final class HeldLock extends AbstractSimpleLock {

@@ -41,7 +41,7 @@ public class CoordinationLockRegistry
      */
     @Override
     public DistributedLock obtain(Object key) {
-        return (DistributedLock) registry.intern(new WithTimeToLive(registry.newLock(key)));
+        return (DistributedLock) registry.intern(new DistributedLockAdapter(registry.newLock(key)));
     }
 
     /** {@return the lease that the calling thread holds for the given key} The lease provides the fencing token. */
@@ -71,7 +71,7 @@ public class CoordinationLockRegistry
         registry.expireUnusedOlderThan(age);
     }
 
-    private record WithTimeToLive(TimedLock delegate) implements TimedLock, DistributedLock {
+    private record DistributedLockAdapter(TimedLock delegate) implements TimedLock, DistributedLock {
         @Override
         public boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException {
             return delegate.enter(wait, ttl);

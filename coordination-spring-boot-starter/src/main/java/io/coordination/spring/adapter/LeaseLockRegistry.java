@@ -39,14 +39,14 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
      * @param isReentryRejected whether a reentry failed because the lease was lost. The thread may still unlock, but is
      *     not required to; {@code LockRegistryLeaderInitiator}, for example, does not.
      */
-    private record HeldLease(Lease lease, int entries, boolean isReentryRejected) {}
+    private record HeldLease(Lease lease, int holdCount, boolean isReentryRejected) {}
 
     private final Supplier<DistributedLockManager> locks;
     private final String name;
-    private final Map<Owner, HeldLease> held = new ConcurrentHashMap<>();
+    private final Map<Owner, HeldLease> heldLeases = new ConcurrentHashMap<>();
 
     /** The locks that callers still reference. Guarded by its own monitor. */
-    private final Map<Lock, WeakReference<Lock>> obtained = new WeakHashMap<>();
+    private final Map<Lock, WeakReference<Lock>> obtainedLocks = new WeakHashMap<>();
 
     private volatile boolean autoRenew;
 
@@ -76,13 +76,13 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
 
     /** Returns an equal lock that a caller still references, or the given lock if there is none. */
     Lock intern(Lock lock) {
-        synchronized (obtained) {
-            WeakReference<Lock> reference = obtained.get(lock);
+        synchronized (obtainedLocks) {
+            WeakReference<Lock> reference = obtainedLocks.get(lock);
             Lock existing = reference == null ? null : reference.get();
             if (existing != null) {
                 return existing;
             }
-            obtained.put(lock, new WeakReference<>(lock));
+            obtainedLocks.put(lock, new WeakReference<>(lock));
             return lock;
         }
     }
@@ -94,7 +94,7 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
 
     /** {@return the lease that the calling thread holds for the given key} The lease provides the fencing token. */
     public Optional<Lease> lease(Object key) {
-        return Optional.ofNullable(held.get(new Owner(resource(key), Thread.currentThread())))
+        return Optional.ofNullable(heldLeases.get(new Owner(resource(key), Thread.currentThread())))
                 .filter(found -> !found.isReentryRejected)
                 .map(HeldLease::lease);
     }
@@ -131,7 +131,7 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
                 : Objects.requireNonNullElse(numberText, key.toString());
         try {
             return Resource.of(name, text);
-        } catch (IllegalArgumentException tooLongOrUnprintable) {
+        } catch (IllegalArgumentException invalidKey) {
             return Resource.of(
                     name,
                     UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))
@@ -145,8 +145,8 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
                 : ttl == null ? locks.get().optionsFor(resource).maximumHold() : clamp(ttl);
     }
 
-    private static Duration clamp(Duration time) {
-        return time.isNegative() ? Duration.ZERO : time.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : time;
+    private static Duration clamp(Duration duration) {
+        return duration.isNegative() ? Duration.ZERO : duration.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : duration;
     }
 
     /**
@@ -158,7 +158,7 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
             throw new InterruptedException();
         }
         Owner owner = new Owner(resource, Thread.currentThread());
-        HeldLease current = held.get(owner);
+        HeldLease current = heldLeases.get(owner);
         if (current == null || current.isReentryRejected) {
             return acquire(owner, wait, ttl, 1);
         }
@@ -166,17 +166,17 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
             current.lease.holdFor(Duration.ZERO, maximumHold(resource, ttl));
         } catch (LeaseLostException lost) {
             boolean isReacquired = lost.loss().reason() == LeaseLoss.Reason.MAXIMUM_HOLD
-                    && acquire(owner, wait, ttl, current.entries + 1);
+                    && acquire(owner, wait, ttl, current.holdCount + 1);
             if (!isReacquired) {
-                held.put(owner, new HeldLease(current.lease, current.entries, true));
+                heldLeases.put(owner, new HeldLease(current.lease, current.holdCount, true));
             }
             return isReacquired;
         }
-        held.put(owner, new HeldLease(current.lease, current.entries + 1, false));
+        heldLeases.put(owner, new HeldLease(current.lease, current.holdCount + 1, false));
         return true;
     }
 
-    private boolean acquire(Owner owner, Duration wait, @Nullable Duration ttl, int entries)
+    private boolean acquire(Owner owner, Duration wait, @Nullable Duration ttl, int holdCount)
             throws InterruptedException {
         LockOptions options = locks.get()
                 .optionsFor(owner.resource)
@@ -187,14 +187,14 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
         Optional<Lease> lease = wait.equals(LockOptions.LONGEST)
                 ? Optional.of(locks.get().acquire(owner.resource, options))
                 : locks.get().tryAcquire(owner.resource, options);
-        lease.ifPresent(acquired -> held.put(owner, new HeldLease(acquired, entries, false)));
+        lease.ifPresent(acquired -> heldLeases.put(owner, new HeldLease(acquired, holdCount, false)));
         return lease.isPresent();
     }
 
     private void renew(Resource resource, @Nullable Duration ttl) {
         Owner owner = new Owner(resource, Thread.currentThread());
         try {
-            heldBy(owner).lease.holdFor(Duration.ZERO, maximumHold(resource, ttl));
+            requireHeldLease(owner).lease.holdFor(Duration.ZERO, maximumHold(resource, ttl));
         } catch (LeaseLostException lost) {
             throw new IllegalStateException(lost.getMessage(), lost);
         }
@@ -202,12 +202,12 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
 
     private void release(Resource resource) {
         Owner owner = new Owner(resource, Thread.currentThread());
-        HeldLease current = heldBy(owner);
-        if (current.entries > 1) {
-            held.put(owner, new HeldLease(current.lease, current.entries - 1, current.isReentryRejected));
+        HeldLease current = requireHeldLease(owner);
+        if (current.holdCount > 1) {
+            heldLeases.put(owner, new HeldLease(current.lease, current.holdCount - 1, current.isReentryRejected));
             return;
         }
-        held.remove(owner);
+        heldLeases.remove(owner);
         try {
             current.lease.ensureHeld();
         } catch (LeaseLostException lost) {
@@ -217,8 +217,8 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
         }
     }
 
-    private HeldLease heldBy(Owner owner) {
-        HeldLease found = held.get(owner);
+    private HeldLease requireHeldLease(Owner owner) {
+        HeldLease found = heldLeases.get(owner);
         if (found == null) {
             throw new IllegalMonitorStateException(
                     "This thread does not own the lock " + owner.resource + ". Use the thread that acquired it.");

@@ -45,14 +45,14 @@ public final class ShedLockJobs implements JobFinder {
         // ShedLock evaluates a name expression on each call, and for reactive methods locks only the creation of the
         // publisher
         if (annotation == null
-                || !interceptsMethods()
+                || !isMethodProxyMode()
                 || annotation.name().contains("#{")
                 || method.isReactive()
                 || isReactive(method.method().getReturnType())) {
             return null;
         }
         String name = beans.resolveEmbeddedValue(annotation.name());
-        if (!StringUtils.hasText(name) || !(providerOf(method) instanceof CoordinationLockProvider provider)) {
+        if (!StringUtils.hasText(name) || !(findProvider(method) instanceof CoordinationLockProvider provider)) {
             return null;
         }
         provider.enableTickClaims(calls);
@@ -64,7 +64,7 @@ public final class ShedLockJobs implements JobFinder {
 
     @Override
     public boolean expectsJobs() {
-        return interceptsMethods()
+        return isMethodProxyMode()
                 && beans.getBeansOfType(LockProvider.class).values().stream()
                         .anyMatch(CoordinationLockProvider.class::isInstance);
     }
@@ -73,7 +73,7 @@ public final class ShedLockJobs implements JobFinder {
      * Whether ShedLock proxies methods. In its other mode, it wraps the scheduler and locks only the tasks submitted by
      * Spring itself.
      */
-    private boolean interceptsMethods() {
+    private boolean isMethodProxyMode() {
         return beans.getBeansOfType(Advisor.class, false, false).values().stream()
                 .anyMatch(advisor -> advisor.getClass().getSimpleName().equals("MethodProxyScheduledLockAdvisor"));
     }
@@ -82,7 +82,7 @@ public final class ShedLockJobs implements JobFinder {
         return ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
     }
 
-    private @Nullable LockProvider providerOf(ScheduledMethod method) {
+    private @Nullable LockProvider findProvider(ScheduledMethod method) {
         Map<String, LockProvider> providers = beans.getBeansOfType(LockProvider.class);
         if (providers.size() == 1) {
             return providers.values().iterator().next();

@@ -1,6 +1,6 @@
 package io.coordination.spring.adapter;
 
-import io.coordination.job.Hold;
+import io.coordination.job.HoldLimits;
 import io.coordination.lock.LockNotAcquiredException.Reason;
 import io.coordination.lock.LockOptions;
 import io.coordination.spring.job.ScheduledCall;
@@ -18,21 +18,21 @@ record ShedLockTick(ScheduledCall call, SimpleLock lock) implements SimpleLock {
     /** Claims the tick and then acquires the lock. */
     static Optional<SimpleLock> lock(
             ScheduledCall call, LockConfiguration configuration, Supplier<Optional<SimpleLock>> acquire) {
-        Duration maximum = configuration.getLockAtMostFor().compareTo(LockOptions.LONGEST) > 0
+        Duration maximumHold = configuration.getLockAtMostFor().compareTo(LockOptions.LONGEST) > 0
                 ? LockOptions.LONGEST
                 : configuration.getLockAtMostFor();
         Optional<SimpleLock> lock = Optional.empty();
         Reason reason = Reason.STORE_UNAVAILABLE;
         try {
-            if (call.begin(new Hold(configuration.getLockAtLeastFor(), maximum, true)) != null) {
+            if (call.begin(new HoldLimits(configuration.getLockAtLeastFor(), maximumHold, true)) != null) {
                 lock = acquire.get();
                 reason = Reason.BUSY;
             }
             return lock.map(acquired -> new ShedLockTick(call, acquired));
         } finally {
             if (lock.isEmpty()) {
-                call.refused(reason);
-                end(call);
+                call.onLockNotAcquired(reason);
+                finishCall(call);
             }
         }
     }
@@ -42,7 +42,7 @@ record ShedLockTick(ScheduledCall call, SimpleLock lock) implements SimpleLock {
         try {
             lock.unlock();
         } finally {
-            end(call);
+            finishCall(call);
         }
     }
 
@@ -51,7 +51,7 @@ record ShedLockTick(ScheduledCall call, SimpleLock lock) implements SimpleLock {
         return lock.extend(lockAtMostFor, lockAtLeastFor).map(acquired -> new ShedLockTick(call, acquired));
     }
 
-    private static void end(ScheduledCall call) {
+    private static void finishCall(ScheduledCall call) {
         call.leave();
         call.finish(null);
     }

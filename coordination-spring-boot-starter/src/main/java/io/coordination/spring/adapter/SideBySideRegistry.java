@@ -87,16 +87,16 @@ final class SideBySideRegistry extends LeaseLockRegistry {
             if (!lease.enter(wait, LockOptions.LONGEST)) {
                 return false;
             }
-            boolean hasBoth = false;
+            boolean hasBothLocks = false;
             try {
                 Duration remaining = Duration.ofMillis(
                         Math.max(0, wait.minusNanos(System.nanoTime() - start).toMillis()));
-                hasBoth = ttl != null && previous instanceof DistributedLock timed
+                hasBothLocks = ttl != null && previous instanceof DistributedLock timed
                         ? timed.tryLock(remaining, ttl)
                         : previous.tryLock(remaining.toMillis(), TimeUnit.MILLISECONDS);
-                return hasBoth;
+                return hasBothLocks;
             } finally {
-                if (!hasBoth) {
+                if (!hasBothLocks) {
                     lease.unlock();
                 }
             }

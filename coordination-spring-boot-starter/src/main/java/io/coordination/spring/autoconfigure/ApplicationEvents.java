@@ -45,11 +45,11 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
 
     private final ApplicationEventPublisher publisher;
     private final Executor executor;
-    private final OrderedPublisher messages =
+    private final OrderedPublisher messageEvents =
             new OrderedPublisher(MAX_PENDING_MESSAGES, "To keep every dead letter, define a bean of type DeadLetters.");
-    private final OrderedPublisher states =
+    private final OrderedPublisher stateEvents =
             new OrderedPublisher(MAX_PENDING_CHANGES, "Query the state managers for the current states.");
-    private final OrderedPublisher members =
+    private final OrderedPublisher memberEvents =
             new OrderedPublisher(MAX_PENDING_CHANGES, "Query the Channel for the current members.");
     /** Ids of operations whose rollback was published as failed while it was still running. */
     private final Set<String> abandonedRollbacks = ConcurrentHashMap.newKeySet();
@@ -85,38 +85,38 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
 
     @Override
     public void deadLetter(DeadLetter letter) {
-        messages.add(letter);
+        messageEvents.add(letter);
     }
 
     @Override
     public void left(MemberLeft left) {
-        messages.add(left);
+        messageEvents.add(left);
     }
 
     @Override
     public void skipped(MessagesSkipped skipped) {
-        messages.add(skipped);
+        messageEvents.add(skipped);
     }
 
     @Override
     public void changed(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition) {
-        states.add(new StateChanged(manager.name(), manager.definition().name(), transition));
+        stateEvents.add(new StateChanged(manager.name(), manager.definition().name(), transition));
     }
 
-    void connectionChanged(ConnectionStatus connection) {
-        states.add(connection);
+    void onConnectionChanged(ConnectionStatus connection) {
+        stateEvents.add(connection);
     }
 
-    void memberChanged(MemberChange change) {
-        members.add(change);
+    void onMemberChanged(MemberChange change) {
+        memberEvents.add(change);
     }
 
     /** Publishes on the calling thread, with this object as the source. */
-    void readinessChanged(ReadinessState state) {
+    void publishReadiness(ReadinessState state) {
         AvailabilityChangeEvent.publish(publisher, this, state);
     }
 
-    LeadershipEvents leadershipOf(GroupStatus group) {
+    LeadershipEvents createLeadershipEvents(GroupStatus group) {
         return new LeadershipEvents(group.group(), group.settings().stopWithin(), publisher);
     }
 

@@ -21,7 +21,7 @@ final class BootVersionCheck implements ApplicationContextInitializer<Configurab
     private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\b");
     private static final int MIN_BOOT_3_MINOR = 5;
     private static final int MAX_TESTED_BOOT_4_MINOR = 2;
-    private static final String SUPPORTED = "3." + MIN_BOOT_3_MINOR + " to 4." + MAX_TESTED_BOOT_4_MINOR;
+    private static final String SUPPORTED_VERSIONS = "3." + MIN_BOOT_3_MINOR + " to 4." + MAX_TESTED_BOOT_4_MINOR;
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
@@ -30,21 +30,21 @@ final class BootVersionCheck implements ApplicationContextInitializer<Configurab
 
     /** An unknown version is accepted, because repackaging an application can remove the version information. */
     static void check(@Nullable String version) {
-        Matcher numbers = VERSION.matcher(String.valueOf(version));
-        if (!numbers.lookingAt()) {
+        Matcher matcher = VERSION.matcher(String.valueOf(version));
+        if (!matcher.lookingAt()) {
             return;
         }
-        int major = Integer.parseInt(numbers.group(1));
-        int minor = Integer.parseInt(numbers.group(2));
+        int major = Integer.parseInt(matcher.group(1));
+        int minor = Integer.parseInt(matcher.group(2));
         if (major != 4 && (major != 3 || minor < MIN_BOOT_3_MINOR)) {
-            throw new UnsupportedBootException("coordination-spring-boot-starter needs Spring Boot " + SUPPORTED
+            throw new UnsupportedBootException("coordination-spring-boot-starter needs Spring Boot " + SUPPORTED_VERSIONS
                     + ", but this application runs on " + version + ", so update "
                     + (major > 4 ? "the starter." : "Spring Boot."));
         }
         if (major == 4 && minor > MAX_TESTED_BOOT_4_MINOR) {
             log.info(
                     "This release of coordination-spring-boot-starter was tested with Spring Boot {}, and the application runs on {}.",
-                    SUPPORTED,
+                    SUPPORTED_VERSIONS,
                     version);
         }
     }

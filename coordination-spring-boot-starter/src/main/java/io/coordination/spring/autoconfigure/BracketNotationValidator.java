@@ -39,15 +39,15 @@ final class BracketNotationValidator {
             Map<ConfigurationPropertyName, String> problems) {
         ConfigurationPropertyName prefix = section.prefix();
         int position = prefix.getNumberOfElements();
-        int following = section.hasProperties() ? 1 : 0;
+        int trailingElements = section.hasProperties() ? 1 : 0;
         // The first name in a file may begin with a byte order mark
-        String last = prefix.getLastElement(ConfigurationPropertyName.Form.DASHED);
-        String name = rawName.replaceFirst("(?i)^.*?" + last + "]?\\.?\\[?", "");
+        String lastPrefixElement = prefix.getLastElement(ConfigurationPropertyName.Form.DASHED);
+        String name = rawName.replaceFirst("(?i)^.*?" + lastPrefixElement + "]?\\.?\\[?", "");
         String key = parsedName.getElement(position, ConfigurationPropertyName.Form.ORIGINAL);
-        boolean isKeyIntact = parsedName.getNumberOfElements() <= position + 1 + following
+        boolean isKeyIntact = parsedName.getNumberOfElements() <= position + 1 + trailingElements
                 && ((name + ".").startsWith(key + ".") || name.startsWith(key + "]"));
         if (!isKeyIntact) {
-            int end = following > 0 && name.contains(".") ? name.lastIndexOf('.') : name.length();
+            int end = trailingElements > 0 && name.contains(".") ? name.lastIndexOf('.') : name.length();
             problems.put(
                     parsedName,
                     "This property is not bound to any setting. " + section.keyDescription()

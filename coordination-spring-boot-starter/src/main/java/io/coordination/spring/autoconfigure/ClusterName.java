@@ -19,7 +19,7 @@ final class ClusterName {
     private ClusterName() {}
 
     static String of(CoordinationProperties properties, Environment environment) {
-        String name = configured(properties, environment);
+        String name = findConfiguredName(properties, environment);
         return name == null ? DEFAULT : name;
     }
 
@@ -28,7 +28,7 @@ final class ClusterName {
      * applications may also use.
      */
     static void warnIfMissing(CoordinationProperties properties, Environment environment) {
-        if (configured(properties, environment) != null) {
+        if (findConfiguredName(properties, environment) != null) {
             return;
         }
         String risk = ", so this instance joins the cluster \"default\"."
@@ -44,19 +44,19 @@ final class ClusterName {
         }
     }
 
-    private static @Nullable String configured(CoordinationProperties properties, Environment environment) {
+    private static @Nullable String findConfiguredName(CoordinationProperties properties, Environment environment) {
         String explicitName = properties.peers().cluster();
         if (StringUtils.hasText(explicitName)) {
             return explicitName;
         }
         String application = environment.getProperty("spring.application.name");
-        if (!properties.discovers()) {
+        if (!properties.isDiscoveryEnabled()) {
             return application;
         }
-        String shared = properties.store() == Store.REDIS
+        String lockNamespace = properties.store() == Store.REDIS
                 ? properties.redis().prefix()
                 : properties.jdbc().application();
-        String name = shared != null ? shared : application;
+        String name = lockNamespace != null ? lockNamespace : application;
         return StringUtils.hasText(name) ? name : null;
     }
 }

@@ -36,16 +36,16 @@ final class CommonConfiguration {
 
     @Bean
     ApplicationEvents coordinationApplicationEvents(ApplicationEventPublisher publisher, Environment environment) {
-        return new ApplicationEvents(publisher, callbacks(environment));
+        return new ApplicationEvents(publisher, createCallbackExecutor(environment));
     }
 
     @Bean
-    ShutdownWaits coordinationShutdownWaits() {
-        return new ShutdownWaits();
+    ShutdownAwaiter coordinationShutdownWaits() {
+        return new ShutdownAwaiter();
     }
 
     /** Returns a virtual thread executor if the application enables virtual threads and the JDK supports them. */
-    static Optional<Executor> virtualThreads(String prefix, Environment environment) {
+    static Optional<Executor> createVirtualThreadExecutor(String prefix, Environment environment) {
         return environment.getProperty("spring.threads.virtual.enabled", boolean.class, false)
                         && Runtime.version().feature() >= 21
                 ? Optional.of(new VirtualThreadTaskExecutor(prefix))
@@ -53,14 +53,14 @@ final class CommonConfiguration {
     }
 
     /** Returns an executor for application callbacks. */
-    static Executor callbacks(Environment environment) {
-        Executor virtual = virtualThreads("coordination-", environment).orElse(null);
-        if (virtual == null) {
+    static Executor createCallbackExecutor(Environment environment) {
+        Executor virtualExecutor = createVirtualThreadExecutor("coordination-", environment).orElse(null);
+        if (virtualExecutor == null) {
             return Callbacks.defaultExecutor();
         }
         // A virtual thread would otherwise inherit the context class loader of whichever thread starts it
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        return task -> virtual.execute(() -> {
+        return task -> virtualExecutor.execute(() -> {
             Thread.currentThread().setContextClassLoader(loader);
             task.run();
         });

@@ -15,12 +15,12 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 /** Matches if the application's JSON library is one of the given libraries. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@Conditional(ConditionalOnJson.Check.class)
+@Conditional(ConditionalOnJson.OnJsonCondition.class)
 @interface ConditionalOnJson {
 
     JsonLibrary[] value();
 
-    final class Check extends SpringBootCondition {
+    final class OnJsonCondition extends SpringBootCondition {
 
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {

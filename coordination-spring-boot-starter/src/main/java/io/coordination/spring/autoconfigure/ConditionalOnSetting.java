@@ -22,7 +22,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
-@Conditional(ConditionalOnSetting.OnSetting.class)
+@Conditional(ConditionalOnSetting.OnSettingCondition.class)
 @interface ConditionalOnSetting {
 
     String name();
@@ -34,9 +34,9 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
     /** Evaluated before the bean conditions. */
     @Order(Ordered.HIGHEST_PRECEDENCE + 40)
-    final class OnSetting extends SpringBootCondition {
+    final class OnSettingCondition extends SpringBootCondition {
 
-        private static final Set<String> FALSE = Set.of("false", "no", "off", "0");
+        private static final Set<String> FALSE_VALUES = Set.of("false", "no", "off", "0");
 
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
@@ -47,12 +47,12 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
                 return new ConditionOutcome(setting.matchIfMissing(), setting.name() + " is not set");
             }
             return new ConditionOutcome(
-                    setting.havingValue().isEmpty() ? !FALSE.contains(value) : value.equals(setting.havingValue()),
+                    setting.havingValue().isEmpty() ? !FALSE_VALUES.contains(value) : value.equals(setting.havingValue()),
                     setting.name() + " is " + value);
         }
 
         static boolean isFalse(String name, Environment environment) {
-            return FALSE.contains(valueOf(name, environment));
+            return FALSE_VALUES.contains(valueOf(name, environment));
         }
 
         private static String valueOf(String name, Environment environment) {

@@ -46,8 +46,8 @@ public final class CoordinationAutoConfiguration {
     private static final Logger log = LoggerFactory.getLogger(CoordinationAutoConfiguration.class);
 
     @Bean
-    static StrictBinding coordinationStrictBinding(ConfigurableEnvironment environment, ListableBeanFactory beans) {
-        return new StrictBinding(environment, beans);
+    static StrictBindHandlerAdvisor coordinationStrictBinding(ConfigurableEnvironment environment, ListableBeanFactory beans) {
+        return new StrictBindHandlerAdvisor(environment, beans);
     }
 
     @Bean
@@ -80,7 +80,7 @@ public final class CoordinationAutoConfiguration {
             ObjectProvider<StoreDescription> descriptions,
             LocalInstance localInstance) {
         String id = localInstance.nodeId();
-        LeaseStore store = uniqueStore(stores);
+        LeaseStore store = findUniqueStore(stores);
         if (store instanceof LocalLeaseStore) {
             return new CoordinationNode(id, "local", "this JVM");
         } else if (store instanceof PeerLeaseStore) {
@@ -115,13 +115,13 @@ public final class CoordinationAutoConfiguration {
                 .process(localInstance.id())
                 .clock(localInstance.clock())
                 .timeSource(localInstance.time())
-                .executor(CommonConfiguration.callbacks(environment))
+                .executor(CommonConfiguration.createCallbackExecutor(environment))
                 .decorator(task -> decorator.obtain().decorate(task))
                 .defaultOptions(properties.locks().options())
                 .namedOptions(configured.namedOptions(), configured.variables()::entryFor)
                 .maximumWaiting(properties.locks().maximumWaiting())
                 .maximumResources(properties.locks().maximumResources());
-        LeaseStore store = uniqueStore(stores);
+        LeaseStore store = findUniqueStore(stores);
         if (store != null) {
             builder.store(store);
         }
@@ -134,8 +134,8 @@ public final class CoordinationAutoConfiguration {
 
     @Bean
     CoordinationLifecycle coordinationLockManagerLifecycle(
-            DistributedLockManager locks, ShutdownWaits waits, ApplicationContext context) {
-        return new CoordinationLifecycle(Phases.LOCKS, context).onClose(() -> waits.forLocks(locks));
+            DistributedLockManager locks, ShutdownAwaiter waits, ApplicationContext context) {
+        return new CoordinationLifecycle(Phases.LOCKS, context).onClose(() -> waits.whenLocksReleased(locks));
     }
 
     @Bean
@@ -147,15 +147,15 @@ public final class CoordinationAutoConfiguration {
     @Bean
     static ConfiguredLocks coordinationConfiguredLocks(CoordinationProperties properties, Environment environment) {
         Map<String, LockSettings> names = new HashMap<>();
-        properties.locks().names().forEach((name, lock) -> names.put(name, settings(lock)));
+        properties.locks().names().forEach((name, lock) -> names.put(name, toLockSettings(lock)));
         return new ConfiguredLocks(
-                settings(properties.locks()),
+                toLockSettings(properties.locks()),
                 names,
                 EnvironmentVariables.of(environment).names(NamedSection.LOCKS));
     }
 
-    private static LockSettings settings(Locks defaults) {
-        return settings(new NamedLock(
+    private static LockSettings toLockSettings(Locks defaults) {
+        return toLockSettings(new NamedLock(
                 defaults.lease(),
                 defaults.waitAtMost(),
                 defaults.retryInterval(),
@@ -168,7 +168,7 @@ public final class CoordinationAutoConfiguration {
                 defaults.renew()));
     }
 
-    private static LockSettings settings(NamedLock lock) {
+    private static LockSettings toLockSettings(NamedLock lock) {
         return new LockSettings(
                 lock.lease(),
                 lock.waitAtMost(),
@@ -183,7 +183,7 @@ public final class CoordinationAutoConfiguration {
                 lock.permits());
     }
 
-    private static @Nullable LeaseStore uniqueStore(ObjectProvider<LeaseStore> stores) {
+    private static @Nullable LeaseStore findUniqueStore(ObjectProvider<LeaseStore> stores) {
         try {
             return stores.getIfAvailable();
         } catch (NoUniqueBeanDefinitionException e) {

@@ -49,14 +49,14 @@ public final class CoordinationDiscoveryAutoConfiguration {
             Mailbox mailbox) {
         Peers peers = properties.peers();
         AtomicReference<PeerChannel> channel = new AtomicReference<>();
-        StompTransport transport = peers.direct() ? Links.transport(peers, 0, bundles, channel) : null;
+        StompTransport transport = peers.direct() ? Links.createTransport(peers, 0, bundles, channel) : null;
         Discovery discovery = new Discovery(
                 localInstance.id(),
                 localInstance.cluster(),
                 registry,
                 mailbox,
                 new DirectLinks(transport, peers.advertise()),
-                Links.security(peers, bundles),
+                Links.createSecurity(peers, bundles),
                 localInstance.time(),
                 localInstance.scheduler(),
                 Workers.onDemand("coordination-discovery"));
@@ -68,19 +68,19 @@ public final class CoordinationDiscoveryAutoConfiguration {
     PeerChannel coordinationChannel(
             Discovery discovery, ApplicationEvents events, ObjectProvider<JdbcWakeUps> wakeUps) {
         wakeUps.ifAvailable(jdbcWakeUps -> jdbcWakeUps.useDiscoveredLinks(discovery.channel()));
-        Channel.Subscription unused = discovery.channel().watch(events::memberChanged);
+        Channel.Subscription unused = discovery.channel().watch(events::onMemberChanged);
         return discovery.channel();
     }
 
     @Bean
     CoordinationLifecycle coordinationDiscoveryLifecycle(
-            Discovery discovery, ShutdownWaits waits, ApplicationContext context) {
-        return Links.lifecycle(context, discovery.channel()::start)
+            Discovery discovery, ShutdownAwaiter waits, ApplicationContext context) {
+        return Links.createLifecycle(context, discovery.channel()::start)
                 .onEveryStart(() -> withTimeout(discovery.register()).join())
                 .onPause(() -> withTimeout(discovery.unregister()))
                 .onClose(() -> {
-                    waits.forStore(discovery.unregister()).join();
-                    return waits.forStore(discovery.leave());
+                    waits.withStoreTimeout(discovery.unregister()).join();
+                    return waits.withStoreTimeout(discovery.leave());
                 });
     }
 

@@ -36,7 +36,7 @@ public final class CoordinationElectionAutoConfiguration {
         CoordinatorBuilder builder = new CoordinatorBuilder(localInstance.id(), locks)
                 .timeSource(localInstance.time())
                 .scheduler(localInstance.scheduler())
-                .load(CoordinationElectionAutoConfiguration::load)
+                .load(CoordinationElectionAutoConfiguration::systemLoad)
                 .clock(() -> {
                     CrossInstanceSynchronizer synchronizer = synchronizers.getIfUnique();
                     return synchronizer == null
@@ -44,7 +44,7 @@ public final class CoordinationElectionAutoConfiguration {
                             : synchronizer.status().clock();
                 });
         properties.election().groups().forEach((name, group) -> builder.group(name, group.settings()));
-        CommonConfiguration.virtualThreads("coordination-election-", environment)
+        CommonConfiguration.createVirtualThreadExecutor("coordination-election-", environment)
                 .ifPresent(builder::callbacks);
         channel.ifUnique(builder::channel);
         observers.orderedStream().forEach(builder::observer);
@@ -52,10 +52,10 @@ public final class CoordinationElectionAutoConfiguration {
     }
 
     /** Returns the system load as a percentage of all processors, or -1 if it is unknown. */
-    private static int load() {
-        OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
-        double load = system.getSystemLoadAverage();
-        return load < 0 ? -1 : (int) (100 * load / system.getAvailableProcessors());
+    private static int systemLoad() {
+        OperatingSystemMXBean operatingSystem = ManagementFactory.getOperatingSystemMXBean();
+        double systemLoad = operatingSystem.getSystemLoadAverage();
+        return systemLoad < 0 ? -1 : (int) (100 * systemLoad / operatingSystem.getAvailableProcessors());
     }
 
     @Bean
@@ -69,7 +69,7 @@ public final class CoordinationElectionAutoConfiguration {
                 .onFirstStart(() -> {
                     coordinator
                             .groups()
-                            .forEach(group -> events.leadershipOf(group).watch(coordinator));
+                            .forEach(group -> events.createLeadershipEvents(group).registerListeners(coordinator));
                     listeners.orderedStream().forEach(coordinator::watch);
                 })
                 .onEveryStart(coordinator::start)

@@ -29,9 +29,9 @@ import org.springframework.core.type.AnnotationMetadata;
 @ConditionalOnBean(DistributedLockManager.class)
 public final class CoordinationHealthAutoConfiguration {
 
-    static final String BEAN = "coordinationHealthIndicator";
+    static final String BEAN_NAME = "coordinationHealthIndicator";
 
-    private static Diagnosis diagnosis(BeanFactory beans) {
+    private static Diagnosis createDiagnosis(BeanFactory beans) {
         return Diagnosis.of(
                 beans, beans.getBean(CoordinationProperties.class).page().slow());
     }
@@ -42,43 +42,43 @@ public final class CoordinationHealthAutoConfiguration {
     static final class Boot4 {
 
         @Bean
-        @ConditionalOnMissingBean(name = BEAN)
+        @ConditionalOnMissingBean(name = BEAN_NAME)
         CoordinationHealthIndicator coordinationHealthIndicator(BeanFactory beans) {
-            return new CoordinationHealthIndicator(diagnosis(beans));
+            return new CoordinationHealthIndicator(createDiagnosis(beans));
         }
     }
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = Boot3HealthIndicator.TYPE)
-    @Conditional(Boot3.OnEnabled.class)
-    @ConditionalOnMissingBean(name = BEAN)
-    @Import(Boot3.BeanType.class)
+    @Conditional(Boot3.OnEnabledCondition.class)
+    @ConditionalOnMissingBean(name = BEAN_NAME)
+    @Import(Boot3.TargetTypeRegistrar.class)
     static final class Boot3 {
 
         @Bean
         Object coordinationHealthIndicator(BeanFactory beans) {
-            return Boot3HealthIndicator.of(diagnosis(beans));
+            return Boot3HealthIndicator.of(createDiagnosis(beans));
         }
 
         /**
          * Sets the bean's target type. Spring Boot looks up indicators by type before creating them, and the bean
          * method above cannot declare that type.
          */
-        static final class BeanType implements ImportBeanDefinitionRegistrar {
+        static final class TargetTypeRegistrar implements ImportBeanDefinitionRegistrar {
 
             @Override
             public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
-                ((RootBeanDefinition) registry.getBeanDefinition(BEAN)).setTargetType(Boot3HealthIndicator.type());
+                ((RootBeanDefinition) registry.getBeanDefinition(BEAN_NAME)).setTargetType(Boot3HealthIndicator.type());
             }
         }
 
-        static final class OnEnabled implements Condition {
+        static final class OnEnabledCondition implements Condition {
 
             @Override
             public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
                 Environment environment = context.getEnvironment();
-                boolean byDefault = environment.getProperty("management.health.defaults.enabled", boolean.class, true);
-                return environment.getProperty("management.health.coordination.enabled", boolean.class, byDefault);
+                boolean enabledByDefault = environment.getProperty("management.health.defaults.enabled", boolean.class, true);
+                return environment.getProperty("management.health.coordination.enabled", boolean.class, enabledByDefault);
             }
         }
     }

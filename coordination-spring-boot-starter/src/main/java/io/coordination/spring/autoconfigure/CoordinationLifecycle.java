@@ -19,14 +19,14 @@ final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener
 
     private final int phase;
     private final ApplicationContext context;
-    private Runnable firstStart = () -> {};
-    private Runnable everyStart = () -> {};
+    private Runnable firstStartAction = () -> {};
+    private Runnable everyStartAction = () -> {};
     private BooleanSupplier keepAliveCondition = () -> false;
-    private Supplier<? extends CompletionStage<?>> pause = () -> CompletableFuture.completedFuture(null);
-    private Supplier<? extends CompletionStage<?>> close = pause;
+    private Supplier<? extends CompletionStage<?>> pauseAction = () -> CompletableFuture.completedFuture(null);
+    private Supplier<? extends CompletionStage<?>> closeAction = pauseAction;
 
     private boolean hasStarted;
-    private @Nullable Thread keepAlive;
+    private @Nullable Thread keepAliveThread;
     private volatile boolean running;
     private volatile boolean closing;
 
@@ -36,12 +36,12 @@ final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener
     }
 
     CoordinationLifecycle onFirstStart(Runnable action) {
-        firstStart = action;
+        firstStartAction = action;
         return this;
     }
 
     CoordinationLifecycle onEveryStart(Runnable action) {
-        everyStart = action;
+        everyStartAction = action;
         return this;
     }
 
@@ -55,12 +55,12 @@ final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener
     }
 
     CoordinationLifecycle onPause(Supplier<? extends CompletionStage<?>> action) {
-        pause = action;
+        pauseAction = action;
         return this;
     }
 
     CoordinationLifecycle onClose(Supplier<? extends CompletionStage<?>> action) {
-        close = action;
+        closeAction = action;
         return this;
     }
 
@@ -75,17 +75,17 @@ final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener
         running = true;
         if (!hasStarted) {
             hasStarted = true;
-            firstStart.run();
+            firstStartAction.run();
         }
-        everyStart.run();
-        if (keepAlive == null && keepAliveCondition.getAsBoolean()) {
-            keepAlive = new Thread(CoordinationLifecycle::sleep, "coordination-keep-alive");
-            keepAlive.setDaemon(false);
-            keepAlive.start();
+        everyStartAction.run();
+        if (keepAliveThread == null && keepAliveCondition.getAsBoolean()) {
+            keepAliveThread = new Thread(CoordinationLifecycle::sleepUntilInterrupted, "coordination-keep-alive");
+            keepAliveThread.setDaemon(false);
+            keepAliveThread.start();
         }
     }
 
-    private static void sleep() {
+    private static void sleepUntilInterrupted() {
         try {
             Thread.sleep(Long.MAX_VALUE);
         } catch (InterruptedException expected) {
@@ -96,11 +96,11 @@ final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener
     @Override
     public void stop(Runnable callback) {
         running = false;
-        if (keepAlive != null) {
-            keepAlive.interrupt();
-            keepAlive = null;
+        if (keepAliveThread != null) {
+            keepAliveThread.interrupt();
+            keepAliveThread = null;
         }
-        var unused = (closing ? close : pause).get().whenComplete((done, failure) -> callback.run());
+        var unused = (closing ? closeAction : pauseAction).get().whenComplete((done, failure) -> callback.run());
     }
 
     @Override

@@ -37,15 +37,15 @@ import tools.jackson.databind.json.JsonMapper;
 /** Auto-configuration for messages between instances: the synchronizer, its subscribers and the payload codec. */
 @AutoConfiguration(
         after = CoordinationAutoConfiguration.class,
-        afterName = {BootNames.JACKSON_3, BootNames.JACKSON_4})
+        afterName = {BootAutoConfigurationNames.JACKSON_3, BootAutoConfigurationNames.JACKSON_4})
 @EnableConfigurationProperties(CoordinationProperties.class)
 public final class CoordinationMessagesAutoConfiguration {
 
-    private static final String TOPICS = "coordination.messages.topics";
-    private static final int KEPT_DEAD_LETTERS = 1_000;
-    private static final String SYNCHRONIZER = "coordinationSynchronizer";
+    private static final String TOPICS_PROPERTY = "coordination.messages.topics";
+    private static final int MAX_KEPT_DEAD_LETTERS = 1_000;
+    private static final String SYNCHRONIZER_BEAN_NAME = "coordinationSynchronizer";
 
-    @Bean(name = SYNCHRONIZER, destroyMethod = "close")
+    @Bean(name = SYNCHRONIZER_BEAN_NAME, destroyMethod = "close")
     @ConditionalOnMissingBean
     CrossInstanceSynchronizer coordinationSynchronizer(
             CoordinationProperties properties,
@@ -67,7 +67,7 @@ public final class CoordinationMessagesAutoConfiguration {
                 .scheduler(localInstance.scheduler())
                 .keepDeadLetters(kept)
                 .deadLetters(lazyDeadLetters(deadLetters));
-        CommonConfiguration.virtualThreads("coordination-messages-", environment)
+        CommonConfiguration.createVirtualThreadExecutor("coordination-messages-", environment)
                 .ifPresent(builder::workers);
         Map<String, Publishing> publishing = properties.messages().publishing();
         if (!publishing.isEmpty()) {
@@ -88,7 +88,7 @@ public final class CoordinationMessagesAutoConfiguration {
         }
         channel.ifUnique(links -> {
             builder.channel(links);
-            subscribers.awaitJoinOf(builder);
+            subscribers.observeJoin(builder);
         });
         observers.orderedStream().forEach(builder::observer);
         return durable == null ? builder.build() : durable.around(builder.build(), kept);
@@ -107,7 +107,7 @@ public final class CoordinationMessagesAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     KeptDeadLetters coordinationKeptDeadLetters() {
-        return new KeptDeadLetters(KEPT_DEAD_LETTERS);
+        return new KeptDeadLetters(MAX_KEPT_DEAD_LETTERS);
     }
 
     @Bean
@@ -143,20 +143,20 @@ public final class CoordinationMessagesAutoConfiguration {
     private static InvalidConfigurationPropertyValueException missingDatabaseException(
             Map<String, Publishing> publishing) {
         return new InvalidConfigurationPropertyValueException(
-                TOPICS,
+                TOPICS_PROPERTY,
                 publishing,
                 "Durable messages are written to the application's database, but there is no"
                         + " DataSource, or several of which none is primary."
                         + " Add spring-boot-starter-jdbc and set spring.datasource.url, name one in"
                         + " coordination.jdbc.data-source, or set \"publish\" to after-commit."
-                        + MissingDataSourceAnalyzer.WITH_R2DBC);
+                        + MissingDataSourceAnalyzer.R2DBC_HINT);
     }
 
     private static void requireAutoConfiguredSynchronizer(
             Map<String, Publishing> publishing, ApplicationContext context) {
-        if (!publishing.isEmpty() && !context.containsBean(SYNCHRONIZER)) {
+        if (!publishing.isEmpty() && !context.containsBean(SYNCHRONIZER_BEAN_NAME)) {
             throw new InvalidConfigurationPropertyValueException(
-                    TOPICS,
+                    TOPICS_PROPERTY,
                     publishing,
                     "The application defines its own CrossInstanceSynchronizer, which does not see the"
                             + " publish settings of these topics. Call SynchronizerBuilder.publishing where it"

@@ -26,8 +26,8 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfiguration(
         after = CoordinationAutoConfiguration.class,
         afterName = {
-            BootNames.METRICS_3, BootNames.METRICS_4,
-            BootNames.COMPOSITE_REGISTRY_3, BootNames.COMPOSITE_REGISTRY_4
+            BootAutoConfigurationNames.METRICS_3, BootAutoConfigurationNames.METRICS_4,
+            BootAutoConfigurationNames.COMPOSITE_REGISTRY_3, BootAutoConfigurationNames.COMPOSITE_REGISTRY_4
         })
 @ConditionalOnClass(MeterRegistry.class)
 @ConditionalOnBean(DistributedLockManager.class)

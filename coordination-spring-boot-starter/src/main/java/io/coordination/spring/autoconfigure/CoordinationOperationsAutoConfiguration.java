@@ -41,7 +41,7 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 public final class CoordinationOperationsAutoConfiguration {
 
-    private static final String PHASE_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";
+    private static final String PHASE_TIMEOUT_PROPERTY = "spring.lifecycle.timeout-per-shutdown-phase";
 
     /** Spring Boot's default timeout per shutdown phase. */
     private static final Duration DEFAULT_PHASE_TIMEOUT = Duration.ofSeconds(30);
@@ -63,7 +63,7 @@ public final class CoordinationOperationsAutoConfiguration {
                 .timeSource(time)
                 .surroundings(
                         new LayeredSurroundings(surroundings.orderedStream().toList()));
-        CommonConfiguration.virtualThreads("coordination-operations-", environment)
+        CommonConfiguration.createVirtualThreadExecutor("coordination-operations-", environment)
                 .ifPresent(virtual -> builder.workers(virtual).callbacks(virtual));
         locks.ifUnique(builder::locks);
         observers.orderedStream().forEach(builder::observer);
@@ -73,28 +73,28 @@ public final class CoordinationOperationsAutoConfiguration {
     @Bean
     CoordinationLifecycle coordinationOperationExecutorLifecycle(
             List<AtomicOperationExecutor> executors,
-            ShutdownWaits waits,
+            ShutdownAwaiter waits,
             CoordinationProperties properties,
             Environment environment,
             ApplicationContext context) {
         warnIfPhaseTimeoutTooShort(properties.operations().shutdown().timeout(), environment);
         return new CoordinationLifecycle(Phases.OPERATIONS, context)
                 .onClose(() -> CompletableFuture.allOf(
-                        executors.stream().map(waits::forOperations).toArray(CompletableFuture[]::new)));
+                        executors.stream().map(waits::whenOperationsFinish).toArray(CompletableFuture[]::new)));
     }
 
     private static void warnIfPhaseTimeoutTooShort(Duration timeout, Environment environment) {
-        Duration phase =
-                Binder.get(environment).bind(PHASE_TIMEOUT, Duration.class).orElse(DEFAULT_PHASE_TIMEOUT);
-        if (timeout.compareTo(phase) > 0) {
+        Duration phaseTimeout =
+                Binder.get(environment).bind(PHASE_TIMEOUT_PROPERTY, Duration.class).orElse(DEFAULT_PHASE_TIMEOUT);
+        if (timeout.compareTo(phaseTimeout) > 0) {
             log.warn(
                     "Operations may keep running for {} during shutdown, but Spring waits only {} and"
                             + " then stops the beans they depend on. Set {} to more than"
                             + " coordination.operations.shutdown.timeout, leaving time to roll back canceled"
                             + " operations.",
                     timeout,
-                    phase,
-                    PHASE_TIMEOUT);
+                    phaseTimeout,
+                    PHASE_TIMEOUT_PROPERTY);
         }
     }
 

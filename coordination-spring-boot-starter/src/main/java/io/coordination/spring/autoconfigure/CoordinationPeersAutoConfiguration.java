@@ -40,7 +40,7 @@ import org.springframework.util.StringUtils;
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = {ApplicationAvailabilityAutoConfiguration.class, SslAutoConfiguration.class})
-@Conditional(CoordinationPeersAutoConfiguration.OnPeers.class)
+@Conditional(CoordinationPeersAutoConfiguration.OnMembersCondition.class)
 @Import(CommonConfiguration.class)
 public final class CoordinationPeersAutoConfiguration {
 
@@ -62,10 +62,10 @@ public final class CoordinationPeersAutoConfiguration {
         Peers peers = properties.peers();
         Map<String, URI> members = new TreeMap<>();
         peers.members().forEach((node, address) -> members.put(node, URI.create(address.trim())));
-        URI listed = members.get(instance.nodeId());
+        URI ownAddress = members.get(instance.nodeId());
         AtomicReference<PeerChannel> channelReference = new AtomicReference<>();
         Transport transport = transports.getIfAvailable(
-                () -> Links.transport(peers, listed == null ? 0 : listed.getPort(), bundles, channelReference));
+                () -> Links.createTransport(peers, ownAddress == null ? 0 : ownAddress.getPort(), bundles, channelReference));
         PeerChannelBuilder builder = new PeerChannelBuilder(
                         instance.id(), transport, instance.time(), instance.scheduler())
                 .members(members)
@@ -105,7 +105,7 @@ public final class CoordinationPeersAutoConfiguration {
     @Bean
     CoordinationLifecycle coordinationPeerLifecycle(
             ObjectProvider<PeerChannel> channel, ObjectProvider<PeerLeaseStore> store, ApplicationContext context) {
-        return Links.lifecycle(context, () -> {
+        return Links.createLifecycle(context, () -> {
             PeerLeaseStore leaseStore = store.getIfAvailable();
             channel.ifAvailable(PeerChannel::start);
             if (leaseStore != null) {
@@ -139,22 +139,22 @@ public final class CoordinationPeersAutoConfiguration {
     @Bean
     @Lazy(false)
     Channel.Subscription coordinationMemberEvents(Channel channel, ApplicationEvents events) {
-        return channel.watch(events::memberChanged);
+        return channel.watch(events::onMemberChanged);
     }
 
     /** Matches if instances are listed in {@code coordination.peers.members}. */
-    static final class OnPeers extends SpringBootCondition {
+    static final class OnMembersCondition extends SpringBootCondition {
 
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            if (ConditionalOnSetting.OnSetting.isFalse("coordination.peers.enabled", context.getEnvironment())) {
+            if (ConditionalOnSetting.OnSettingCondition.isFalse("coordination.peers.enabled", context.getEnvironment())) {
                 return ConditionOutcome.noMatch("coordination.peers.enabled is false");
             }
-            boolean isListed = !EnvironmentVariables.of(context.getEnvironment())
+            boolean hasMembers = !EnvironmentVariables.of(context.getEnvironment())
                     .entries(NamedSection.MEMBERS)
                     .isEmpty();
             return new ConditionOutcome(
-                    isListed, "coordination.peers.members lists " + (isListed ? "instances" : "no instances"));
+                    hasMembers, "coordination.peers.members lists " + (hasMembers ? "instances" : "no instances"));
         }
     }
 }

@@ -129,7 +129,7 @@ public record CoordinationProperties(
     }
 
     /** Returns whether instances discover each other through the store. */
-    boolean discovers() {
+    boolean isDiscoveryEnabled() {
         return peers.enabled() && peers.members().isEmpty() && (store == Store.JDBC || store == Store.REDIS);
     }
 

@@ -33,7 +33,7 @@ public final class CoordinationStateAutoConfiguration {
         StateManagers.Builder builder =
                 StateManagers.builder().timeSource(instance.time()).scheduler(instance.scheduler());
         transactions.ifUnique(builder::transactions);
-        CommonConfiguration.virtualThreads("coordination-state-", environment).ifPresent(builder::workers);
+        CommonConfiguration.createVirtualThreadExecutor("coordination-state-", environment).ifPresent(builder::workers);
         observers.orderedStream().forEach(builder::observer);
         return builder.build();
     }
@@ -63,7 +63,7 @@ public final class CoordinationStateAutoConfiguration {
                     .scheduler(instance.scheduler());
             channel.ifUnique(builder::channel);
             ConnectionStateSynchronizer connections = builder.build();
-            Object unused = connections.watch(events::connectionChanged);
+            Object unused = connections.watch(events::onConnectionChanged);
             return connections;
         }
 

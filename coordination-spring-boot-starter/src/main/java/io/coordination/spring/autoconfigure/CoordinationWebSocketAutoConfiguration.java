@@ -84,7 +84,7 @@ public final class CoordinationWebSocketAutoConfiguration {
             @Qualifier(USER_REGISTRY_BEAN_NAME) SimpUserRegistry users,
             ObjectProvider<Channel> channels,
             LocalInstance instance) {
-        if (brokers.size() != 1 || !(brokers.get(0) instanceof SimpleBrokerMessageHandler simple)) {
+        if (brokers.size() != 1 || !(brokers.get(0) instanceof SimpleBrokerMessageHandler simpleBroker)) {
             throw new InvalidConfigurationPropertyValueException(
                     PROPERTY,
                     true,
@@ -92,7 +92,7 @@ public final class CoordinationWebSocketAutoConfiguration {
                             + " instances. Remove the property, or replace enableStompBrokerRelay with"
                             + " enableSimpleBroker.");
         }
-        if (!(users instanceof SpanningUserRegistry spanning)) {
+        if (!(users instanceof SpanningUserRegistry spanningRegistry)) {
             throw new InvalidConfigurationPropertyValueException(
                     PROPERTY,
                     true,
@@ -108,7 +108,7 @@ public final class CoordinationWebSocketAutoConfiguration {
                             + " coordination.peers.members.");
             return null;
         }
-        SpanningBroker broker = new SpanningBroker(simple, spanning, channel);
+        SpanningBroker broker = new SpanningBroker(simpleBroker, spanningRegistry, channel);
         broker.start(instance.time(), instance.scheduler());
         return broker;
     }

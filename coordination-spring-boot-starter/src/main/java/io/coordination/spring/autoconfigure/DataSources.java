@@ -48,7 +48,7 @@ final class DataSources {
     private final ListableBeanFactory beans;
     private final SingletonSupplier<DataSource> r2dbcFallback;
     private final SingletonSupplier<TableInitializer> lockTableInitializer =
-            SingletonSupplier.of(() -> initializer(Table.LOCK, named()));
+            SingletonSupplier.of(() -> tableInitializer(Table.LOCK, lockDataSource()));
     private volatile boolean lockSupportVerified;
 
     DataSources(CoordinationProperties properties, Environment environment, ListableBeanFactory beans) {
@@ -56,14 +56,14 @@ final class DataSources {
         this.application = Objects.requireNonNullElseGet(
                 jdbc.application(), () -> environment.getProperty("spring.application.name", ""));
         this.beans = beans;
-        this.r2dbcFallback = SingletonSupplier.of(() -> R2dbcDatabase.dataSource(beans, environment));
+        this.r2dbcFallback = SingletonSupplier.of(() -> R2dbcDatabase.createDataSource(beans, environment));
     }
 
     /**
      * Returns the data source for locks: the bean named by {@code coordination.jdbc.data-source}, or else the unique
      * data source. For an application that uses only R2DBC, returns a fallback that is not a bean.
      */
-    DataSource named() {
+    DataSource lockDataSource() {
         if (jdbc.dataSource() == null
                 && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length == 0) {
             return r2dbcFallback.obtain();
@@ -73,7 +73,7 @@ final class DataSources {
 
     /** Returns whether the lock data source is separate from the application's data source. */
     boolean isDedicatedToLocks() {
-        return primary() != null;
+        return applicationDataSource() != null;
     }
 
     LockTable lockTable() {
@@ -84,7 +84,7 @@ final class DataSources {
      * Returns an initializer for a table. The initializer fails before creating the table if the application stores
      * locks with JDBC and the database does not support them.
      */
-    TableInitializer initializer(Table table, DataSource dataSource) {
+    TableInitializer tableInitializer(Table table, DataSource dataSource) {
         return new TableInitializer(table, jdbc, dataSource, () -> {
             if (beans.containsBeanDefinition("coordinationJdbcLeaseStore")) {
                 requireLockSupport();
@@ -99,7 +99,7 @@ final class DataSources {
     /** Creates the lock table, unless an initializer bean is responsible for it. */
     void createLockTable() {
         if (!beans.containsBean(LOCK_TABLE_BEAN)) {
-            run(lockTableInitializer(), jdbc.lockTable());
+            runInitializer(lockTableInitializer(), jdbc.lockTable());
         }
     }
 
@@ -107,7 +107,7 @@ final class DataSources {
         if (lockSupportVerified) {
             return;
         }
-        try (Connection connection = named().getConnection()) {
+        try (Connection connection = lockDataSource().getConnection()) {
             JdbcLeaseStore.checkDatabase(connection);
             lockSupportVerified = true;
         } catch (IllegalStateException unsupported) {
@@ -120,18 +120,18 @@ final class DataSources {
 
     /** Returns the data source on which the application's transactions run. */
     DataSource forApplication() {
-        DataSource primary = primary();
-        return primary == null ? named() : primary;
+        DataSource applicationDataSource = applicationDataSource();
+        return applicationDataSource == null ? lockDataSource() : applicationDataSource;
     }
 
     /** Returns all data sources whose transactions may need the table, and creates the table where it is missing. */
     List<DataSource> forTransactions(Table table) {
-        DataSource primary = primary();
-        if (primary == null) {
-            return List.of(named());
+        DataSource applicationDataSource = applicationDataSource();
+        if (applicationDataSource == null) {
+            return List.of(lockDataSource());
         }
-        create(table, primary);
-        return List.of(named(), primary);
+        tryCreateTable(table, applicationDataSource);
+        return List.of(lockDataSource(), applicationDataSource);
     }
 
     /**
@@ -141,13 +141,13 @@ final class DataSources {
      * data source contains states.
      */
     DataSource forStates() {
-        DataSource named = named();
-        DataSource primary = primary();
-        if (primary == null || mayHaveStates(named) && !mayHaveStatesOnlyIn(primary, named)) {
-            return named;
+        DataSource lockDataSource = lockDataSource();
+        DataSource applicationDataSource = applicationDataSource();
+        if (applicationDataSource == null || mayHaveStateTable(lockDataSource) && !mayHaveStatesOnlyIn(applicationDataSource, lockDataSource)) {
+            return lockDataSource;
         }
-        create(Table.STATE, primary);
-        return mayHaveStates(primary) ? primary : named;
+        tryCreateTable(Table.STATE, applicationDataSource);
+        return mayHaveStateTable(applicationDataSource) ? applicationDataSource : lockDataSource;
     }
 
     /**
@@ -157,12 +157,12 @@ final class DataSources {
      * @throws DataAccessException if a database does not respond
      */
     @Nullable
-    DataSource withStates() {
-        DataSource named = jdbc.dataSource() == null ? null : named();
-        DataSource unique = beans.getBeanProvider(DataSource.class).getIfUnique();
-        return Stream.of(named, unique)
+    DataSource findStateDataSource() {
+        DataSource lockDataSource = jdbc.dataSource() == null ? null : lockDataSource();
+        DataSource uniqueDataSource = beans.getBeanProvider(DataSource.class).getIfUnique();
+        return Stream.of(lockDataSource, uniqueDataSource)
                 .filter(Objects::nonNull)
-                .filter(this::hasStates)
+                .filter(this::hasStateTable)
                 .findFirst()
                 .orElse(null);
     }
@@ -172,23 +172,23 @@ final class DataSources {
     }
 
     /** Creates the mailbox table in the lock data source if it is missing. */
-    void createMailbox() {
-        create(Table.MAILBOX, named());
+    void createMailboxTable() {
+        tryCreateTable(Table.MAILBOX, lockDataSource());
     }
 
     /** Returns the application's data source if it differs from the lock data source, otherwise null. */
-    private @Nullable DataSource primary() {
-        DataSource primary = beans.getBeanProvider(DataSource.class).getIfUnique();
-        return primary == named() ? null : primary;
+    private @Nullable DataSource applicationDataSource() {
+        DataSource applicationDataSource = beans.getBeanProvider(DataSource.class).getIfUnique();
+        return applicationDataSource == lockDataSource() ? null : applicationDataSource;
     }
 
     /**
      * Creates a table, and only logs a failure: the application may be allowed to create tables only in the lock
      * database, and may not need the table in the given data source.
      */
-    private void create(Table table, DataSource primary) {
+    private void tryCreateTable(Table table, DataSource applicationDataSource) {
         try {
-            run(initializer(table, primary), table.name(jdbc));
+            runInitializer(tableInitializer(table, applicationDataSource), table.name(jdbc));
         } catch (InvalidConfigurationPropertyValueException unsupported) {
             throw unsupported;
         } catch (RuntimeException e) {
@@ -212,53 +212,53 @@ final class DataSources {
      * Creates the tables of durable operations. Returns whether they may still be missing because the database did not
      * respond.
      */
-    boolean createJournal(String name) {
-        TableInitializer initializer = new TableInitializer(Table.OPERATION, name, jdbc, forApplication(), () -> {});
-        run(initializer, name);
-        return initializer.isDeferred();
+    boolean createJournalTables(String name) {
+        TableInitializer tableInitializer = new TableInitializer(Table.OPERATION, name, jdbc, forApplication(), () -> {});
+        runInitializer(tableInitializer, name);
+        return tableInitializer.isDeferred();
     }
 
     /** Creates the table of scheduled jobs in the same database as the lock table. */
-    TableInitializer createJobs() {
-        TableInitializer initializer = new TableInitializer(Table.JOB, jdbc, named(), () -> {});
-        run(initializer, jdbc.jobTable());
-        return initializer;
+    TableInitializer createJobTable() {
+        TableInitializer tableInitializer = new TableInitializer(Table.JOB, jdbc, lockDataSource(), () -> {});
+        runInitializer(tableInitializer, jdbc.jobTable());
+        return tableInitializer;
     }
 
-    private void run(TableInitializer initializer, String table) {
+    private void runInitializer(TableInitializer tableInitializer, String table) {
         if (beans instanceof DefaultSingletonBeanRegistry registry) {
             // The initializer is not a bean, and may keep waiting for the database until the application shuts down
-            registry.registerDisposableBean("own " + table, initializer);
+            registry.registerDisposableBean("own " + table, tableInitializer);
         }
-        boolean unused = initializer.initializeDatabase();
+        boolean unused = tableInitializer.initializeDatabase();
     }
 
     /**
      * Returns whether the state table exists. Also returns true if the database does not respond, because a state that
      * is looked up in the wrong database would be reset to its initial value.
      */
-    private boolean mayHaveStates(DataSource dataSource) {
+    private boolean mayHaveStateTable(DataSource dataSource) {
         try {
-            return hasStates(dataSource);
+            return hasStateTable(dataSource);
         } catch (DataAccessException unavailable) {
             log.warn("The database that may contain the table {} does not respond.", jdbc.stateTable(), unavailable);
             return true;
         }
     }
 
-    private boolean mayHaveStatesOnlyIn(DataSource primary, DataSource named) {
-        boolean isNamedEmpty = false;
+    private boolean mayHaveStatesOnlyIn(DataSource applicationDataSource, DataSource lockDataSource) {
+        boolean isLockDatabaseEmpty = false;
         try {
-            isNamedEmpty = StateRows.detect(named, jdbc.stateTable()) == StateRows.EMPTY_TABLE;
-            return isNamedEmpty && StateRows.detect(primary, jdbc.stateTable()) == StateRows.PRESENT;
+            isLockDatabaseEmpty = StateTableStatus.detect(lockDataSource, jdbc.stateTable()) == StateTableStatus.EMPTY_TABLE;
+            return isLockDatabaseEmpty && StateTableStatus.detect(applicationDataSource, jdbc.stateTable()) == StateTableStatus.PRESENT;
         } catch (DataAccessException unavailable) {
             log.debug("Could not determine whether a database contains shared states", unavailable);
-            return isNamedEmpty;
+            return isLockDatabaseEmpty;
         }
     }
 
-    private boolean hasStates(DataSource dataSource) {
-        return StateRows.detect(dataSource, jdbc.stateTable()) != StateRows.NO_TABLE;
+    private boolean hasStateTable(DataSource dataSource) {
+        return StateTableStatus.detect(dataSource, jdbc.stateTable()) != StateTableStatus.NO_TABLE;
     }
 
     /**
@@ -269,7 +269,7 @@ final class DataSources {
      *     because it routes by tenant or user and the startup thread has neither
      */
     boolean mayBePostgres() {
-        DataSource dataSource = named();
+        DataSource dataSource = lockDataSource();
         Optional<Boolean> isPostgresUrl = PoolAddress.isPostgres(dataSource);
         if (isPostgresUrl.isPresent()) {
             return isPostgresUrl.get();
@@ -278,11 +278,11 @@ final class DataSources {
             return "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName());
         } catch (SQLException unavailable) {
             return true;
-        } catch (RuntimeException refused) {
+        } catch (RuntimeException failure) {
             throw new InvalidConfigurationPropertyValueException(
                     PROPERTY,
                     jdbc.dataSource(),
-                    "This DataSource provides no connection at startup: " + refused.getMessage()
+                    "This DataSource provides no connection at startup: " + failure.getMessage()
                             + ". If it selects a database by tenant or user, name a DataSource for a single"
                             + " database here, so that all instances share its locks.");
         }

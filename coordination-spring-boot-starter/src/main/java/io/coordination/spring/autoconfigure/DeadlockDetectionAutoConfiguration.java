@@ -36,7 +36,7 @@ public final class DeadlockDetectionAutoConfiguration {
         // An application aspect may have wrapped the manager in a proxy
         DistributedLockManager unproxied =
                 AopProxyUtils.getSingletonTarget(locks) instanceof DistributedLockManager target ? target : locks;
-        LongWaits waits = LockManagerBuilder.longWaitsOf(unproxied).orElse(null);
+        LongWaits waits = LockManagerBuilder.findLongWaits(unproxied).orElse(null);
         // With the local store, the same resource on two instances refers to two different locks
         return waits == null || node.store().equals("local")
                 ? null

@@ -36,10 +36,10 @@ public record DurableOperationProperties(
             JournalTable.DEFAULT_NAME);
 
     JournalSettings settings() {
-        return new JournalSettings(lease, retention, size(), recoveryConcurrency, retryBackoff, maximumRetryBackoff);
+        return new JournalSettings(lease, retention, maximumSizeInBytes(), recoveryConcurrency, retryBackoff, maximumRetryBackoff);
     }
 
-    int size() {
+    int maximumSizeInBytes() {
         return (int) Math.max(0, Math.min(Integer.MAX_VALUE, maximumSize.toBytes()));
     }
 }

@@ -46,8 +46,8 @@ import org.springframework.util.function.SingletonSupplier;
  */
 @AutoConfiguration(
         afterName = {
-            BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4,
-            BootNames.TRANSACTION_3, BootNames.TRANSACTION_4
+            BootAutoConfigurationNames.DATA_SOURCE_3, BootAutoConfigurationNames.DATA_SOURCE_4,
+            BootAutoConfigurationNames.TRANSACTION_3, BootAutoConfigurationNames.TRANSACTION_4
         })
 @Import(CommonConfiguration.class)
 public final class DurableOperationsAutoConfiguration {
@@ -68,28 +68,28 @@ public final class DurableOperationsAutoConfiguration {
             Environment environment) {
         return new DurableOperations(new JournalContext(
                 properties.operations().durable().settings(),
-                required(
+                requireLazily(
                         journal,
                         "The application must have a database for the journal of durable operations."
                                 + " Add spring-boot-starter-jdbc and set spring.datasource.url."
                                 + " If there are several DataSource beans, mark one as @Primary."
-                                + MissingDataSourceAnalyzer.WITH_R2DBC),
-                required(
+                                + MissingDataSourceAnalyzer.R2DBC_HINT),
+                requireLazily(
                         codec,
                         "The application must have Jackson to serialize the arguments of durable" + " operations. "
-                                + JsonLibrary.HOW_TO_ADD),
+                                + JsonLibrary.MISSING_DEPENDENCY_HINT),
                 SingletonSupplier.of(executor::getObject)::obtain,
                 SingletonSupplier.of(locks::getObject)::obtain,
                 SingletonSupplier.of(() -> observers.orderedStream().toList())::obtain,
-                CommonConfiguration.virtualThreads("coordination-recovery-", environment)
+                CommonConfiguration.createVirtualThreadExecutor("coordination-recovery-", environment)
                         .orElseGet(() -> Workers.onDemand("coordination-recovery")),
                 instance.time(),
                 instance.scheduler()));
     }
 
-    private static <T> Supplier<T> required(ObjectProvider<T> bean, String advice) {
-        return SingletonSupplier.of(() -> bean.getIfAvailable(() -> {
-            throw new IllegalStateException(advice);
+    private static <T> Supplier<T> requireLazily(ObjectProvider<T> provider, String errorMessage) {
+        return SingletonSupplier.of(() -> provider.getIfAvailable(() -> {
+            throw new IllegalStateException(errorMessage);
         }))::obtain;
     }
 
@@ -130,7 +130,7 @@ public final class DurableOperationsAutoConfiguration {
                 CoordinationProperties properties,
                 LocalInstance instance) {
             DurableOperationProperties durable = properties.operations().durable();
-            boolean isCreationDeferred = databases.createJournal(durable.table());
+            boolean isCreationDeferred = databases.createJournalTables(durable.table());
             JdbcJournal journal = new JdbcJournal(
                     databases.forApplication(),
                     transactions.getIfUnique(),

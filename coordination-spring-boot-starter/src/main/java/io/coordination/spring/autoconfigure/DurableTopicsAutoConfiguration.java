@@ -46,7 +46,7 @@ import org.springframework.util.function.SingletonSupplier;
     PlatformTransactionManager.class,
     DataSourceScriptDatabaseInitializer.class
 })
-@Conditional(JdbcOutboxAutoConfiguration.OnDurableTopic.class)
+@Conditional(JdbcOutboxAutoConfiguration.OnDurableTopicCondition.class)
 @ConditionalOnSingleCandidate(JdbcOutbox.class)
 @EnableConfigurationProperties(CoordinationProperties.class)
 @Import(CommonConfiguration.class)
@@ -82,10 +82,10 @@ public final class DurableTopicsAutoConfiguration {
                 instance.id(),
                 codec,
                 tables.store(),
-                () -> tableProblem(tables, initializerBean),
+                () -> checkTables(tables, initializerBean),
                 new Observers<>(observers.orderedStream().toList()),
                 CoordinationMessagesAutoConfiguration.lazyDeadLetters(deadLetters),
-                CommonConfiguration.virtualThreads("coordination-messages-", environment)
+                CommonConfiguration.createVirtualThreadExecutor("coordination-messages-", environment)
                         .orElseGet(() -> Workers.onDemand("coordination-messages")),
                 instance.time(),
                 instance.scheduler(),
@@ -113,13 +113,13 @@ public final class DurableTopicsAutoConfiguration {
         return topics.listeners();
     }
 
-    private static Optional<String> tableProblem(
-            JdbcDurableStore tables, @Nullable TableInitializerBean initializerBean) {
+    private static Optional<String> checkTables(
+            JdbcDurableStore durableStore, @Nullable TableInitializerBean initializerBean) {
         if (initializerBean != null && initializerBean.initializer().isPending()) {
             throw new CannotGetJdbcConnectionException(
                     "The tables of durable topics will be created as soon as the database responds.");
         }
-        Optional<String> problem = tables.problem();
+        Optional<String> problem = durableStore.findProblem();
         problem.ifPresent(reason -> log.warn(
                 "Without the tables of durable topics, durable messages work as in release 0.2: they are deleted when the running"
                         + " instances have handled them, and their dead letters stay in memory. {} Then restart this instance.",

@@ -33,7 +33,7 @@ final class EnvironmentVariables {
 
     private final List<ConfigurationPropertySource> sources = new ArrayList<>();
     private final Map<ConfigurationPropertyName, String> problems = new LinkedHashMap<>();
-    private final Map<NamedSection, Map<String, Variable>> onlyInVariables = new EnumMap<>(NamedSection.class);
+    private final Map<NamedSection, Map<String, Variable>> variableOnlyEntries = new EnumMap<>(NamedSection.class);
 
     /** The properties under {@code coordination} that have explicit, dotted names, as in a configuration file. */
     private final List<ConfigurationProperty> explicitProperties = new ArrayList<>();
@@ -47,16 +47,16 @@ final class EnvironmentVariables {
             List<String> words,
             @Nullable String property) {}
 
-    EnvironmentVariables(Iterable<ConfigurationPropertySource> originals) {
-        for (ConfigurationPropertySource source : originals) {
-            under(PropertyNames.ROOT, source)
-                    .filter(property -> !hasVariables(source) || isExplicit(property))
+    EnvironmentVariables(Iterable<ConfigurationPropertySource> originalSources) {
+        for (ConfigurationPropertySource source : originalSources) {
+            findPropertiesUnder(PropertyNames.ROOT, source)
+                    .filter(property -> !isEnvironmentSource(source) || isExplicit(property))
                     .forEach(explicitProperties::add);
         }
-        for (ConfigurationPropertySource source : originals) {
+        for (ConfigurationPropertySource source : originalSources) {
             sources.add(
-                    hasVariables(source) && source instanceof IterableConfigurationPropertySource variables
-                            ? translated(variables)
+                    isEnvironmentSource(source) && source instanceof IterableConfigurationPropertySource variables
+                            ? translate(variables)
                             : source);
         }
     }
@@ -78,25 +78,25 @@ final class EnvironmentVariables {
     /** Returns the entries of all sources, such as {@code coordination.locks.names.seat}. */
     List<ConfigurationPropertyName> entries(NamedSection section) {
         return sources.stream()
-                .flatMap(source -> under(section.prefix(), source))
+                .flatMap(source -> findPropertiesUnder(section.prefix(), source))
                 .map(property -> property.getName().chop(section.prefix().getNumberOfElements() + 1))
                 .toList();
     }
 
     VariableNames names(NamedSection section) {
-        return new VariableNames(onlyInVariables.getOrDefault(section, Map.of()));
+        return new VariableNames(variableOnlyEntries.getOrDefault(section, Map.of()));
     }
 
-    private VariableSource translated(IterableConfigurationPropertySource variables) {
-        List<ConfigurationPropertyName> hidden = new ArrayList<>(kubernetesVariables(variables));
+    private VariableSource translate(IterableConfigurationPropertySource variables) {
+        List<ConfigurationPropertyName> hidden = new ArrayList<>(findKubernetesVariables(variables));
         VariableSource filtered = new VariableSource(variables, List.copyOf(hidden), Map.of());
         Map<ConfigurationPropertyName, ConfigurationProperty> added = new LinkedHashMap<>();
         for (NamedSection section : NamedSection.values()) {
             hidden.add(section.prefix());
-            under(section.prefix(), filtered)
+            findPropertiesUnder(section.prefix(), filtered)
                     .filter(EnvironmentVariables::isExplicit)
                     .forEach(candidate -> add(candidate, added));
-            under(section.prefix(), filtered)
+            findPropertiesUnder(section.prefix(), filtered)
                     .filter(variable -> !isExplicit(variable))
                     .map(variable -> parse(section, variable))
                     .filter(Objects::nonNull)
@@ -114,8 +114,8 @@ final class EnvironmentVariables {
      * Returns the variables that Kubernetes injects. For a service {@code x}, these include {@code X_PORT=tcp://...},
      * {@code X_PORT_80_TCP} and {@code X_SERVICE_HOST}.
      */
-    private static List<ConfigurationPropertyName> kubernetesVariables(ConfigurationPropertySource variables) {
-        return under(PropertyNames.ROOT, variables)
+    private static List<ConfigurationPropertyName> findKubernetesVariables(ConfigurationPropertySource variables) {
+        return findPropertiesUnder(PropertyNames.ROOT, variables)
                 .filter(variable ->
                         variable.getName().getLastElement(Form.UNIFORM).equals("port")
                                 && variable.getValue().toString().matches("(tcp|udp|sctp)://.*"))
@@ -133,9 +133,9 @@ final class EnvironmentVariables {
         }
         List<String> properties = PropertyNames.entryProperties(section);
         for (int end = 1; end < words.size(); end++) {
-            String rest = VariableNames.letters(String.join("", words.subList(end, words.size())));
+            String suffix = VariableNames.letters(String.join("", words.subList(end, words.size())));
             for (String property : properties) {
-                if (VariableNames.letters(property).equals(rest)) {
+                if (VariableNames.letters(property).equals(suffix)) {
                     return new ParsedVariable(variable, words.subList(0, end), property);
                 }
             }
@@ -150,9 +150,9 @@ final class EnvironmentVariables {
     private void add(
             NamedSection section, ParsedVariable parsed, Map<ConfigurationPropertyName, ConfigurationProperty> added) {
         ConfigurationProperty variable = parsed.variable();
-        ConfigurationPropertyName entry = entry(section, parsed);
-        if (entry != null) {
-            ConfigurationPropertyName name = parsed.property() == null ? entry : entry.append(parsed.property());
+        ConfigurationPropertyName entryName = entryName(section, parsed);
+        if (entryName != null) {
+            ConfigurationPropertyName name = parsed.property() == null ? entryName : entryName.append(parsed.property());
             add(new ConfigurationProperty(name, variable.getValue(), variable.getOrigin()), added);
         }
     }
@@ -168,15 +168,15 @@ final class EnvironmentVariables {
      * Returns the explicitly configured entry that the variable matches, or else a new entry. Returns null if the
      * variable matches several entries.
      */
-    private @Nullable ConfigurationPropertyName entry(NamedSection section, ParsedVariable parsed) {
+    private @Nullable ConfigurationPropertyName entryName(NamedSection section, ParsedVariable parsed) {
         String key = String.join(section.separator(), parsed.words()).toLowerCase(Locale.ROOT);
         Variable variable = new Variable(nameOf(parsed.variable()), key);
         Map<String, ConfigurationPropertyName> entries = explicitEntries(section);
-        List<String> matching = variable.matching(entries.keySet());
+        List<String> matching = variable.findMatches(entries.keySet());
         if (matching.isEmpty()) {
-            Variable first = onlyInVariables
+            Variable first = variableOnlyEntries
                     .computeIfAbsent(section, ignored -> new HashMap<>())
-                    .computeIfAbsent(identity(section, key), ignored -> variable);
+                    .computeIfAbsent(normalizeKey(section, key), ignored -> variable);
             return section.prefix().append("[" + first.entry() + "]");
         } else if (matching.size() == 1) {
             return entries.get(matching.get(0));
@@ -194,7 +194,7 @@ final class EnvironmentVariables {
      * Normalizes a key for comparison. Member keys keep their separators, because 10.0.1.11 and 10.0.11.1 have the same
      * digits.
      */
-    private static String identity(NamedSection section, String key) {
+    private static String normalizeKey(NamedSection section, String key) {
         return section.hasProperties() ? VariableNames.letters(key) : key;
     }
 
@@ -220,7 +220,7 @@ final class EnvironmentVariables {
         }
     }
 
-    private static boolean hasVariables(ConfigurationPropertySource source) {
+    private static boolean isEnvironmentSource(ConfigurationPropertySource source) {
         return source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
     }
 
@@ -238,7 +238,7 @@ final class EnvironmentVariables {
                 : variable.getName().toString();
     }
 
-    private static Stream<ConfigurationProperty> under(
+    private static Stream<ConfigurationProperty> findPropertiesUnder(
             ConfigurationPropertyName prefix, ConfigurationPropertySource source) {
         return source instanceof IterableConfigurationPropertySource names
                 ? names.stream()

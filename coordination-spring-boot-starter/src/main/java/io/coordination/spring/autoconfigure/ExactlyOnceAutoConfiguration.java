@@ -63,7 +63,7 @@ public final class ExactlyOnceAutoConfiguration {
             CoordinationProperties properties,
             ApplicationContext context) {
         return new CoordinationLifecycle(Phases.MESSAGES + 1, context).onFirstStart(() -> {
-            List<Subscriber<?>> listeners = subscribers.withInbox();
+            List<Subscriber<?>> listeners = subscribers.getSubscribersWithInbox();
             ExactlyOnceWarnings warnings = new ExactlyOnceWarnings(
                     properties,
                     members(channel),

@@ -18,14 +18,14 @@ import org.slf4j.LoggerFactory;
  */
 record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> members, BooleanSupplier isEmbedded) {
 
-    private static final String LOGGER = "io.coordination.exactly-once.";
+    private static final String LOGGER_PREFIX = "io.coordination.exactly-once.";
 
     void warnAbout(Subscriber<?> listener) {
         boolean isDurable = properties.messages().publishing().get(listener.topic()) == Publishing.DURABLE;
         String reason = reason(isDurable);
         if (reason != null) {
-            String logger = LOGGER + listener.name();
-            LoggerFactory.getLogger(logger)
+            String loggerName = LOGGER_PREFIX + listener.name();
+            LoggerFactory.getLogger(loggerName)
                     .warn(
                             "The listener \"{}\" has exactlyOnce, which means once for each node id."
                                     + " {} To handle each message once in the whole application, use"
@@ -38,7 +38,7 @@ record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> membe
                             isDurable
                                     ? ""
                                     : ", and set coordination.messages.topics." + listener.topic() + ".publish=durable",
-                            logger);
+                            loggerName);
         }
     }
 
@@ -46,8 +46,8 @@ record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> membe
         if (!members.isEmpty()) {
             return "The other instances, such as " + members.get(0).node() + ", handle the same messages again.";
         }
-        boolean reachesOthers = properties.effectiveStore() != Store.LOCAL || (isDurable && !isEmbedded.getAsBoolean());
-        return properties.nodeId() == null && reachesOthers
+        boolean mayHaveOtherInstances = properties.effectiveStore() != Store.LOCAL || (isDurable && !isEmbedded.getAsBoolean());
+        return properties.nodeId() == null && mayHaveOtherInstances
                 ? "The node id is the host name, so an additional instance, or a replacement with a"
                         + " different host name, handles messages again."
                 : null;

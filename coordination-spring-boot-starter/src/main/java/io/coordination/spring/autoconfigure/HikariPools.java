@@ -25,7 +25,7 @@ final class HikariPools {
     private static final class Pool {
 
         static boolean hasSpareConnection(DataSource dataSource) {
-            HikariDataSource pool = of(dataSource);
+            HikariDataSource pool = unwrap(dataSource);
             if (pool == null) {
                 return true;
             }
@@ -35,7 +35,7 @@ final class HikariPools {
                             && state.getActiveConnections() < pool.getMaximumPoolSize();
         }
 
-        private static @Nullable HikariDataSource of(DataSource dataSource) {
+        private static @Nullable HikariDataSource unwrap(DataSource dataSource) {
             return DataSourceUnwrapper.unwrap(dataSource, HikariConfigMXBean.class, HikariDataSource.class);
         }
     }

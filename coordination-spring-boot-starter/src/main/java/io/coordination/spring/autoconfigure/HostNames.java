@@ -32,20 +32,20 @@ record HostNames(String host, String cluster) {
      * The channels are never closed, because closing any channel of a file releases all of this process's locks on that
      * file.
      */
-    private static final Map<Path, FileChannel> FILES = new HashMap<>();
+    private static final Map<Path, FileChannel> LOCK_FILES = new HashMap<>();
 
     /**
      * Acquires the lowest-numbered name that no instance on this machine holds and that the predicate accepts. The
      * predicate runs while the name is locked.
      */
-    NodeName acquireLowest(Predicate<String> accepts) {
+    NodeName acquireLowest(Predicate<String> filter) {
         for (int number = 1; number <= MAX_INSTANCES; number++) {
             NodeName name = tryAcquire(number);
             if (name == null) {
                 continue;
             }
             try {
-                if (accepts.test(name.name())) {
+                if (filter.test(name.name())) {
                     return name;
                 }
             } catch (RuntimeException failure) {
@@ -54,7 +54,7 @@ record HostNames(String host, String cluster) {
             }
             name.close();
         }
-        return numbered(1);
+        return unlockedName(1);
     }
 
     /** Returns whether the node id is derived from this host name and no instance on this machine holds it. */
@@ -75,36 +75,36 @@ record HostNames(String host, String cluster) {
     }
 
     /** Returns the name for a number without locking it. */
-    NodeName numbered(int number) {
+    NodeName unlockedName(int number) {
         return new NodeName(number == 1 ? host : host + "." + number, null);
     }
 
     private @Nullable NodeName tryAcquire(int number) {
         try {
-            FileLock lock = file().tryLock(number, 1, false);
-            return lock == null ? null : new NodeName(numbered(number).name(), lock);
+            FileLock lock = lockFile().tryLock(number, 1, false);
+            return lock == null ? null : new NodeName(unlockedName(number).name(), lock);
         } catch (OverlappingFileLockException heldInThisJvm) {
             return null;
-        } catch (IOException readOnly) {
+        } catch (IOException failure) {
             log.debug(
                     "Instances on this machine cannot lock their numbers, so only the store keeps their node"
                             + " ids distinct",
-                    readOnly);
-            return numbered(number);
+                    failure);
+            return unlockedName(number);
         }
     }
 
-    private FileChannel file() throws IOException {
+    private FileChannel lockFile() throws IOException {
         String scope = Integer.toHexString(Objects.hash(host, cluster, System.getProperty("user.name")));
         Path path = Path.of(System.getProperty("java.io.tmpdir"), "coordination-" + scope + ".lock");
-        synchronized (FILES) {
-            FileChannel file = FILES.get(path);
-            if (file == null) {
-                file = FileChannel.open(
+        synchronized (LOCK_FILES) {
+            FileChannel lockFile = LOCK_FILES.get(path);
+            if (lockFile == null) {
+                lockFile = FileChannel.open(
                         path, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
-                FILES.put(path, file);
+                LOCK_FILES.put(path, lockFile);
             }
-            return file;
+            return lockFile;
         }
     }
 }

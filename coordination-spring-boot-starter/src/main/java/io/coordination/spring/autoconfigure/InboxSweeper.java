@@ -46,7 +46,7 @@ final class InboxSweeper {
 
     private volatile boolean hasListeners;
     private volatile boolean hasRenewedOwnRows;
-    private volatile long sweepAt;
+    private volatile long nextSweepAt;
 
     /**
      * Creates a sweeper.
@@ -74,32 +74,32 @@ final class InboxSweeper {
      */
     void start(int listeners) {
         hasListeners = listeners > 0;
-        sweepAt = time.nanos() + FIRST_SWEEP_DELAY;
-        alarm.ringNoLaterThan(hasListeners ? time.nanos() : sweepAt);
+        nextSweepAt = time.nanos() + FIRST_SWEEP_DELAY;
+        alarm.ringNoLaterThan(hasListeners ? time.nanos() : nextSweepAt);
     }
 
     /** Records any newly used rows. Waits only briefly if the database is unavailable. */
     CompletionStage<@Nullable Void> close() {
         alarm.close();
         return hasListeners
-                ? CompletableFuture.runAsync(() -> tryEach(InboxCleanup::recordNewRows, Level.DEBUG), worker)
+                ? CompletableFuture.runAsync(() -> tryForEachCleanup(InboxCleanup::recordNewRows, Level.DEBUG), worker)
                         .completeOnTimeout(null, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 : CompletableFuture.completedFuture(null);
     }
 
     private void run() {
         if (!hasRenewedOwnRows) {
-            hasRenewedOwnRows = tryEach(InboxCleanup::keepOwnRows, Level.DEBUG);
+            hasRenewedOwnRows = tryForEachCleanup(InboxCleanup::renewOwnRows, Level.DEBUG);
         }
-        tryEach(InboxCleanup::recordNewRows, Level.DEBUG);
-        if (time.nanos() - sweepAt >= 0) {
-            tryEach(cleanup -> cleanup.sweep(outbox.get()), hasListeners ? Level.WARN : Level.DEBUG);
-            sweepAt = time.nanos() + HOUR / 2 + ThreadLocalRandom.current().nextLong(HOUR);
+        tryForEachCleanup(InboxCleanup::recordNewRows, Level.DEBUG);
+        if (time.nanos() - nextSweepAt >= 0) {
+            tryForEachCleanup(cleanup -> cleanup.sweep(outbox.get()), hasListeners ? Level.WARN : Level.DEBUG);
+            nextSweepAt = time.nanos() + HOUR / 2 + ThreadLocalRandom.current().nextLong(HOUR);
         }
-        alarm.ringNoLaterThan(hasListeners ? time.nanos() + RECORD_INTERVAL : sweepAt);
+        alarm.ringNoLaterThan(hasListeners ? time.nanos() + RECORD_INTERVAL : nextSweepAt);
     }
 
-    private boolean tryEach(Consumer<InboxCleanup> step, Level failureLevel) {
+    private boolean tryForEachCleanup(Consumer<InboxCleanup> step, Level failureLevel) {
         try {
             cleanups.obtain().forEach(step);
             return true;

@@ -42,21 +42,21 @@ record JdbcAddress(
     /** Returns an unpooled data source, because the lock store manages its few connections itself. */
     DataSource dataSource() {
         Properties driverProperties = new Properties();
-        driverProperties.putAll(NetworkTimeout.ofLogin(url));
+        driverProperties.putAll(NetworkTimeout.loginTimeoutProperties(url));
         driverProperties.putAll(properties);
-        SimpleDriverDataSource direct = new SimpleDriverDataSource(driver(), url, driverProperties);
-        direct.setUsername(user);
-        direct.setPassword(password);
-        return direct;
+        SimpleDriverDataSource dataSource = new SimpleDriverDataSource(driver(), url, driverProperties);
+        dataSource.setUsername(user);
+        dataSource.setPassword(password);
+        return dataSource;
     }
 
     private Driver driver() {
         if (driverClass != null) {
             return load(new KnownDriver(driverClass, "that contains " + driverClass));
         }
-        for (Map.Entry<String, KnownDriver> known : DRIVERS.entrySet()) {
-            if (url.startsWith(known.getKey())) {
-                return load(known.getValue());
+        for (Map.Entry<String, KnownDriver> entry : DRIVERS.entrySet()) {
+            if (url.startsWith(entry.getKey())) {
+                return load(entry.getValue());
             }
         }
         try {

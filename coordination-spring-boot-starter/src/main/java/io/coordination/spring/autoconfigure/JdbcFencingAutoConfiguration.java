@@ -22,7 +22,7 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Auto-configuration for the JDBC fencing guard, and for the listener that tracks completed transactions. */
-@AutoConfiguration(afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4})
+@AutoConfiguration(afterName = {BootAutoConfigurationNames.DATA_SOURCE_3, BootAutoConfigurationNames.DATA_SOURCE_4})
 @ConditionalOnClass({
     DataSource.class,
     JdbcTemplate.class,
@@ -39,12 +39,12 @@ public final class JdbcFencingAutoConfiguration {
      */
     static final class EndedTransactionsRegistrar implements BeanPostProcessor {
 
-        private final EndedTransactions ended = new EndedTransactions();
+        private final EndedTransactions listener = new EndedTransactions();
 
         @Override
         public Object postProcessAfterInitialization(Object bean, String beanName) {
             if (bean instanceof ConfigurableTransactionManager transactions) {
-                transactions.addListener(ended);
+                transactions.addListener(listener);
             }
             return bean;
         }
@@ -60,7 +60,7 @@ public final class JdbcFencingAutoConfiguration {
     @Conditional(SingleDataSourceCondition.class)
     @ConditionalOnMissingBean(name = "coordinationFenceTableInitializer")
     TableInitializerBean coordinationFenceTableInitializer(DataSources databases) {
-        return new TableInitializerBean(databases.initializer(Table.FENCE, databases.named()));
+        return new TableInitializerBean(databases.tableInitializer(Table.FENCE, databases.lockDataSource()));
     }
 
     @Bean

@@ -23,8 +23,8 @@ import org.springframework.transaction.PlatformTransactionManager;
  */
 @AutoConfiguration(
         afterName = {
-            BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4,
-            BootNames.TRANSACTION_3, BootNames.TRANSACTION_4
+            BootAutoConfigurationNames.DATA_SOURCE_3, BootAutoConfigurationNames.DATA_SOURCE_4,
+            BootAutoConfigurationNames.TRANSACTION_3, BootAutoConfigurationNames.TRANSACTION_4
         })
 @ConditionalOnClass({
     DataSource.class,
@@ -41,7 +41,7 @@ public final class JdbcInboxAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "coordinationInboxTableInitializer")
     TableInitializerBean coordinationInboxTableInitializer(DataSources databases) {
-        return new TableInitializerBean(databases.initializer(Table.INBOX, databases.named()));
+        return new TableInitializerBean(databases.tableInitializer(Table.INBOX, databases.lockDataSource()));
     }
 
     @Bean

@@ -46,10 +46,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = CoordinationPeersAutoConfiguration.class,
-        afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4, BootNames.R2DBC_3, BootNames.R2DBC_4})
+        afterName = {BootAutoConfigurationNames.DATA_SOURCE_3, BootAutoConfigurationNames.DATA_SOURCE_4, BootAutoConfigurationNames.R2DBC_3, BootAutoConfigurationNames.R2DBC_4})
 @ConditionalOnSetting(name = "coordination.store", havingValue = "jdbc")
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DependsOnDatabaseInitialization.class})
-@Conditional(JdbcLocksAutoConfiguration.OnDatabase.class)
+@Conditional(JdbcLocksAutoConfiguration.OnDatabaseCondition.class)
 @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
 @Import({CommonConfiguration.class, DataSources.class, DatabaseInitializationDependencyConfigurer.class})
 public final class JdbcLocksAutoConfiguration {
@@ -57,9 +57,9 @@ public final class JdbcLocksAutoConfiguration {
     private static final Logger log = LoggerFactory.getLogger(JdbcLocksAutoConfiguration.class);
 
     /** Matches if the application has a database, through JDBC or R2DBC. */
-    static final class OnDatabase extends AnyNestedCondition {
+    static final class OnDatabaseCondition extends AnyNestedCondition {
 
-        OnDatabase() {
+        OnDatabaseCondition() {
             super(ConfigurationPhase.REGISTER_BEAN);
         }
 
@@ -176,7 +176,7 @@ public final class JdbcLocksAutoConfiguration {
             LockConnections connections,
             CoordinationProperties properties,
             Environment environment) {
-        if (!PoolAddress.isEmbedded(PoolAddress.connectionSettings(databases.named()))) {
+        if (!PoolAddress.isEmbedded(PoolAddress.readConnectionSettings(databases.lockDataSource()))) {
             ClusterName.warnIfMissing(properties, environment);
         }
         return new JdbcRegistry(
@@ -201,13 +201,13 @@ public final class JdbcLocksAutoConfiguration {
         MailboxTable table = new MailboxTable(databases.jdbc.mailboxTable());
         PostgresWakeUps postgres = wakeUps.postgres();
         if (postgres != null) {
-            return postgres.mailbox(table, databases::createMailbox);
+            return postgres.mailbox(table, databases::createMailboxTable);
         }
         if (wakeUps.mayBePostgres()) {
             return FallbackMailbox.withoutListening(
-                    connections.statements(), table, DataSources.DATABASE_TIMEOUT, databases::createMailbox);
+                    connections.statements(), table, DataSources.DATABASE_TIMEOUT, databases::createMailboxTable);
         }
-        databases.createMailbox();
+        databases.createMailboxTable();
         return new TableMailbox(connections.statements(), table, DataSources.DATABASE_TIMEOUT);
     }
 }

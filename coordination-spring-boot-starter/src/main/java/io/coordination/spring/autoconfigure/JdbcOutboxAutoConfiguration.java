@@ -35,9 +35,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * Auto-configuration for the outbox of durable messages, which is stored in the database that the application's
  * transactions use.
  */
-@AutoConfiguration(afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4})
+@AutoConfiguration(afterName = {BootAutoConfigurationNames.DATA_SOURCE_3, BootAutoConfigurationNames.DATA_SOURCE_4})
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
-@Conditional({JdbcOutboxAutoConfiguration.OnDurableTopic.class, SingleDataSourceCondition.class})
+@Conditional({JdbcOutboxAutoConfiguration.OnDurableTopicCondition.class, SingleDataSourceCondition.class})
 @ConditionalOnMissingBean(Outbox.class)
 @EnableConfigurationProperties(CoordinationProperties.class)
 @Import({CommonConfiguration.class, DataSources.class})
@@ -47,12 +47,12 @@ public final class JdbcOutboxAutoConfiguration {
 
     @Bean
     TableInitializerBean coordinationOutboxTableInitializer(DataSources databases) {
-        return new TableInitializerBean(databases.initializer(Table.OUTBOX, databases.forApplication()));
+        return new TableInitializerBean(databases.tableInitializer(Table.OUTBOX, databases.forApplication()));
     }
 
     @Bean
     TableInitializerBean coordinationDurableTablesInitializer(DataSources databases) {
-        return new TableInitializerBean(databases.initializer(Table.DURABLE, databases.forApplication()));
+        return new TableInitializerBean(databases.tableInitializer(Table.DURABLE, databases.forApplication()));
     }
 
     @Bean
@@ -80,22 +80,22 @@ public final class JdbcOutboxAutoConfiguration {
     }
 
     /** Matches if at least one topic is durable. */
-    static final class OnDurableTopic extends SpringBootCondition {
+    static final class OnDurableTopicCondition extends SpringBootCondition {
 
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
             Environment environment = context.getEnvironment();
             EnvironmentVariables variables = EnvironmentVariables.of(environment);
             Binder binder = new Binder(variables.sources(), new PropertySourcesPlaceholdersResolver(environment));
-            // Read only this property: StrictBinding accepts more formats for the other properties, and reports invalid
+            // Read only this property: StrictBindHandlerAdvisor accepts more formats for the other properties, and reports invalid
             // values
-            boolean isDurable = variables.entries(NamedSection.TOPICS).stream()
+            boolean hasDurableTopic = variables.entries(NamedSection.TOPICS).stream()
                     .anyMatch(topic -> binder.bind(topic.append("publish"), Bindable.of(String.class))
                             .map(publish -> publish.strip().equalsIgnoreCase(Publishing.DURABLE.name()))
                             .orElseGet(() -> false));
             return new ConditionOutcome(
-                    isDurable,
-                    "coordination.messages.topics has " + (isDurable ? "a" : "no") + " topic with publish: durable");
+                    hasDurableTopic,
+                    "coordination.messages.topics has " + (hasDurableTopic ? "a" : "no") + " topic with publish: durable");
         }
     }
 }

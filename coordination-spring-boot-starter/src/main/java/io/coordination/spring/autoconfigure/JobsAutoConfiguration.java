@@ -65,28 +65,28 @@ public final class JobsAutoConfiguration {
     /**
      * Jobs use the system clock, like Spring's scheduler, even if a test configures a different clock for the locks.
      */
-    static final TimeSource TIME = new SystemTimeSource();
+    static final TimeSource TIME_SOURCE = new SystemTimeSource();
 
     @Bean
     JobRegistry coordinationJobs(
             ObjectProvider<JobStore> stores, ObjectProvider<CoordinationNode> node, LocalInstance instance) {
         return new JobRegistry(
-                () -> stores.getIfAvailable(() -> inMemory(node.getObject())),
+                () -> stores.getIfAvailable(() -> createInMemoryStore(node.getObject())),
                 instance.nodeId(),
                 new SecureNonces()::hex,
                 Workers.onDemand("coordination-jobs"),
-                TIME,
-                new SystemScheduler(TIME));
+                TIME_SOURCE,
+                new SystemScheduler(TIME_SOURCE));
     }
 
-    private static JobStore inMemory(CoordinationNode node) {
+    private static JobStore createInMemoryStore(CoordinationNode node) {
         if (node.store().equals("local")) {
-            return new LocalJobStore(TIME);
+            return new LocalJobStore(TIME_SOURCE);
         }
-        String warning = LocalJobStore.CONSEQUENCES + " The store " + node.store()
+        String warning = LocalJobStore.NOT_SHARED_WARNING + " The store " + node.store()
                 + " does not store jobs. Add a JobStore bean, or give each job a minimumHold.";
         LoggerFactory.getLogger("io.coordination.job").warn(warning);
-        return new LocalJobStore(TIME, warning);
+        return new LocalJobStore(TIME_SOURCE, warning);
     }
 
     @Bean
@@ -157,12 +157,12 @@ public final class JobsAutoConfiguration {
         @Lazy
         @ConditionalOnMissingBean
         JobStore coordinationJobStore(DataSources databases, LockConnections connections) {
-            TableInitializer table = databases.createJobs();
+            TableInitializer table = databases.createJobTable();
             JdbcJobStore store = new JdbcJobStore(
                     connections.statements(),
                     new JobTable(databases.jdbc.jobTable(), databases.application),
                     DataSources.DATABASE_TIMEOUT);
-            return new FallbackJobStore(store, table::isPending, TIME);
+            return new FallbackJobStore(store, table::isPending, TIME_SOURCE);
         }
     }
 
@@ -197,8 +197,8 @@ public final class JobsAutoConfiguration {
                     group,
                     channel,
                     () -> leases.state() == PeerState.READY,
-                    TIME,
-                    new SystemScheduler(TIME));
+                    TIME_SOURCE,
+                    new SystemScheduler(TIME_SOURCE));
         }
     }
 

@@ -24,11 +24,11 @@ import org.springframework.context.ApplicationEventPublisher;
  */
 final class LeadershipEvents {
 
-    private static final long MIN_DELAY = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long MAX_DELAY = TimeUnit.SECONDS.toNanos(1);
+    private static final long MIN_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final String group;
-    private final long overtakeAfter;
+    private final long overtakeAfterNanos;
     private final ApplicationEventPublisher publisher;
 
     /**
@@ -37,19 +37,19 @@ final class LeadershipEvents {
      */
     private final ReentrantLock lock = new ReentrantLock();
 
-    private final Condition advanced = lock.newCondition();
+    private final Condition revocationReached = lock.newCondition();
 
     /** The last term whose revocation has reached the {@link InOrderListener}. Guarded by the lock. */
-    private long lastRevoked;
+    private long lastRevokedTerm;
 
     LeadershipEvents(String group, Duration stopWithin, ApplicationEventPublisher publisher) {
         this.group = group;
-        this.overtakeAfter = Math.max(MIN_DELAY, Math.min(MAX_DELAY, stopWithin.toNanos() / 2));
+        this.overtakeAfterNanos = Math.max(MIN_DELAY_NANOS, Math.min(MAX_DELAY_NANOS, stopWithin.toNanos() / 2));
         this.publisher = publisher;
     }
 
     /** Registers two listeners, which the coordinator calls independently of each other. */
-    void watch(InstanceCoordinator coordinator) {
+    void registerListeners(InstanceCoordinator coordinator) {
         coordinator.watch(new InOrderListener());
         coordinator.watch(new OvertakingListener());
     }
@@ -68,8 +68,8 @@ final class LeadershipEvents {
             if (leadership.group().equals(group)) {
                 lock.lock();
                 try {
-                    lastRevoked = leadership.term().value();
-                    advanced.signalAll();
+                    lastRevokedTerm = leadership.term().value();
+                    revocationReached.signalAll();
                 } finally {
                     lock.unlock();
                 }
@@ -105,11 +105,11 @@ final class LeadershipEvents {
         }
 
         private boolean awaitInOrderRevocation(long term) throws InterruptedException {
-            long remainingNanos = overtakeAfter;
-            while (lastRevoked < term && remainingNanos > 0) {
-                remainingNanos = advanced.awaitNanos(remainingNanos);
+            long remainingNanos = overtakeAfterNanos;
+            while (lastRevokedTerm < term && remainingNanos > 0) {
+                remainingNanos = revocationReached.awaitNanos(remainingNanos);
             }
-            return lastRevoked >= term;
+            return lastRevokedTerm >= term;
         }
     }
 }

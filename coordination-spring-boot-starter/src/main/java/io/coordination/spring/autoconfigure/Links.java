@@ -7,7 +7,7 @@ import io.coordination.channel.Secret;
 import io.coordination.discovery.LinkSecurity;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.spring.autoconfigure.CoordinationProperties.Peers;
-import io.coordination.stomp.BundleEngines;
+import io.coordination.stomp.SslBundleEngineFactory;
 import io.coordination.stomp.StompTransport;
 import java.net.InetAddress;
 import java.net.URI;
@@ -38,12 +38,12 @@ final class Links {
      * @param channel counts refused connections; the caller builds the channel on the transport, and sets this
      *     reference before the port opens
      */
-    static StompTransport transport(
+    static StompTransport createTransport(
             Peers peers, int defaultPort, ObjectProvider<SslBundles> bundles, AtomicReference<PeerChannel> channel) {
         String name = peers.ssl().bundle();
-        SslBundle tls = StringUtils.hasText(name) ? bundles.getObject().getBundle(name) : null;
+        SslBundle sslBundle = StringUtils.hasText(name) ? bundles.getObject().getBundle(name) : null;
         StompTransport transport = new StompTransport(
-                new StompTransport.Settings(Objects.requireNonNullElse(peers.port(), defaultPort), address(peers), tls),
+                new StompTransport.Settings(Objects.requireNonNullElse(peers.port(), defaultPort), address(peers), sslBundle),
                 (cause, reason, remote) -> Objects.requireNonNull(channel.get()).refused(cause, reason, remote));
         if (StringUtils.hasText(name)) {
             bundles.getObject().addBundleUpdateHandler(name, transport::renew);
@@ -52,13 +52,13 @@ final class Links {
     }
 
     /** Returns the security requirements for links between discovered instances. */
-    static LinkSecurity security(Peers peers, ObjectProvider<SslBundles> bundles) {
+    static LinkSecurity createSecurity(Peers peers, ObjectProvider<SslBundles> bundles) {
         String secret = StringUtils.hasText(peers.secret()) ? peers.secret() : null;
         String name = peers.ssl().bundle();
-        BundleEngines certificates = null;
+        SslBundleEngineFactory sslEngineFactory = null;
         if (StringUtils.hasText(name)) {
-            certificates = new BundleEngines(bundles.getObject().getBundle(name));
-            bundles.getObject().addBundleUpdateHandler(name, certificates::renew);
+            sslEngineFactory = new SslBundleEngineFactory(bundles.getObject().getBundle(name));
+            bundles.getObject().addBundleUpdateHandler(name, sslEngineFactory::renew);
         }
         if (secret != null && secret.length() < Secret.SHORTEST) {
             // Only a warning, because release 0.2 accepted any secret
@@ -67,11 +67,11 @@ final class Links {
                             + " Generate a longer coordination.peers.secret with: openssl rand -base64 32",
                     Secret.SHORTEST);
         }
-        if (Boolean.TRUE.equals(peers.ssl().legacyCipher()) && (secret != null || certificates != null)) {
+        if (Boolean.TRUE.equals(peers.ssl().legacyCipher()) && (secret != null || sslEngineFactory != null)) {
             log.warn("A process that registers as an instance of release 0.2 can link without a secret or"
                     + " certificate. Remove coordination.peers.ssl.legacy-cipher=true after the update.");
         }
-        return new LinkSecurity(secret, certificates, peers.ssl().legacyCipher());
+        return new LinkSecurity(secret, sslEngineFactory, peers.ssl().legacyCipher());
     }
 
     private static @Nullable InetAddress address(Peers peers) {
@@ -90,7 +90,7 @@ final class Links {
      * Creates a lifecycle that opens the links before the application can acquire a lock, and after the beans that
      * receive messages have been created.
      */
-    static CoordinationLifecycle lifecycle(ApplicationContext context, Runnable open) {
+    static CoordinationLifecycle createLifecycle(ApplicationContext context, Runnable open) {
         return new CoordinationLifecycle(Phases.PEERS, context).onFirstStart(() -> {
             context.getBeanProvider(CrossInstanceSynchronizer.class).forEach(Objects::requireNonNull);
             context.getBeanProvider(InstanceCoordinator.class).forEach(Objects::requireNonNull);
@@ -102,19 +102,19 @@ final class Links {
      * Warns about unencrypted links to other machines. The secret authenticates instances, but does not encrypt their
      * messages.
      */
-    static void warnIfUnencrypted(Map<String, URI> members, String self) {
-        List<String> plain = members.entrySet().stream()
-                .filter(member -> !member.getKey().equals(self))
+    static void warnIfUnencrypted(Map<String, URI> members, String localNodeId) {
+        List<String> unencryptedAddresses = members.entrySet().stream()
+                .filter(member -> !member.getKey().equals(localNodeId))
                 .map(Map.Entry::getValue)
                 .filter(address -> "ws".equals(address.getScheme()) && !isLoopback(address.getHost()))
                 .map(URI::toString)
                 .toList();
-        if (!plain.isEmpty()) {
+        if (!unencryptedAddresses.isEmpty()) {
             log.warn(
                     "Links to {} are not encrypted: the secret authenticates the instances, but does"
                             + " not protect their traffic. On a network that others can reach, use wss and"
                             + " coordination.peers.ssl.bundle.",
-                    plain);
+                    unencryptedAddresses);
         }
     }
 

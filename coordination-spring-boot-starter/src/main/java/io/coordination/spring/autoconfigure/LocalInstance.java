@@ -41,12 +41,12 @@ record LocalInstance(
             CoordinationProperties properties,
             Environment environment,
             TimeSource time,
-            Supplier<@Nullable NodeIdClaim> claims) {
+            Supplier<@Nullable NodeIdClaim> claimSupplier) {
         String cluster = ClusterName.of(properties, environment);
         String path = properties.peers().dataDirectory();
         // A data directory is tied to one node id
-        NodeName name = properties.nodeId() == null && path == null && properties.discovers()
-                ? defaultName(new HostNames(properties.effectiveNodeId(), cluster), claims.get())
+        NodeName name = properties.nodeId() == null && path == null && properties.isDiscoveryEnabled()
+                ? acquireDefaultName(new HostNames(properties.effectiveNodeId(), cluster), claimSupplier.get())
                 : new NodeName(properties.effectiveNodeId(), null);
         DataDirectory directory = StringUtils.hasText(path)
                 ? new DataDirectory(Path.of(path), name.name(), Workers.onDemand("coordination-data"))
@@ -57,7 +57,7 @@ record LocalInstance(
         return new LocalInstance(id, cluster, time, new HybridClock(), new SystemScheduler(time), directory, name);
     }
 
-    private static NodeName defaultName(HostNames names, @Nullable NodeIdClaim claim) {
+    private static NodeName acquireDefaultName(HostNames names, @Nullable NodeIdClaim claim) {
         return claim == null ? names.acquireLowest(name -> true) : claim.acquire(names);
     }
 

@@ -12,9 +12,9 @@ import javax.sql.DataSource;
  */
 record LockConnections(DedicatedConnections dedicated, DataSource statements) implements AutoCloseable {
 
-    static LockConnections of(DataSources databases) {
-        DedicatedConnections dedicated = new DedicatedConnections(databases.named(), databases.lockTable());
-        return new LockConnections(dedicated, databases.isDedicatedToLocks() ? databases.named() : dedicated);
+    static LockConnections of(DataSources dataSources) {
+        DedicatedConnections dedicated = new DedicatedConnections(dataSources.lockDataSource(), dataSources.lockTable());
+        return new LockConnections(dedicated, dataSources.isDedicatedToLocks() ? dataSources.lockDataSource() : dedicated);
     }
 
     @Override

@@ -17,7 +17,7 @@ final class LockTableSweeper implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     private static final Duration RETENTION = Duration.ofDays(1);
-    private static final long HOUR = Duration.ofHours(1).toNanos();
+    private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
 
     private final JdbcLeaseStore store;
     private final TimeSource time;
@@ -40,7 +40,7 @@ final class LockTableSweeper implements AutoCloseable {
     }
 
     private void scheduleNext() {
-        long delay = HOUR / 2 + ThreadLocalRandom.current().nextLong(HOUR);
+        long delay = HOUR_NANOS / 2 + ThreadLocalRandom.current().nextLong(HOUR_NANOS);
         alarm.ringNoLaterThan(time.nanos() + delay);
     }
 

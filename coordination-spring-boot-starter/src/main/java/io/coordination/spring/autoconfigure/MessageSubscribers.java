@@ -35,7 +35,7 @@ final class MessageSubscribers implements SubscriberRegistry {
     private final TopicSettings topics;
     private final OnceRequirements onceRequirements;
     private final List<Subscriber<?>> subscribers = new ArrayList<>();
-    private volatile @Nullable CrossInstanceSynchronizer started;
+    private volatile @Nullable CrossInstanceSynchronizer startedSynchronizer;
     private volatile CompletableFuture<Boolean> joined = CompletableFuture.completedFuture(true);
 
     MessageSubscribers(
@@ -55,7 +55,7 @@ final class MessageSubscribers implements SubscriberRegistry {
     }
 
     @Override
-    public @Nullable String objectionToOnce(String topic) {
+    public @Nullable String findOncePerApplicationProblem(String topic) {
         return onceRequirements.findProblem(topic);
     }
 
@@ -63,7 +63,7 @@ final class MessageSubscribers implements SubscriberRegistry {
      * Registers an observer so that startup waits until the synchronizer has joined the other instances. They retain no
      * messages for an instance that they do not know.
      */
-    void awaitJoinOf(SynchronizerBuilder builder) {
+    void observeJoin(SynchronizerBuilder builder) {
         joined = new CompletableFuture<>();
         builder.observer(new MessageObserver() {
             @Override
@@ -78,7 +78,7 @@ final class MessageSubscribers implements SubscriberRegistry {
     }
 
     /** Returns the subscribers that use an inbox. The list is complete only after startup. */
-    List<Subscriber<?>> withInbox() {
+    List<Subscriber<?>> getSubscribersWithInbox() {
         return subscribers.stream()
                 .filter(subscriber -> subscriber.options().inbox() != null)
                 .toList();
@@ -91,14 +91,14 @@ final class MessageSubscribers implements SubscriberRegistry {
      */
     void start(boolean isIsolated, @Nullable PayloadCodec codec) {
         beans.orderedStream().forEach(this::addBean);
-        topics.check(subscribers.stream().map(Subscriber::topic).collect(Collectors.toSet()));
+        topics.validate(subscribers.stream().map(Subscriber::topic).collect(Collectors.toSet()));
         // An application without subscribers may have several synchronizers
         CrossInstanceSynchronizer synchronizer =
                 hasSubscribers() ? synchronizers.getObject() : synchronizers.getIfUnique();
         if (synchronizer != null) {
             subscribers.forEach(subscriber -> synchronizer.subscribe(topics.configure(subscriber)));
             synchronizer.start();
-            started = synchronizer;
+            startedSynchronizer = synchronizer;
         }
         if (hasSubscribers()
                 && !joined.completeOnTimeout(false, JOIN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
@@ -128,7 +128,7 @@ final class MessageSubscribers implements SubscriberRegistry {
     }
 
     CompletionStage<@Nullable Void> finish() {
-        CrossInstanceSynchronizer synchronizer = started;
+        CrossInstanceSynchronizer synchronizer = startedSynchronizer;
         return synchronizer == null
                 ? CompletableFuture.completedFuture(null)
                 : synchronizer.finish().whenComplete((done, failure) -> synchronizer.close());

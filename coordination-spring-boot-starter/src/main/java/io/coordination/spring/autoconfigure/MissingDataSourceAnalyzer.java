@@ -19,7 +19,7 @@ final class MissingDataSourceAnalyzer extends AbstractFailureAnalyzer<NoSuchBean
      * Appended to any advice to configure a DataSource, because the usual configuration has no effect when R2DBC is
      * present.
      */
-    static final String WITH_R2DBC =
+    static final String R2DBC_HINT =
             " With R2DBC, Spring Boot creates no DataSource: add spring-boot-starter-jdbc, and define a"
                     + " DataSource, a JdbcTransactionManager and a @Primary R2dbcTransactionManager as beans.";
 
@@ -27,7 +27,7 @@ final class MissingDataSourceAnalyzer extends AbstractFailureAnalyzer<NoSuchBean
      * The bean types that require JDBC transactions. Listed by name, because some of them cannot be loaded without
      * spring-jdbc.
      */
-    private static final Set<String> TYPES = Set.of(
+    private static final Set<String> JDBC_BEAN_TYPES = Set.of(
             "io.coordination.jdbc.JdbcFencingGuard",
             "io.coordination.jdbc.JdbcInbox",
             "io.coordination.state.SharedStates");
@@ -35,7 +35,7 @@ final class MissingDataSourceAnalyzer extends AbstractFailureAnalyzer<NoSuchBean
     @Override
     protected @Nullable FailureAnalysis analyze(Throwable failure, NoSuchBeanDefinitionException cause) {
         Class<?> type = cause.getBeanType();
-        if (type == null || !TYPES.contains(type.getName()) || cause instanceof NoUniqueBeanDefinitionException) {
+        if (type == null || !JDBC_BEAN_TYPES.contains(type.getName()) || cause instanceof NoUniqueBeanDefinitionException) {
             return null;
         }
         return new FailureAnalysis(
@@ -43,7 +43,7 @@ final class MissingDataSourceAnalyzer extends AbstractFailureAnalyzer<NoSuchBean
                         + ", which runs in the JDBC transactions of its callers."
                         + " There is no DataSource, or there are several and none is primary.",
                 "Add spring-boot-starter-jdbc and set spring.datasource.url, or mark one DataSource as @Primary."
-                        + WITH_R2DBC,
+                        + R2DBC_HINT,
                 cause);
     }
 }

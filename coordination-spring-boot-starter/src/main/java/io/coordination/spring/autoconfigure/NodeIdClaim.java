@@ -52,7 +52,7 @@ final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
             failure = unavailable;
             // A node id cannot change later, so if a collision is likely, working links matter more than a stable name
             return search.isHostNameShared() || names.isLocalhost()
-                    ? names.numbered(ThreadLocalRandom.current().nextInt(100_000_000, 1_000_000_000))
+                    ? names.unlockedName(ThreadLocalRandom.current().nextInt(100_000_000, 1_000_000_000))
                     : names.acquireLowest(name -> true);
         }
     }

@@ -29,15 +29,15 @@ final class NodeIdSearch {
     private static final long EXPIRY_MARGIN_MICROS = TimeUnit.SECONDS.toMicros(1);
 
     /** Limits the wait, because registrations in a large cluster last longer than startup can afford to wait. */
-    private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(5);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final long POLL_INTERVAL = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Registry registry;
     private final NodeIdReservations reservations;
     private final String claimant;
     private final Predicate<String> isOnAnotherMachine;
-    private @Nullable List<Entry> registered;
+    private @Nullable List<Entry> registrations;
     private boolean isHostNameShared;
 
     /**
@@ -64,7 +64,7 @@ final class NodeIdSearch {
         if (isHostNameShared && isRegistered(nodeId, 0)) {
             return false;
         }
-        long deadline = System.nanoTime() + TIMEOUT;
+        long deadline = System.nanoTime() + TIMEOUT_NANOS;
         Reservation previous = null;
         while (true) {
             Reservation reservation = reservations.reserve(nodeId, claimant, RESERVATION_LIFETIME);
@@ -83,23 +83,23 @@ final class NodeIdSearch {
                 return isOwnReservation;
             }
             previous = reservation;
-            LockSupport.parkNanos(POLL_INTERVAL);
+            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         }
     }
 
     private void readRegistry(String nodeId) {
-        List<Entry> before = registered;
-        registered = registry.list();
-        isHostNameShared |= before != null
-                && registered.stream()
-                        .filter(entry -> !before.contains(entry))
+        List<Entry> previousRegistrations = registrations;
+        registrations = registry.list();
+        isHostNameShared |= previousRegistrations != null
+                && registrations.stream()
+                        .filter(entry -> !previousRegistrations.contains(entry))
                         .map(entry -> entry.process().nodeId())
                         .anyMatch(renewed -> renewed.equals(nodeId) || isOnAnotherMachine.test(renewed));
     }
 
     private boolean isRegistered(String nodeId, long minExpiry) {
-        return registered != null
-                && registered.stream()
+        return registrations != null
+                && registrations.stream()
                         .anyMatch(entry -> entry.process().nodeId().equals(nodeId) && entry.until() > minExpiry);
     }
 }

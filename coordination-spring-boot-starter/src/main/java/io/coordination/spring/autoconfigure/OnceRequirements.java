@@ -18,7 +18,7 @@ record OnceRequirements(MessageProperties properties, ListableBeanFactory beans)
         DurableTopics topics = beans.getBeanProvider(DurableTopics.class).getIfAvailable();
         if (topics == null) {
             return "oncePerApplication requires a JdbcOutbox. Add spring-boot-starter-jdbc and a DataSource,"
-                    + " and do not define any other kind of Outbox." + MissingDataSourceAnalyzer.WITH_R2DBC;
+                    + " and do not define any other kind of Outbox." + MissingDataSourceAnalyzer.R2DBC_HINT;
         }
         String problem = topics.tableProblem();
         if (problem != null) {

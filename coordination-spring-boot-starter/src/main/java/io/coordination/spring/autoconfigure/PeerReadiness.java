@@ -29,7 +29,7 @@ final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent
     private final LocalInstance instance;
     private final ApplicationAvailability availability;
     private final ApplicationEvents events;
-    private final AtomicLong decisions = new AtomicLong();
+    private final AtomicLong readinessVersion = new AtomicLong();
     private final long createdAt;
 
     PeerReadiness(
@@ -50,31 +50,31 @@ final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent
             return;
         }
         // The state was set by the application, or by Spring Boot at the end of startup
-        long decision = decisions.incrementAndGet();
+        long version = readinessVersion.incrementAndGet();
         if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC && !isReady()) {
-            events.readinessChanged(ReadinessState.REFUSING_TRAFFIC);
-            scheduleCheck(decision);
+            events.publishReadiness(ReadinessState.REFUSING_TRAFFIC);
+            scheduleCheck(version);
         }
     }
 
-    private void checkReadiness(long decision) {
-        if (decisions.get() != decision) {
+    private void checkReadiness(long version) {
+        if (readinessVersion.get() != version) {
             return;
         }
         if (isReady()) {
-            events.readinessChanged(ReadinessState.ACCEPTING_TRAFFIC);
+            events.publishReadiness(ReadinessState.ACCEPTING_TRAFFIC);
             return;
         }
         // A listener that runs after this one may have seen the stale state last
         if (availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC) {
-            events.readinessChanged(ReadinessState.REFUSING_TRAFFIC);
+            events.publishReadiness(ReadinessState.REFUSING_TRAFFIC);
         }
-        scheduleCheck(decision);
+        scheduleCheck(version);
     }
 
-    private void scheduleCheck(long decision) {
+    private void scheduleCheck(long version) {
         var unused = instance.scheduler()
-                .at(instance.time().now().nanos() + POLL_INTERVAL_NANOS, () -> checkReadiness(decision));
+                .at(instance.time().now().nanos() + POLL_INTERVAL_NANOS, () -> checkReadiness(version));
     }
 
     private boolean isReady() {

@@ -37,7 +37,7 @@ final class PeerRules {
                         "peers.members",
                         "With coordination.store=peers the instances vote on locks, but no voter is" + " listed. List all voters, including this one, for example" + " coordination.peers.members.box-a=ws://a:8090.");
             }
-            if (properties.discovers()) {
+            if (properties.isDiscoveryEnabled()) {
                 checkPort();
             }
             String advertised = peers.advertise();

@@ -27,7 +27,7 @@ public final class PermitLimitsAutoConfiguration {
         });
         // With the local store, the same resource is a different lock on each instance
         if (!node.store().equals("local")) {
-            limits.compareOver(channel);
+            limits.compareWithPeers(channel);
         }
         return limits;
     }

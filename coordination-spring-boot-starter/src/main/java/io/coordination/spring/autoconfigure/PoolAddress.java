@@ -43,7 +43,7 @@ final class PoolAddress {
 
     /** Whether the URL refers to PostgreSQL, or empty if the URL does not identify the database. */
     static Optional<Boolean> isPostgres(DataSource pool) {
-        Optional<String> url = Optional.ofNullable(connectionSettings(pool)).map(SimpleDriverDataSource::getUrl);
+        Optional<String> url = Optional.ofNullable(readConnectionSettings(pool)).map(SimpleDriverDataSource::getUrl);
         if (!HAS_BOOT_JDBC) {
             return url.map(jdbcUrl -> jdbcUrl.contains(":postgresql:"));
         }
@@ -53,7 +53,7 @@ final class PoolAddress {
     }
 
     /** Returns the connection settings of the pool, or null if they cannot be determined. */
-    static @Nullable SimpleDriverDataSource connectionSettings(DataSource pool) {
+    static @Nullable SimpleDriverDataSource readConnectionSettings(DataSource pool) {
         if (!HAS_BOOT_JDBC) {
             return pool instanceof SimpleDriverDataSource direct ? direct : null;
         }

@@ -20,37 +20,37 @@ final class PropertyNames {
      * Returns the property that shares the most characters with {@code unknown} in the same order and has the fewest
      * extra characters.
      */
-    static String nearest(ConfigurationPropertyName unknown) {
+    static String closestMatch(ConfigurationPropertyName unknown) {
         String text = unknown.toString();
-        return allNames(unknown)
+        return listAllNames(unknown)
                 .map(ConfigurationPropertyName::toString)
                 .max(Comparator.comparingInt(name -> 3 * commonSubsequenceLength(text, name) - name.length()))
                 .orElse("");
     }
 
     /** Whether the names differ by one letter, ignoring dots and dashes. */
-    static boolean isMisspelled(ConfigurationPropertyName unknown, String nearest) {
+    static boolean isMisspelled(ConfigurationPropertyName unknown, String closestMatch) {
         String written = unknown.toString().replaceAll("[-.]", "");
-        String correct = nearest.replaceAll("[-.]", "");
+        String correct = closestMatch.replaceAll("[-.]", "");
         int differences = written.length() + correct.length() - 2 * commonSubsequenceLength(written, correct);
         return differences == 1 || differences == 2;
     }
 
     /** Returns an example of a property in the given section. */
-    static ConfigurationPropertyName firstUnder(ConfigurationPropertyName section) {
-        return allNames(section).filter(section::isAncestorOf).findFirst().orElse(section);
+    static ConfigurationPropertyName findFirstPropertyUnder(ConfigurationPropertyName section) {
+        return listAllNames(section).filter(section::isAncestorOf).findFirst().orElse(section);
     }
 
     /** Returns the properties that each entry of the section has, such as {@code wait-at-most}. */
     static List<String> entryProperties(NamedSection section) {
-        return allNames(ROOT)
+        return listAllNames(ROOT)
                 .filter(section.prefix()::isAncestorOf)
                 .map(name -> name.getLastElement(ConfigurationPropertyName.Form.DASHED))
                 .toList();
     }
 
-    private static Stream<ConfigurationPropertyName> allNames(ConfigurationPropertyName keySource) {
-        return namesUnder(ROOT, ResolvableType.forClass(CoordinationProperties.class), keySource);
+    private static Stream<ConfigurationPropertyName> listAllNames(ConfigurationPropertyName keySource) {
+        return listNamesUnder(ROOT, ResolvableType.forClass(CoordinationProperties.class), keySource);
     }
 
     /**
@@ -58,7 +58,7 @@ final class PropertyNames {
      *
      * @param keySource the name from which user-defined map keys, such as lock names, are taken
      */
-    private static Stream<ConfigurationPropertyName> namesUnder(
+    private static Stream<ConfigurationPropertyName> listNamesUnder(
             ConfigurationPropertyName name, ResolvableType type, ConfigurationPropertyName keySource) {
         Class<?> raw = type.resolve(Object.class);
         if (raw == Map.class) {
@@ -66,12 +66,12 @@ final class PropertyNames {
             ConfigurationPropertyName key = position < keySource.getNumberOfElements()
                     ? keySource.subName(position).chop(1)
                     : ConfigurationPropertyName.of("name");
-            return namesUnder(name.append(key), type.getGeneric(1), keySource);
+            return listNamesUnder(name.append(key), type.getGeneric(1), keySource);
         }
         return raw.isRecord()
                 ? Stream.of(raw.getDeclaredFields())
                         .filter(field -> !Modifier.isStatic(field.getModifiers()))
-                        .flatMap(field -> namesUnder(
+                        .flatMap(field -> listNamesUnder(
                                 name.append(DataObjectPropertyName.toDashedForm(field.getName())),
                                 ResolvableType.forField(field),
                                 keySource))

@@ -47,7 +47,7 @@ final class PropertyReader extends AbstractBindHandler {
     private static final ConfigurationPropertyName PEERS = PropertyNames.ROOT.append("peers");
     private static final ConfigurationPropertyName APPLICATION = PropertyNames.ROOT.append("jdbc.application");
 
-    private static final String NOT_SET = "The value refers to a variable or property that is not set on this instance."
+    private static final String UNRESOLVED_PLACEHOLDER_MESSAGE = "The value refers to a variable or property that is not set on this instance."
             + " Set it, or provide a default: ${name:default}.";
 
     private final Map<ConfigurationPropertyName, String> problems;
@@ -80,10 +80,10 @@ final class PropertyReader extends AbstractBindHandler {
     public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
         unboundElementsHandler.onStart(name, target, context);
         ConfigurationProperty property = find(name, context);
-        if (property == null || context.getDepth() == 0 || !meansDefault(property, typeOf(target))) {
+        if (property == null || context.getDepth() == 0 || !shouldUseDefault(property, typeOf(target))) {
             return super.onStart(name, target, context);
         }
-        markAsRead(name, target, context);
+        markAsBound(name, target, context);
         boolean hasNestedProperties = PropertyValues.isSection(typeOf(target))
                 && sources(context)
                         .anyMatch(source -> source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT);
@@ -93,7 +93,7 @@ final class PropertyReader extends AbstractBindHandler {
         return super.onStart(name, target.withBindRestrictions(BindRestriction.NO_DIRECT_PROPERTY), context);
     }
 
-    private boolean meansDefault(ConfigurationProperty property, Class<?> type) {
+    private boolean shouldUseDefault(ConfigurationProperty property, Class<?> type) {
         if (type != String.class) {
             // Spring Boot already handles an empty list
             return type != List.class && textOf(property).isBlank();
@@ -120,9 +120,9 @@ final class PropertyReader extends AbstractBindHandler {
     private void check(ConfigurationProperty property, Object result) {
         ConfigurationPropertyName name = property.getName();
         String text = textOf(property);
-        if (result instanceof Duration && Quantities.isWithoutUnit(text)) {
+        if (result instanceof Duration && Quantities.isMissingUnit(text)) {
             if (text.equals(property.getValue().toString())) {
-                add(
+                addProblem(
                         name,
                         property,
                         "The duration must have a unit. Write " + text + "s, or " + text
@@ -133,7 +133,7 @@ final class PropertyReader extends AbstractBindHandler {
         } else if (result instanceof Integer && property.getValue() instanceof Double) {
             log.warn("{} has a decimal point, and is read as {}. Write a whole number with digits only.", name, result);
         } else if (result instanceof String string && string.contains("${")) {
-            add(name, property, NOT_SET);
+            addProblem(name, property, UNRESOLVED_PLACEHOLDER_MESSAGE);
         } else if (result instanceof String string && !string.equals(string.strip())) {
             log.warn("{} has leading or trailing whitespace, which is treated as part of its value.", name);
         }
@@ -148,22 +148,22 @@ final class PropertyReader extends AbstractBindHandler {
             checkEmptyStore(name, target, context);
             return defaultOf(name, target);
         }
-        markAsRead(name, target, context);
+        markAsBound(name, target, context);
         ConfigurationProperty property = find(name, context);
         String text = property == null ? "" : textOf(property);
         if (error instanceof UnboundConfigurationPropertiesException) {
-            add(
+            addProblem(
                     name,
                     context.getConfigurationProperty(),
                     "All elements of a list must come from one property source, starting at [0]:"
                             + " elements from several sources are not merged.");
         } else if (text.contains("${")) {
-            add(name, property, NOT_SET);
+            addProblem(name, property, UNRESOLVED_PLACEHOLDER_MESSAGE);
         } else {
             try {
-                return PropertyValues.read(name, text, typeOf(target), error);
+                return PropertyValues.parse(name, text, typeOf(target), error);
             } catch (IllegalArgumentException unreadable) {
-                add(name, property, String.valueOf(unreadable.getMessage()));
+                addProblem(name, property, String.valueOf(unreadable.getMessage()));
             }
         }
         return null;
@@ -176,14 +176,14 @@ final class PropertyReader extends AbstractBindHandler {
     private void checkEmptyStore(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
         if (typeOf(target) == Store.class) {
             findAll(name, context)
-                    .filter(hidden -> !textOf(hidden).isBlank())
+                    .filter(overridden -> !textOf(overridden).isBlank())
                     .findFirst()
-                    .ifPresent(hidden -> add(
+                    .ifPresent(overridden -> addProblem(
                             name,
                             find(name, context),
-                            "The value is empty and overrides \"" + textOf(hidden) + "\" from " + hidden.getOrigin()
+                            "The value is empty and overrides \"" + textOf(overridden) + "\" from " + overridden.getOrigin()
                                     + ". Remove the empty value, or specify a store. "
-                                    + PropertyValues.valuesOf(Store.class)));
+                                    + PropertyValues.describeAllowedValues(Store.class)));
         }
     }
 
@@ -199,11 +199,11 @@ final class PropertyReader extends AbstractBindHandler {
     }
 
     /** Marks a property as bound, because Spring Boot rejects unbound properties. */
-    private void markAsRead(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
+    private void markAsBound(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
         ConfigurationProperty property = find(name, context);
-        Object written = property == null ? "" : property.getValue();
-        unboundElementsHandler.onSuccess(name, target, context, written);
-        super.onSuccess(name, target, context, written);
+        Object rawValue = property == null ? "" : property.getValue();
+        unboundElementsHandler.onSuccess(name, target, context, rawValue);
+        super.onSuccess(name, target, context, rawValue);
     }
 
     @Override
@@ -235,17 +235,17 @@ final class PropertyReader extends AbstractBindHandler {
 
     private void reportUnbound(ConfigurationProperty property) {
         ConfigurationPropertyName name = property.getName();
-        String nearest = PropertyNames.nearest(name);
+        String nearest = PropertyNames.closestMatch(name);
         ConfigurationPropertySource source = property.getSource();
         if (source == null || STRICT_SOURCES.apply(source)) {
-            add(name, property, "There is no such property. Did you mean " + nearest + "?");
+            addProblem(name, property, "There is no such property. Did you mean " + nearest + "?");
         } else if (PropertyNames.isMisspelled(name, nearest)) {
             log.warn(
                     "{} is ignored because there is no such property. Did you mean {}?", property.getOrigin(), nearest);
         }
     }
 
-    private void add(ConfigurationPropertyName name, @Nullable ConfigurationProperty property, String problem) {
+    private void addProblem(ConfigurationPropertyName name, @Nullable ConfigurationProperty property, String problem) {
         Origin origin = property == null ? null : property.getOrigin();
         problems.put(name, origin == null ? problem : problem + " (" + origin + ")");
     }

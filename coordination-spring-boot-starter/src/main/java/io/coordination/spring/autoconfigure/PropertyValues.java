@@ -15,10 +15,10 @@ import org.springframework.util.unit.DataSize;
 /** Parses values that Spring Boot cannot convert, or explains what to write instead. */
 final class PropertyValues {
 
-    private static final Pattern DATABASE = Pattern.compile(
+    private static final Pattern DATABASE_PATTERN = Pattern.compile(
             "(postgre|pg|psql|mysql|maria|h2|aurora|data.?base|data.?source|db|rdbms|sql|jdbc|r2dbc|jpa).*");
-    private static final Pattern REDIS = Pattern.compile("(redis|valkey|elasticache|lettuce|jedis).*");
-    private static final Pattern THIS_JVM = Pattern.compile("(in.?)?(memory|jvm|process)|none");
+    private static final Pattern REDIS_PATTERN = Pattern.compile("(redis|valkey|elasticache|lettuce|jedis).*");
+    private static final Pattern LOCAL_STORE_PATTERN = Pattern.compile("(in.?)?(memory|jvm|process)|none");
 
     private PropertyValues() {}
 
@@ -28,27 +28,27 @@ final class PropertyValues {
      * @param bindFailure the exception thrown by Spring Boot
      * @throws IllegalArgumentException if the value is invalid, with the advice as its message
      */
-    static Object read(ConfigurationPropertyName name, String text, Class<?> type, Exception bindFailure) {
+    static Object parse(ConfigurationPropertyName name, String text, Class<?> type, Exception bindFailure) {
         if (type == Duration.class) {
-            return Quantities.duration(text);
+            return Quantities.parseDuration(text);
         } else if (type == DataSize.class) {
-            return Quantities.size(text);
+            return Quantities.parseSize(text);
         } else if (type == Integer.class) {
-            return Quantities.number(text);
+            return Quantities.parseNumber(text);
         }
-        throw new IllegalArgumentException(advice(name, text, type, bindFailure));
+        throw new IllegalArgumentException(buildAdvice(name, text, type, bindFailure));
     }
 
-    private static String advice(ConfigurationPropertyName name, String text, Class<?> type, Exception bindFailure) {
+    private static String buildAdvice(ConfigurationPropertyName name, String text, Class<?> type, Exception bindFailure) {
         if (type == Boolean.class) {
             return "The value must be true or false, but was \"" + text + "\".";
         } else if (type == Store.class) {
-            return storeHint(text.strip().toLowerCase(Locale.ROOT)) + valuesOf(type);
+            return storeHint(text.strip().toLowerCase(Locale.ROOT)) + describeAllowedValues(type);
         } else if (type.isEnum()) {
-            return valuesOf(type);
+            return describeAllowedValues(type);
         } else if (isSection(type)) {
             return "This section must not have a value. Set the properties under it, such as "
-                    + PropertyNames.firstUnder(name) + ".";
+                    + PropertyNames.findFirstPropertyUnder(name) + ".";
         }
         return "The value cannot be read as " + type.getSimpleName() + ": "
                 + NestedExceptionUtils.getMostSpecificCause(bindFailure).getMessage();
@@ -59,15 +59,15 @@ final class PropertyValues {
     }
 
     private static String storeHint(String product) {
-        if (DATABASE.matcher(product).matches()) {
+        if (DATABASE_PATTERN.matcher(product).matches()) {
             return "For a database, use jdbc. ";
-        } else if (REDIS.matcher(product).matches()) {
+        } else if (REDIS_PATTERN.matcher(product).matches()) {
             return "For Redis or Valkey, use redis. ";
         }
-        return THIS_JVM.matcher(product).matches() ? "For locks within this JVM, use local. " : "";
+        return LOCAL_STORE_PATTERN.matcher(product).matches() ? "For locks within this JVM, use local. " : "";
     }
 
-    static String valuesOf(Class<?> type) {
+    static String describeAllowedValues(Class<?> type) {
         return Arrays.stream(type.getEnumConstants())
                 .map(constant ->
                         ((Enum<?>) constant).name().toLowerCase(Locale.ROOT).replace('_', '-'))

@@ -31,7 +31,7 @@ final class R2dbcDatabase {
      * Creates a DataSource for the database. A JDBC URL takes precedence over the R2DBC options. As in Spring Boot,
      * connection details override properties.
      */
-    static DataSource dataSource(ListableBeanFactory beans, Environment environment) {
+    static DataSource createDataSource(ListableBeanFactory beans, Environment environment) {
         return fromConnectionDetails(beans)
                 .or(() -> fromProperties(Binder.get(environment)))
                 .orElseGet(() -> R2dbcUrl.translate(options(beans)))
@@ -53,28 +53,28 @@ final class R2dbcDatabase {
                 .findFirst()
                 .map(BeanWrapperImpl::new)
                 .map(details -> new JdbcAddress(
-                        Objects.requireNonNull(text(details, "jdbcUrl")),
+                        Objects.requireNonNull(readString(details, "jdbcUrl")),
                         Map.of(),
-                        text(details, "username"),
-                        text(details, "password"),
-                        text(details, "driverClassName")));
+                        readString(details, "username"),
+                        readString(details, "password"),
+                        readString(details, "driverClassName")));
     }
 
-    private static @Nullable String text(BeanWrapper details, String property) {
+    private static @Nullable String readString(BeanWrapper details, String property) {
         return (String) details.getPropertyValue(property);
     }
 
     private static Optional<JdbcAddress> fromProperties(Binder binder) {
-        String url = text(binder, "url");
+        String url = readString(binder, "url");
         if (url == null || url.isBlank()) {
             return Optional.empty();
         }
         rejectPoolSettings(binder);
         return Optional.of(new JdbcAddress(
-                url, Map.of(), text(binder, "username"), text(binder, "password"), text(binder, "driver-class-name")));
+                url, Map.of(), readString(binder, "username"), readString(binder, "password"), readString(binder, "driver-class-name")));
     }
 
-    private static @Nullable String text(Binder binder, String name) {
+    private static @Nullable String readString(Binder binder, String name) {
         return binder.bind("spring.datasource." + name, String.class).orElse(null);
     }
 
@@ -101,11 +101,11 @@ final class R2dbcDatabase {
         ConnectionFactory factory =
                 beans.getBeanProvider(ConnectionFactory.class).getIfUnique();
         if (factory == null) {
-            throw R2dbcUrl.untranslatable("there are several ConnectionFactory beans, and none is primary");
+            throw R2dbcUrl.createTranslationError("there are several ConnectionFactory beans, and none is primary");
         }
         OptionsCapableConnectionFactory optionsCapable = OptionsCapableConnectionFactory.unwrapFrom(factory);
         if (optionsCapable == null) {
-            throw R2dbcUrl.untranslatable("the ConnectionFactory bean does not expose its options");
+            throw R2dbcUrl.createTranslationError("the ConnectionFactory bean does not expose its options");
         }
         ConnectionFactoryOptions options = optionsCapable.getOptions();
         Map<String, Object> byName = new HashMap<>();

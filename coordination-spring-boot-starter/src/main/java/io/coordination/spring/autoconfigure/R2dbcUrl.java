@@ -71,56 +71,56 @@ final class R2dbcUrl {
     }
 
     static JdbcAddress translate(Map<String, Object> options) {
-        return new R2dbcUrl(options).address();
+        return new R2dbcUrl(options).toJdbcAddress();
     }
 
-    static RuntimeException untranslatable(String reason) {
+    static RuntimeException createTranslationError(String reason) {
         return JdbcAddress.configurationError("Locks use JDBC alongside R2DBC, but the JDBC URL cannot be derived: "
                 + reason + ". Set spring.datasource.url, spring.datasource.username and spring.datasource.password for"
                 + " the same database, including its schema and TLS options."
                 + " Spring Boot does not create a DataSource bean from them.");
     }
 
-    private JdbcAddress address() {
-        String driver = String.valueOf(take("driver"));
-        String user = take("user");
-        String password = take("password");
+    private JdbcAddress toJdbcAddress() {
+        String driver = String.valueOf(takeOption("driver"));
+        String user = takeOption("user");
+        String password = takeOption("password");
         String url = switch (driver) {
-            case "postgresql", "postgres" -> postgres();
-            case "mariadb" -> mariaDb();
-            case "mysql" -> mySql();
-            case "h2" -> h2();
-            default -> throw untranslatable("the R2DBC driver \"" + driver + "\" is unknown");
+            case "postgresql", "postgres" -> buildPostgresUrl();
+            case "mariadb" -> buildMariaDbUrl();
+            case "mysql" -> buildMySqlUrl();
+            case "h2" -> buildH2Url();
+            default -> throw createTranslationError("the R2DBC driver \"" + driver + "\" is unknown");
         };
         if (!remaining.isEmpty()) {
-            throw untranslatable("these R2DBC options cannot be translated: " + String.join(", ", remaining.keySet()));
+            throw createTranslationError("these R2DBC options cannot be translated: " + String.join(", ", remaining.keySet()));
         }
         return new JdbcAddress(url, properties, user, password, null);
     }
 
-    private String postgres() {
-        sslMode("sslmode", POSTGRES_MODES, "verify-full");
-        copy("currentSchema", "currentSchema");
-        copy("schema", "currentSchema");
-        copy("channel_binding", "channelBinding");
-        copy("channelBinding", "channelBinding");
+    private String buildPostgresUrl() {
+        translateSslMode("sslmode", POSTGRES_MODES, "verify-full");
+        copyOption("currentSchema", "currentSchema");
+        copyOption("schema", "currentSchema");
+        copyOption("channel_binding", "channelBinding");
+        copyOption("channelBinding", "channelBinding");
         properties.computeIfPresent("channelBinding", (name, value) -> value.toLowerCase(Locale.ROOT));
         // R2DBC also searches the class path for the certificate, but JDBC does not
         if (remaining.get("sslRootCert") instanceof String path && new File(path).isFile()) {
-            copy("sslRootCert", "sslrootcert");
+            copyOption("sslRootCert", "sslrootcert");
         } else if (properties.getOrDefault("sslmode", "").startsWith("verify")) {
             // R2DBC uses the JVM's trust store, whereas JDBC would read ~/.postgresql/root.crt
             properties.put("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory");
         }
         Object settings = remaining.remove("options");
         if (settings != null) {
-            properties.put("options", serverSettings(settings));
+            properties.put("options", convertServerSettings(settings));
         }
-        return "jdbc:postgresql://" + server() + "/" + URLEncoder.encode(database(), StandardCharsets.UTF_8);
+        return "jdbc:postgresql://" + takeHostAndPort() + "/" + URLEncoder.encode(takeDatabase(), StandardCharsets.UTF_8);
     }
 
     /** Converts the R2DBC format, a map or "a=1;b=2", to the server format "-c a=1 -c b=2". */
-    private static String serverSettings(Object settings) {
+    private static String convertServerSettings(Object settings) {
         Stream<String> entries = settings instanceof Map<?, ?> map
                 ? map.entrySet().stream().map(setting -> setting.getKey() + "=" + setting.getValue())
                 : Arrays.stream(settings.toString().split(";"));
@@ -129,37 +129,37 @@ final class R2dbcUrl {
                 .collect(Collectors.joining(" "));
     }
 
-    private String mariaDb() {
-        sslMode("sslMode", MARIADB_MODES, "verify-full");
-        copy("serverSslCert", "serverSslCert");
-        copy("tlsProtocol", "enabledSslProtocols");
-        return mySqlStyleUrl("jdbc:mariadb://");
+    private String buildMariaDbUrl() {
+        translateSslMode("sslMode", MARIADB_MODES, "verify-full");
+        copyOption("serverSslCert", "serverSslCert");
+        copyOption("tlsProtocol", "enabledSslProtocols");
+        return buildMySqlStyleUrl("jdbc:mariadb://");
     }
 
-    private String mySql() {
-        sslMode("sslMode", MYSQL_MODES, "VERIFY_IDENTITY");
-        copy("tlsVersion", "tlsVersions");
-        copy("serverRSAPublicKeyFile", "serverRSAPublicKeyFile");
-        return mySqlStyleUrl("jdbc:mysql://");
+    private String buildMySqlUrl() {
+        translateSslMode("sslMode", MYSQL_MODES, "VERIFY_IDENTITY");
+        copyOption("tlsVersion", "tlsVersions");
+        copyOption("serverRSAPublicKeyFile", "serverRSAPublicKeyFile");
+        return buildMySqlStyleUrl("jdbc:mysql://");
     }
 
-    private String mySqlStyleUrl(String prefix) {
+    private String buildMySqlStyleUrl(String prefix) {
         Stream.of("allowPublicKeyRetrieval", "createDatabaseIfNotExist", "sessionVariables")
-                .forEach(name -> copy(name, name));
-        return prefix + server() + "/" + database();
+                .forEach(name -> copyOption(name, name));
+        return prefix + takeHostAndPort() + "/" + takeDatabase();
     }
 
-    private String h2() {
-        String protocol = take("protocol");
+    private String buildH2Url() {
+        String protocol = takeOption("protocol");
         if (!"mem".equals(protocol) && !"file".equals(protocol)) {
-            throw untranslatable("the H2 database is neither in memory nor in a file");
+            throw createTranslationError("the H2 database is neither in memory nor in a file");
         }
-        String options = Objects.requireNonNullElse(take("options"), "");
+        String options = Objects.requireNonNullElse(takeOption("options"), "");
         if ("mem".equals(protocol) && !options.toUpperCase(Locale.ROOT).contains("DB_CLOSE_DELAY")) {
             // Otherwise H2 would drop the tables when the connection that created them closes
             properties.put("DB_CLOSE_DELAY", "-1");
         }
-        return "jdbc:h2:" + protocol + ":" + database() + (options.isEmpty() ? "" : ";" + options);
+        return "jdbc:h2:" + protocol + ":" + takeDatabase() + (options.isEmpty() ? "" : ";" + options);
     }
 
     /**
@@ -168,8 +168,8 @@ final class R2dbcUrl {
      * @param modes maps R2DBC modes to the modes of the JDBC driver
      * @param secureMode the mode for an r2dbcs URL that does not specify one
      */
-    private void sslMode(String property, Map<String, String> modes, String secureMode) {
-        if (Boolean.parseBoolean(take("ssl"))) {
+    private void translateSslMode(String property, Map<String, String> modes, String secureMode) {
+        if (Boolean.parseBoolean(takeOption("ssl"))) {
             properties.put(property, secureMode);
         }
         for (String option : new String[] {"sslmode", "sslMode"}) {
@@ -183,22 +183,22 @@ final class R2dbcUrl {
         }
     }
 
-    private String server() {
-        String host = take("host");
+    private String takeHostAndPort() {
+        String host = takeOption("host");
         if (host == null) {
-            throw untranslatable("the R2DBC URL has no host");
+            throw createTranslationError("the R2DBC URL has no host");
         }
-        String port = take("port");
+        String port = takeOption("port");
         boolean isBareIpv6 = !host.startsWith("[") && !host.contains(",") && host.contains(":");
         return (isBareIpv6 ? "[" + host + "]" : host) + (port == null ? "" : ":" + port);
     }
 
-    private String database() {
-        return Objects.requireNonNullElse(take("database"), "");
+    private String takeDatabase() {
+        return Objects.requireNonNullElse(takeOption("database"), "");
     }
 
-    private void copy(String option, String property) {
-        String value = take(option);
+    private void copyOption(String option, String property) {
+        String value = takeOption(option);
         if (value != null) {
             properties.put(property, value);
         }
@@ -208,7 +208,7 @@ final class R2dbcUrl {
      * Removes and returns an option. Returns null if the option is missing or is not a plain value, such as a password
      * supplier, in which case it is not removed.
      */
-    private @Nullable String take(String option) {
+    private @Nullable String takeOption(String option) {
         Object value = remaining.get(option);
         boolean isPlain = value instanceof CharSequence
                 || value instanceof Number

@@ -40,7 +40,7 @@ import org.springframework.util.ClassUtils;
 @AutoConfiguration(
         before = CoordinationAutoConfiguration.class,
         after = CoordinationPeersAutoConfiguration.class,
-        afterName = {BootNames.REDIS_3, BootNames.REDIS_4})
+        afterName = {BootAutoConfigurationNames.REDIS_3, BootAutoConfigurationNames.REDIS_4})
 @ConditionalOnSetting(name = "coordination.store", havingValue = "redis")
 @ConditionalOnClass(RedisConnectionFactory.class)
 @ConditionalOnBean(RedisConnectionFactory.class)

@@ -20,60 +20,60 @@ final class RedisOrJdbcStateStore implements SharedStateStore {
     private static final Logger log = LoggerFactory.getLogger(RedisOrJdbcStateStore.class);
 
     private final RedisStateStore redis;
-    private final DataSources databases;
-    private volatile @Nullable SharedStateStore delegate;
+    private final DataSources dataSources;
+    private volatile @Nullable SharedStateStore resolvedStore;
 
-    RedisOrJdbcStateStore(RedisStateStore redis, DataSources databases) {
+    RedisOrJdbcStateStore(RedisStateStore redis, DataSources dataSources) {
         this.redis = redis;
-        this.databases = databases;
+        this.dataSources = dataSources;
     }
 
-    private SharedStateStore delegate() {
-        SharedStateStore store = delegate;
+    private SharedStateStore resolvedStore() {
+        SharedStateStore store = resolvedStore;
         if (store == null) {
-            DataSource database = databases.withStates();
+            DataSource database = dataSources.findStateDataSource();
             if (database == null) {
                 store = redis;
-            } else if (StateRows.detect(database, databases.jdbc.stateTable()) == StateRows.EMPTY_TABLE
+            } else if (StateTableStatus.detect(database, dataSources.jdbc.stateTable()) == StateTableStatus.EMPTY_TABLE
                     && redis.hasStates()) {
                 store = redis;
                 log.warn(
                         "Shared states stay in Redis because the table {} is empty." + " Drop that table: instances of releases 0.1 and 0.2 would use it, and so" + " would this instance if the table had a row or Redis had no state.",
-                        databases.jdbc.stateTable());
+                        dataSources.jdbc.stateTable());
             } else {
-                store = databases.stateStore(database);
+                store = dataSources.stateStore(database);
                 log.info(
                         "Shared states stay in the database because it has the table {}."
                                 + " To store them in Redis, drop that table while no instance is running.",
-                        databases.jdbc.stateTable());
+                        dataSources.jdbc.stateTable());
             }
-            delegate = store;
+            resolvedStore = store;
         }
         return store;
     }
 
     @Override
     public @Nullable StoredState load(String machine, String key) throws Exception {
-        return delegate().load(machine, key);
+        return resolvedStore().load(machine, key);
     }
 
     @Override
     public boolean replace(String machine, String key, String expected, StoredState next) throws Exception {
-        return delegate().replace(machine, key, expected, next);
+        return resolvedStore().replace(machine, key, expected, next);
     }
 
     @Override
     public boolean isInTransaction() {
-        return delegate().isInTransaction();
+        return resolvedStore().isInTransaction();
     }
 
     @Override
-    public void afterTransaction(Consumer<Boolean> committed) {
-        delegate().afterTransaction(committed);
+    public void afterTransaction(Consumer<Boolean> callback) {
+        resolvedStore().afterTransaction(callback);
     }
 
     @Override
     public SharedStateStore outsideOfTransactions() {
-        return delegate().outsideOfTransactions();
+        return resolvedStore().outsideOfTransactions();
     }
 }

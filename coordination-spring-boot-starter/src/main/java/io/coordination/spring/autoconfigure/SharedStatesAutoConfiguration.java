@@ -25,7 +25,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 @AutoConfiguration(
         after = {CoordinationStateAutoConfiguration.class, RedisLocksAutoConfiguration.class},
-        afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4})
+        afterName = {BootAutoConfigurationNames.DATA_SOURCE_3, BootAutoConfigurationNames.DATA_SOURCE_4})
 public final class SharedStatesAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
@@ -37,7 +37,7 @@ public final class SharedStatesAutoConfiguration {
 
         @Bean
         TableInitializerBean coordinationStateTableInitializer(DataSources dataSources) {
-            return new TableInitializerBean(dataSources.initializer(Table.STATE, dataSources.forStates()));
+            return new TableInitializerBean(dataSources.tableInitializer(Table.STATE, dataSources.forStates()));
         }
 
         @Bean

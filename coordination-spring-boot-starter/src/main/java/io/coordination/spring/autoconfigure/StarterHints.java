@@ -19,7 +19,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class StarterHints implements RuntimeHintsRegistrar {
 
-    private static final List<String> LIBRARIES = List.of(
+    private static final List<String> OPTIONAL_LIBRARY_CLASSES = List.of(
             "com.fasterxml.jackson.databind.ObjectMapper",
             "com.zaxxer.hikari.HikariCredentialsProvider",
             "com.zaxxer.hikari.HikariDataSource",
@@ -48,7 +48,7 @@ final class StarterHints implements RuntimeHintsRegistrar {
         hints.resources().registerPattern("io/coordination/jdbc/liquibase.yaml");
         hints.resources().registerPattern("io/coordination/redis/*.lua");
         hints.resources().registerPattern("io/coordination/spring/page/page.*");
-        for (String name : SpringTasks.WRAPPERS) {
+        for (String name : SpringTasks.WRAPPER_CLASS_NAMES) {
             // Register the fields individually, because Spring 6 and 7 use different member categories for all fields
             ifPresent(
                     name,
@@ -74,7 +74,7 @@ final class StarterHints implements RuntimeHintsRegistrar {
                     .registerJdkProxy(
                             TypeReference.of("io.r2dbc.spi.Connection"), TypeReference.of("io.r2dbc.spi.Wrapped"));
         }
-        LIBRARIES.forEach(name -> hints.reflection().registerTypeIfPresent(classLoader, name));
+        OPTIONAL_LIBRARY_CLASSES.forEach(name -> hints.reflection().registerTypeIfPresent(classLoader, name));
     }
 
     private static void ifPresent(String name, @Nullable ClassLoader classLoader, Consumer<Class<?>> action) {

@@ -86,17 +86,17 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
 
         private final String script;
         private final String nameInScript;
-        private final Function<Jdbc, String> property;
+        private final Function<Jdbc, String> nameProperty;
 
-        Table(String script, String nameInScript, Function<Jdbc, String> property) {
+        Table(String script, String nameInScript, Function<Jdbc, String> nameProperty) {
             this.script = script;
             this.nameInScript = nameInScript;
-            this.property = property;
+            this.nameProperty = nameProperty;
         }
 
         /** Returns the configured table name. */
         String name(Jdbc jdbc) {
-            return property.apply(jdbc);
+            return nameProperty.apply(jdbc);
         }
     }
 
@@ -133,7 +133,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
     /** Checks the URL if possible, which avoids opening a connection for each table. */
     @Override
     protected boolean isEmbeddedDatabase() {
-        SimpleDriverDataSource settings = PoolAddress.connectionSettings(dataSource);
+        SimpleDriverDataSource settings = PoolAddress.readConnectionSettings(dataSource);
         return settings == null || settings.getDriver() == null
                 ? PoolAddress.isEmbeddedByConnection(dataSource)
                 : PoolAddress.isEmbedded(settings);
@@ -142,7 +142,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
     @Override
     protected void runScripts(Scripts scripts) {
         ResourceDatabasePopulator populator = new ResourceDatabasePopulator();
-        scripts.forEach(script -> populator.addScript(withName(script)));
+        scripts.forEach(script -> populator.addScript(applyTableName(script)));
         populator.setSqlScriptEncoding(StandardCharsets.UTF_8.name());
         // Preserve block comments, which Spring would strip, because MySQL and MariaDB read settings from them
         populator.setBlockCommentStartDelimiter("/*-");
@@ -157,7 +157,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
             isPending = true;
             log.info("The database is not responding. The table {} will be created as soon as it does.", name);
             Workers.onDemand("coordination-tables").execute(() -> {
-                createLater(populator);
+                createWhenAvailable(populator);
                 isPending = false;
             });
         }
@@ -172,7 +172,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
             log.debug("The optional tables of {} could not be created", table.script, failure);
             return;
         }
-        String advice = howToCreate();
+        String advice = describeHowToCreate();
         try (Connection connection = dataSource.getConnection()) {
             JdbcLeaseStore.checkDatabase(connection);
         } catch (IllegalStateException unsupported) {
@@ -194,9 +194,9 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
                 failure);
     }
 
-    private String howToCreate() {
+    private String describeHowToCreate() {
         try (Connection connection = dataSource.getConnection()) {
-            return " " + new TableScript(connection, name, table.nameInScript).howToCreate();
+            return " " + new TableScript(connection, name, table.nameInScript).creationInstructions();
         } catch (SQLException connectionFailure) {
             log.debug("Could not determine which script the database needs", connectionFailure);
             return "";
@@ -207,7 +207,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
         precondition.run();
         for (int attempt = 1; ; attempt++) {
             try {
-                run(scripts);
+                executeScripts(scripts);
                 return;
             } catch (DataAccessException failure) {
                 if (attempt == MAX_ATTEMPTS || isConnectionFailure(failure)) {
@@ -217,9 +217,9 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
         }
     }
 
-    private void run(ResourceDatabasePopulator scripts) {
+    private void executeScripts(ResourceDatabasePopulator scripts) {
         try (Connection connection = dataSource.getConnection()) {
-            Object unused = NetworkTimeout.during(connection, () -> {
+            Object unused = NetworkTimeout.runWithTimeout(connection, () -> {
                 scripts.execute(new SingleConnectionDataSource(connection, true));
                 return scripts;
             });
@@ -229,7 +229,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
         }
     }
 
-    private void createLater(ResourceDatabasePopulator scripts) {
+    private void createWhenAvailable(ResourceDatabasePopulator scripts) {
         while (!isClosed) {
             LockSupport.parkNanos(RETRY_DELAY_NANOS);
             try {
@@ -237,7 +237,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
                 return;
             } catch (DataAccessException | InvalidConfigurationPropertyValueException failure) {
                 if (!isConnectionFailure(failure)) {
-                    log.error("The table {} could not be created.{}", name, howToCreate(), failure);
+                    log.error("The table {} could not be created.{}", name, describeHowToCreate(), failure);
                     return;
                 }
             }
@@ -262,7 +262,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
         isClosed = true;
     }
 
-    private Resource withName(Resource script) {
+    private Resource applyTableName(Resource script) {
         try {
             String sql = script.getContentAsString(StandardCharsets.UTF_8).replace(table.nameInScript, name);
             return new ByteArrayResource(sql.getBytes(StandardCharsets.UTF_8), script.getDescription());

@@ -28,26 +28,26 @@ final class TopicSettings {
                     + " coordination.messages.topics in a configuration file or in SPRING_APPLICATION_JSON.";
 
     private final Map<String, Topic> topics;
-    private final Set<String> durable;
-    private final VariableNames variables;
+    private final Set<String> durableTopics;
+    private final VariableNames variableNames;
     private final Set<String> warnedEntries = ConcurrentHashMap.newKeySet();
 
     TopicSettings(MessageProperties properties, Environment environment) {
         topics = properties.topics();
-        durable = properties.durableTopics();
-        variables = EnvironmentVariables.of(environment).names(NamedSection.TOPICS);
+        durableTopics = properties.durableTopics();
+        variableNames = EnvironmentVariables.of(environment).names(NamedSection.TOPICS);
     }
 
     /** Returns the subscriber with the configured topic settings applied. */
     Subscriber<?> configure(Subscriber<?> subscriber) {
-        Topic topic = topics.get(variables.entryFor(subscriber.topic()));
+        Topic topic = topics.get(variableNames.entryFor(subscriber.topic()));
         return topic == null ? subscriber : subscriber.withOptions(topic.applyTo(subscriber.options()));
     }
 
     /** Returns the key of the entry that determines when the messages of a topic are sent. */
     String entryForPublishing(String topic) {
-        String entry = variables.entryFor(topic);
-        if (entry.equals(topic) || !durable.contains(entry)) {
+        String entry = variableNames.entryFor(topic);
+        if (entry.equals(topic) || !durableTopics.contains(entry)) {
             return entry;
         }
         if (warnedEntries.add(entry)) {
@@ -65,10 +65,10 @@ final class TopicSettings {
      *
      * @throws IllegalStateException if it is ambiguous which topic a variable refers to
      */
-    void check(Set<String> subscribed) {
-        List<String> problems = new ArrayList<>(variables.ambiguities(subscribed));
-        for (Variable variable : variables.byLetters().values()) {
-            if (durable.contains(variable.entry()) && !isExact(variable, variable.matching(subscribed))) {
+    void validate(Set<String> subscribedTopics) {
+        List<String> problems = new ArrayList<>(variableNames.findAmbiguities(subscribedTopics));
+        for (Variable variable : variableNames.byLetters().values()) {
+            if (durableTopics.contains(variable.entry()) && !isExact(variable, variable.findMatches(subscribedTopics))) {
                 problems.add("The environment variable " + variable.name() + " is read as a setting of the topic \""
                         + variable.entry() + "\", which has no listener on this instance." + EXACT_NAME_ADVICE);
             }
@@ -76,9 +76,9 @@ final class TopicSettings {
         if (!problems.isEmpty()) {
             throw new IllegalStateException(String.join(System.lineSeparator(), problems));
         }
-        Set<String> used = subscribed.stream().map(variables::entryFor).collect(Collectors.toSet());
+        Set<String> usedEntries = subscribedTopics.stream().map(variableNames::entryFor).collect(Collectors.toSet());
         topics.keySet().stream()
-                .filter(topic -> !used.contains(topic))
+                .filter(topic -> !usedEntries.contains(topic))
                 .forEach(topic -> log.debug(
                         "coordination.messages.topics has settings for the topic \"{}\", which has no"
                                 + " subscriber at startup",
@@ -89,9 +89,9 @@ final class TopicSettings {
      * Whether the variable identifies its topic by its exact name. If the topic has no listener, only a single-word
      * name is considered exact.
      */
-    private static boolean isExact(Variable variable, List<String> subscribed) {
-        return subscribed.isEmpty()
+    private static boolean isExact(Variable variable, List<String> subscribedTopics) {
+        return subscribedTopics.isEmpty()
                 ? variable.name().toLowerCase(Locale.ROOT).contains("_" + variable.entry() + "_")
-                : subscribed.contains(variable.entry());
+                : subscribedTopics.contains(variable.entry());
     }
 }

@@ -23,8 +23,8 @@ public final class FreshDataAutoConfiguration {
     }
 
     @Bean
-    TransactionSnapshots coordinationTransactionSnapshots(StaleReadWarnings warnings) {
-        return new TransactionSnapshots(warnings);
+    TransactionSnapshotChecker coordinationTransactionSnapshots(StaleReadWarnings warnings) {
+        return new TransactionSnapshotChecker(warnings);
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -32,9 +32,9 @@ public final class FreshDataAutoConfiguration {
     static class Jpa {
 
         @Bean
-        PersistenceContexts coordinationPersistenceContexts(
-                StaleReadWarnings warnings, TransactionSnapshots snapshots) {
-            return new PersistenceContexts(warnings, snapshots);
+        PersistenceContextRefresher coordinationPersistenceContexts(
+                StaleReadWarnings warnings, TransactionSnapshotChecker snapshots) {
+            return new PersistenceContextRefresher(warnings, snapshots);
         }
     }
 
@@ -43,8 +43,8 @@ public final class FreshDataAutoConfiguration {
     static class MyBatis {
 
         @Bean
-        MyBatisSessions coordinationMyBatisSessions() {
-            return new MyBatisSessions();
+        MyBatisCacheClearer coordinationMyBatisSessions() {
+            return new MyBatisCacheClearer();
         }
     }
 }

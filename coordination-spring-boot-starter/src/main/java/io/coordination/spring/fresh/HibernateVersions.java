@@ -15,7 +15,7 @@ import org.springframework.util.ClassUtils;
 final class HibernateVersions {
 
     /** Hibernate 7 requires Jakarta Persistence 3.2, which added this type. */
-    private static final boolean IS_6 =
+    private static final boolean IS_HIBERNATE_6 =
             !ClassUtils.isPresent("jakarta.persistence.FindOption", HibernateVersions.class.getClassLoader());
 
     private HibernateVersions() {}
@@ -23,18 +23,18 @@ final class HibernateVersions {
     /** Returns the entities in the order of the ids, with null for a missing row. Does not read the second-level cache. */
     @SuppressWarnings("removal") // The deprecated method is called only on Hibernate 6
     static List<?> load(SessionImplementor session, Class<?> type, List<?> ids) {
-        return IS_6
+        return IS_HIBERNATE_6
                 ? session.byMultipleIds(type)
                         .with(CacheMode.fromJpaModes(CacheRetrieveMode.BYPASS, session.getCacheStoreMode()))
                         .multiLoad(ids)
                 : session.findMultiple(type, ids, CacheRetrieveMode.BYPASS);
     }
 
-    static @Nullable Object parameter(Filter filter, String name) {
-        return IS_6 ? ((FilterImpl) filter).getParameter(name) : filter.getParameterValue(name);
+    static @Nullable Object getFilterParameter(Filter filter, String name) {
+        return IS_HIBERNATE_6 ? ((FilterImpl) filter).getParameter(name) : filter.getParameterValue(name);
     }
 
     static boolean isJson(JdbcType type) {
-        return IS_6 ? type.getDefaultSqlTypeCode() == SqlTypes.JSON : type.isJson();
+        return IS_HIBERNATE_6 ? type.getDefaultSqlTypeCode() == SqlTypes.JSON : type.isJson();
     }
 }

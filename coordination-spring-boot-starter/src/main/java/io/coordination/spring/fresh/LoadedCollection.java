@@ -26,7 +26,7 @@ final class LoadedCollection {
     private final boolean isChanged;
 
     /** Null unless the elements in the database differ. */
-    private @Nullable Elements currentElements;
+    private @Nullable CollectionElements currentElements;
 
     static boolean canBeStale(PersistenceContext context, PersistentCollection<?> collection, Object owner) {
         CollectionEntry entry = context.getCollectionEntry(collection);
@@ -57,18 +57,18 @@ final class LoadedCollection {
         return isChanged;
     }
 
-    boolean changesOwner() {
+    boolean isOwnerChanged() {
         return isChanged && !persister.isInverse();
     }
 
     /** Returns the corresponding collection in another session, which may be uninitialized. */
-    PersistentCollection<?> counterpartIn(SessionImplementor other, Object ownerCopy) {
-        return (PersistentCollection<?>) type.getCollection(entry.getLoadedKey(), other, ownerCopy, false);
+    PersistentCollection<?> findCounterpart(SessionImplementor otherSession, Object ownerCopy) {
+        return (PersistentCollection<?>) type.getCollection(entry.getLoadedKey(), otherSession, ownerCopy, false);
     }
 
     void compareWith(PersistentCollection<?> copy) {
-        Elements current = new Elements(copy, persister);
-        if (!isChanged && !current.hasSameContent(new Elements(collection, persister))) {
+        CollectionElements current = new CollectionElements(copy, persister);
+        if (!isChanged && !current.hasSameContent(new CollectionElements(collection, persister))) {
             currentElements = current;
         }
     }
@@ -82,7 +82,7 @@ final class LoadedCollection {
         }
         List<?> state = currentElements.copyTo(session, collection.getOwner());
         if (collection.getClass().desiredAssertionStatus()) {
-            dropBackingCollection();
+            clearBackingCollection();
         }
         collection.beginRead();
         collection.injectLoadedState(persister.getAttributeMapping(), state);
@@ -94,7 +94,7 @@ final class LoadedCollection {
      * Clears the backing collection, because Hibernate's collections assert that they are filled only once, and
      * application tests run with assertions enabled.
      */
-    private void dropBackingCollection() {
+    private void clearBackingCollection() {
         ReflectionUtils.doWithFields(
                 collection.getClass(),
                 field -> {

@@ -66,14 +66,14 @@ final class LoadedEntity {
         this.entry = entry;
         this.types = persister().getPropertyTypes();
         this.values = persister().getValues(instance);
-        Attributes.forEachCollection(types, values, (type, collection) -> {
+        EntityAttributes.forEachCollection(types, values, (type, collection) -> {
             if (LoadedCollection.canBeStale(context, collection, instance)) {
                 collections.add(new LoadedCollection(session, type, collection));
             }
         });
         // The version also protects the collections that the entity owns, so reloading it would hide a conflict on them
-        this.isChanged = IntStream.range(0, types.length).anyMatch(i -> isUpdatable(i) && differsFromLoaded(i))
-                || (persister().isVersioned() && collections.stream().anyMatch(LoadedCollection::changesOwner));
+        this.isChanged = IntStream.range(0, types.length).anyMatch(i -> isUpdatable(i) && isDifferentFromLoaded(i))
+                || (persister().isVersioned() && collections.stream().anyMatch(LoadedCollection::isOwnerChanged));
     }
 
     /**
@@ -86,8 +86,8 @@ final class LoadedEntity {
                 || types[attribute].isComponentType();
     }
 
-    private boolean differsFromLoaded(int attribute) {
-        return !Attributes.isSame(
+    private boolean isDifferentFromLoaded(int attribute) {
+        return !EntityAttributes.isSame(
                 types[attribute], values[attribute], loadedState(entry, values)[attribute], session.getFactory());
     }
 
@@ -120,7 +120,7 @@ final class LoadedEntity {
         Object[] current = loadedState(copyEntry, copyEntry.getPersister().getValues(copy));
         if (copyEntry.getPersister() != persister()) {
             rowStatus = RowStatus.DELETED;
-        } else if (!Attributes.areSameExceptCollections(
+        } else if (!EntityAttributes.areSameExceptCollections(
                 types, loadedState(entry, values), current, session.getFactory())) {
             rowStatus = RowStatus.DIFFERENT;
         }
@@ -131,7 +131,7 @@ final class LoadedEntity {
     }
 
     /** Describes the entity and its collections, if they have unflushed changes. */
-    Stream<String> pendingChanges() {
+    Stream<String> describePendingChanges() {
         Stream<String> changedCollections = collections.stream()
                 .filter(LoadedCollection::isChanged)
                 .map(collection -> "The collection " + collection.role());
@@ -140,9 +140,9 @@ final class LoadedEntity {
                 : changedCollections;
     }
 
-    /** Same as {@link #pendingChanges}, but only if the row has changed too. */
-    Stream<String> conflictingChanges() {
-        return rowStatus == RowStatus.SAME ? Stream.empty() : pendingChanges();
+    /** Same as {@link #describePendingChanges}, but only if the row has changed too. */
+    Stream<String> describeConflictingChanges() {
+        return rowStatus == RowStatus.SAME ? Stream.empty() : describePendingChanges();
     }
 
     void update() {
@@ -155,11 +155,11 @@ final class LoadedEntity {
             // the application modifies the entity; changes to a detached entity would be lost silently.
             context.removeEntityHolder(entry.getEntityKey());
         } else if (rowStatus == RowStatus.DIFFERENT) {
-            int[] setByApplication = IntStream.range(0, types.length)
-                    .filter(this::differsFromLoaded)
+            int[] attributesSetByApplication = IntStream.range(0, types.length)
+                    .filter(this::isDifferentFromLoaded)
                     .toArray();
             reload();
-            Arrays.stream(setByApplication).forEach(i -> persister().setValue(instance, i, values[i]));
+            Arrays.stream(attributesSetByApplication).forEach(i -> persister().setValue(instance, i, values[i]));
             keepEqualValues();
         }
     }
@@ -219,9 +219,9 @@ final class LoadedEntity {
         Object[] reloaded = persister().getValues(instance);
         for (int i = 0; i < types.length; i++) {
             if (values[i] != reloaded[i]
-                    && Attributes.isLoaded(values[i])
+                    && EntityAttributes.isLoaded(values[i])
                     && (types[i].isComponentType() || types[i].isMutable())
-                    && Attributes.isSame(types[i], values[i], reloaded[i], session.getFactory())) {
+                    && EntityAttributes.isSame(types[i], values[i], reloaded[i], session.getFactory())) {
                 persister().setValue(instance, i, values[i]);
             }
         }

@@ -18,8 +18,8 @@ import org.springframework.util.ClassUtils;
  */
 record LockingMethod(String name, boolean isProxied) {
 
-    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
-    private static final List<String> LIBRARIES = List.of(
+    private static final StackWalker STACK_WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    private static final List<String> LIBRARY_PREFIXES = List.of(
             "java.",
             "jdk.internal.",
             "org.springframework.",
@@ -28,10 +28,10 @@ record LockingMethod(String name, boolean isProxied) {
             "io.micrometer.");
 
     static LockingMethod current() {
-        return STACK.walk(LockingMethod::nearest);
+        return STACK_WALKER.walk(LockingMethod::findNearest);
     }
 
-    private static LockingMethod nearest(Stream<StackFrame> stack) {
+    private static LockingMethod findNearest(Stream<StackFrame> stack) {
         // Application frames between an advice and its proxy belong to other advice
         boolean isInAdvice = false;
         for (Iterator<StackFrame> frames = stack.iterator(); frames.hasNext(); ) {
@@ -40,7 +40,7 @@ record LockingMethod(String name, boolean isProxied) {
             isInAdvice |= ProxyMethodInvocation.class.isAssignableFrom(type);
             if (isInAdvice ? SpringProxy.class.isAssignableFrom(type) : isApplicationClass(type)) {
                 String method = frame.getMethodName();
-                return new LockingMethod(declaringType(type, method).getName() + "." + method, isInAdvice);
+                return new LockingMethod(resolveDeclaringType(type, method).getName() + "." + method, isInAdvice);
             }
         }
         return new LockingMethod("A task", false);
@@ -52,10 +52,10 @@ record LockingMethod(String name, boolean isProxied) {
             return type.getProtectionDomain() != Lease.class.getProtectionDomain()
                     && type.getProtectionDomain() != LockingMethod.class.getProtectionDomain();
         }
-        return LIBRARIES.stream().noneMatch(name::startsWith);
+        return LIBRARY_PREFIXES.stream().noneMatch(name::startsWith);
     }
 
-    private static Class<?> declaringType(Class<?> type, String method) {
+    private static Class<?> resolveDeclaringType(Class<?> type, String method) {
         if (!Proxy.isProxyClass(type)) {
             return ClassUtils.getUserClass(type);
         }

@@ -19,7 +19,7 @@ final class RefreshSelection {
     private final SessionImplementor session;
     private final int limit;
     private final List<LoadedEntity> entities = new ArrayList<>();
-    private int rows;
+    private int rowCount;
     private boolean isComplete = true;
 
     RefreshSelection(SessionImplementor session, String key, int limit) {
@@ -27,16 +27,16 @@ final class RefreshSelection {
         this.limit = limit;
         Map.Entry<Object, EntityEntry>[] entries =
                 session.getPersistenceContextInternal().reentrantSafeEntityEntries();
-        List<Map.Entry<Object, EntityEntry>> others = new ArrayList<>();
+        List<Map.Entry<Object, EntityEntry>> remainingEntries = new ArrayList<>();
         for (int i = entries.length - 1; i >= 0; i--) {
             if (matchesLockKey(entries[i].getValue().getId(), key)) {
                 add(entries[i].getKey(), entries[i].getValue());
             } else {
-                others.add(entries[i]);
+                remainingEntries.add(entries[i]);
             }
         }
-        for (int i = 0; i < others.size() && (isComplete || rows < limit); i++) {
-            add(others.get(i).getKey(), others.get(i).getValue());
+        for (int i = 0; i < remainingEntries.size() && (isComplete || rowCount < limit); i++) {
+            add(remainingEntries.get(i).getKey(), remainingEntries.get(i).getValue());
         }
     }
 
@@ -53,18 +53,18 @@ final class RefreshSelection {
             return;
         }
         LoadedEntity entity = new LoadedEntity(session, instance, entry);
-        if (entity.needsReload() && reserve(1)) {
-            entity.collections().removeIf(collection -> !reserve(Math.max(1, collection.size())));
+        if (entity.needsReload() && tryReserveRows(1)) {
+            entity.collections().removeIf(collection -> !tryReserveRows(Math.max(1, collection.size())));
             entities.add(entity);
         }
     }
 
-    private boolean reserve(int additionalRows) {
-        if (rows + additionalRows > limit) {
+    private boolean tryReserveRows(int additionalRows) {
+        if (rowCount + additionalRows > limit) {
             isComplete = false;
             return false;
         }
-        rows += additionalRows;
+        rowCount += additionalRows;
         return true;
     }
 
@@ -72,14 +72,14 @@ final class RefreshSelection {
         return entities;
     }
 
-    Collection<List<LoadedEntity>> byType() {
+    Collection<List<LoadedEntity>> groupByType() {
         return entities.stream()
                 .collect(Collectors.groupingBy(LoadedEntity::persister, LinkedHashMap::new, Collectors.toList()))
                 .values();
     }
 
-    int rows() {
-        return rows;
+    int rowCount() {
+        return rowCount;
     }
 
     boolean isComplete() {

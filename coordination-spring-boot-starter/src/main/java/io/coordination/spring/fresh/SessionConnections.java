@@ -86,6 +86,6 @@ final class SessionConnections {
         return needsTransaction.computeIfAbsent(
                 factory,
                 unused -> factory.getJdbcServices().getDialect() instanceof PostgreSQLDialect
-                        && Attributes.hasLargeObjects(factory));
+                        && EntityAttributes.hasLargeObjects(factory));
     }
 }

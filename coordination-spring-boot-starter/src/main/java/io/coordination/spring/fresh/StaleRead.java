@@ -19,13 +19,13 @@ enum StaleRead {
             + " for Hibernate. Load entities only inside the lock, or call EntityManager.refresh(entity)"
             + " there, or set spring.jpa.open-in-view=false.");
 
-    private final String text;
+    private final String messageTemplate;
 
-    StaleRead(String text) {
-        this.text = text;
+    StaleRead(String messageTemplate) {
+        this.messageTemplate = messageTemplate;
     }
 
     String describe(Object detail) {
-        return text.formatted(detail);
+        return messageTemplate.formatted(detail);
     }
 }

@@ -14,9 +14,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class StaleReadWarnings {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
-    private static final int MAXIMUM_WARNINGS = 1_000;
+    private static final int MAX_WARNINGS = 1_000;
 
-    private final Set<WarningKey> logged = ConcurrentHashMap.newKeySet();
+    private final Set<WarningKey> loggedKeys = ConcurrentHashMap.newKeySet();
 
     private record WarningKey(StaleRead kind, LockingMethod method) {}
 
@@ -37,11 +37,11 @@ final class StaleReadWarnings {
 
     void report(StaleRead kind, Lease lease, Object detail, @Nullable Throwable cause) {
         WarningKey key = new WarningKey(kind, LockingMethod.current());
-        if (logged.contains(key)) {
+        if (loggedKeys.contains(key)) {
             return;
         }
         Runnable warning = () -> {
-            if (logged.size() < MAXIMUM_WARNINGS && logged.add(key)) {
+            if (loggedKeys.size() < MAX_WARNINGS && loggedKeys.add(key)) {
                 log.warn(
                         "{} may read stale data under the lock {}. {} This is logged once for each method.",
                         key.method().name(),

@@ -29,7 +29,7 @@ public final class FallbackJobStore implements JobStore {
     private static final long CHECK_INTERVAL = Duration.ofMinutes(1).toNanos();
 
     private final JdbcJobStore database;
-    private final BooleanSupplier isBeingCreated;
+    private final BooleanSupplier isTableBeingCreated;
     private final TimeSource time;
     private final JobStore memory;
     private final AtomicReference<@Nullable String> warning = new AtomicReference<>();
@@ -39,9 +39,9 @@ public final class FallbackJobStore implements JobStore {
      * Creates the store. While {@code isTableBeingCreated} returns true, a missing table is treated as an outage
      * instead of causing a fallback.
      */
-    public FallbackJobStore(JdbcJobStore database, BooleanSupplier isBeingCreated, TimeSource time) {
+    public FallbackJobStore(JdbcJobStore database, BooleanSupplier isTableBeingCreated, TimeSource time) {
         this.database = database;
-        this.isBeingCreated = isBeingCreated;
+        this.isTableBeingCreated = isTableBeingCreated;
         this.time = time;
         this.memory = new LocalJobStore(time);
     }
@@ -55,7 +55,7 @@ public final class FallbackJobStore implements JobStore {
         try {
             Rows rows = database.read(jobs);
             if (warning.get() != null) {
-                database.checkWrites();
+                database.checkWritePrivileges();
                 warning.set(null);
                 log.info("The table for scheduled jobs is now available." + " Each scheduled execution of a job now runs on only one instance.");
             }
@@ -67,11 +67,11 @@ public final class FallbackJobStore implements JobStore {
     }
 
     private void fallBack(UnusableTableException missing) {
-        if (isBeingCreated.getAsBoolean()) {
+        if (isTableBeingCreated.getAsBoolean()) {
             throw missing;
         }
         nextCheckAt = time.nanos() + CHECK_INTERVAL;
-        String text = LocalJobStore.CONSEQUENCES + " " + missing.getMessage();
+        String text = LocalJobStore.NOT_SHARED_WARNING + " " + missing.getMessage();
         if (warning.getAndSet(text) == null) {
             log.warn(text);
         }

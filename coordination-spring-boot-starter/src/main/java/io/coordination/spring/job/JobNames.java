@@ -11,9 +11,9 @@ import java.util.Set;
  */
 final class JobNames {
 
-    private final Map<String, Set<ScheduledMethod>> byLock = new HashMap<>();
+    private final Map<String, Set<ScheduledMethod>> methodsByLock = new HashMap<>();
     private final Map<ScheduledMethod, String> names = new HashMap<>();
-    private final Map<ScheduledMethod, Integer> schedules = new HashMap<>();
+    private final Map<ScheduledMethod, Integer> scheduleCounts = new HashMap<>();
 
     /**
      * Registers a method that is known at startup, so that all methods sharing a lock, including the first, are named
@@ -21,7 +21,7 @@ final class JobNames {
      */
     void register(String lock, ScheduledMethod method) {
         synchronized (this) {
-            byLock.computeIfAbsent(lock, key -> new HashSet<>()).add(method);
+            methodsByLock.computeIfAbsent(lock, key -> new HashSet<>()).add(method);
         }
     }
 
@@ -29,8 +29,8 @@ final class JobNames {
     String acquire(String lock, ScheduledMethod method) {
         synchronized (this) {
             register(lock, method);
-            schedules.merge(method, 1, Integer::sum);
-            String baseName = byLock.getOrDefault(lock, Set.of()).size() == 1 ? lock : lock + " (" + method + ")";
+            scheduleCounts.merge(method, 1, Integer::sum);
+            String baseName = methodsByLock.getOrDefault(lock, Set.of()).size() == 1 ? lock : lock + " (" + method + ")";
             String name = names.getOrDefault(method, baseName);
             for (int number = 2; !names.containsKey(method) && names.containsValue(name); number++) {
                 name = baseName + " #" + number;
@@ -46,10 +46,10 @@ final class JobNames {
      */
     void release(String lock, ScheduledMethod method) {
         synchronized (this) {
-            if (schedules.merge(method, -1, Integer::sum) == 0) {
-                schedules.remove(method);
+            if (scheduleCounts.merge(method, -1, Integer::sum) == 0) {
+                scheduleCounts.remove(method);
                 names.remove(method);
-                byLock.computeIfPresent(
+                methodsByLock.computeIfPresent(
                         lock, (key, methods) -> methods.remove(method) && methods.isEmpty() ? null : methods);
             }
         }

@@ -57,7 +57,7 @@ final class JobPublishers {
         return publisher instanceof Mono ? marked.singleOrEmpty() : adapter.fromPublisher(marked);
     }
 
-    static @Nullable ScheduledMethod methodOf(Object publisher) {
+    static @Nullable ScheduledMethod findScheduledMethod(Object publisher) {
         return Scannable.from(publisher)
                 .parents()
                 .filter(MarkerOperator.class::isInstance)

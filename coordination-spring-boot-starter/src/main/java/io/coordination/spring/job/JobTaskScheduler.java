@@ -88,7 +88,7 @@ public final class JobTaskScheduler implements TaskScheduler {
     private Optional<ScheduledFuture<?>> addInterval(
             Runnable task, Instant start, Duration interval, Function<Duration, Schedule> schedule) {
         Duration initialDelay = Duration.between(getClock().instant(), start);
-        return Schedule.accepts(interval) && initialDelay.compareTo(Schedule.LONGEST) <= 0
+        return Schedule.accepts(interval) && initialDelay.compareTo(Schedule.MAX_INTERVAL) <= 0
                 ? Optional.ofNullable(jobs.addInterval(
                         task,
                         schedule.apply(interval),

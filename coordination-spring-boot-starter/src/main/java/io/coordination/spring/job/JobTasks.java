@@ -74,7 +74,7 @@ public final class JobTasks {
     }
 
     private @Nullable JobMethod find(Runnable task) {
-        ScheduledMethod method = SpringTasks.methodOf(task);
+        ScheduledMethod method = SpringTasks.findScheduledMethod(task);
         return method == null
                 ? null
                 : finders.get().stream()
@@ -91,12 +91,12 @@ public final class JobTasks {
         if (jobMethod == null || !(trigger instanceof CronTrigger cron)) {
             return null;
         }
-        Clock clock = clockOf(task, scheduler);
+        Clock clock = resolveClock(task, scheduler);
         Duration shift = Duration.between(Instant.now(), clock.instant());
         if (shift.abs().compareTo(MAX_CLOCK_SKEW) > 0) {
             registry.shiftClock(shift);
         }
-        Schedule schedule = CronTimes.of(cron.getExpression(), zoneOf(cron, jobMethod.method), clock.getZone());
+        Schedule schedule = CronTimes.of(cron.getExpression(), resolveZone(cron, jobMethod.method), clock.getZone());
         return add(jobMethod, task, schedule, Duration.ZERO, scheduler);
     }
 
@@ -111,7 +111,7 @@ public final class JobTasks {
      * Only a trigger can see the clock of the scheduler that Spring selects for a task, so this schedules a trigger
      * that never fires.
      */
-    private static Clock clockOf(Runnable task, TaskScheduler scheduler) {
+    private static Clock resolveClock(Runnable task, TaskScheduler scheduler) {
         AtomicReference<Clock> clock = new AtomicReference<>(scheduler.getClock());
         Object unused = scheduler.schedule(new DispatchedTask(task, () -> {}), context -> {
             clock.set(context.getClock());
@@ -124,7 +124,7 @@ public final class JobTasks {
      * A trigger does not expose its zone, so the zone is found by comparing triggers. Returns null for the default
      * zone.
      */
-    private @Nullable ZoneId zoneOf(CronTrigger trigger, ScheduledMethod method) {
+    private @Nullable ZoneId resolveZone(CronTrigger trigger, ScheduledMethod method) {
         return AnnotatedElementUtils.getMergedRepeatableAnnotations(method.method(), Scheduled.class, Schedules.class)
                 .stream()
                 .flatMap(scheduled -> Stream.ofNullable(placeholders.resolveStringValue(scheduled.zone())))

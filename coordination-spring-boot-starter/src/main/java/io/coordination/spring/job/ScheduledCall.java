@@ -1,9 +1,9 @@
 package io.coordination.spring.job;
 
-import io.coordination.job.Ending;
-import io.coordination.job.Ending.NotRun;
+import io.coordination.job.JobCallResult;
+import io.coordination.job.JobCallResult.NotRun;
 import io.coordination.job.Firing;
-import io.coordination.job.Hold;
+import io.coordination.job.HoldLimits;
 import io.coordination.job.JobRegistry;
 import io.coordination.job.JobTick;
 import io.coordination.lock.LeaseLoss;
@@ -38,17 +38,17 @@ public final class ScheduledCall {
     private final boolean isReactive;
     private final Firing firing;
     private final JobRegistry registry;
-    private final CompletableFuture<@Nullable Void> stored = new CompletableFuture<>();
+    private final CompletableFuture<@Nullable Void> outcomeStored = new CompletableFuture<>();
 
     /** Counts the scheduler's own call and the unfinished attempts. */
     private int referenceCount = 1;
 
     private boolean isExecuting;
-    private boolean hasBegun;
+    private boolean claimAttempted;
     private boolean isWorkDone;
     private @Nullable JobTick tick;
-    private @Nullable Ending refusal;
-    private Ending ending = NotRun.NOT_REACHED;
+    private @Nullable JobCallResult skipReason;
+    private JobCallResult ending = NotRun.NOT_REACHED;
 
     ScheduledCall(ScheduledMethod method, String lock, Firing firing, JobRegistry registry) {
         this.method = method;
@@ -84,7 +84,7 @@ public final class ScheduledCall {
                 return false;
             }
             isExecuting = true;
-            refusal = null;
+            skipReason = null;
             isWorkDone = false;
             referenceCount++;
             return true;
@@ -95,7 +95,7 @@ public final class ScheduledCall {
      * Claims the tick (the scheduled execution) on the first attempt, blocking until the claim is decided. Returns null
      * if the call must be skipped.
      */
-    public @Nullable JobTick begin(Hold hold) {
+    public @Nullable JobTick begin(HoldLimits hold) {
         JobTick claimed = claim(hold);
         if (!isReactive) {
             registry.setCurrentTick(claimed);
@@ -104,9 +104,9 @@ public final class ScheduledCall {
     }
 
     /** A subscription may be canceled before or during the claim. In that case, the firing ends after the claim. */
-    private @Nullable JobTick claim(Hold hold) {
+    private @Nullable JobTick claim(HoldLimits hold) {
         synchronized (this) {
-            if (hasBegun || referenceCount == 0) {
+            if (claimAttempted || referenceCount == 0) {
                 return tick;
             }
             referenceCount++;
@@ -114,7 +114,7 @@ public final class ScheduledCall {
         try {
             JobTick claimed = firing.begin(hold);
             synchronized (this) {
-                hasBegun = true;
+                claimAttempted = true;
                 tick = claimed;
             }
             return claimed;
@@ -127,9 +127,9 @@ public final class ScheduledCall {
      * Binds a tick to the calling thread, for use by a coroutine. Returns an action that restores the previous tick.
      */
     public Runnable attach(JobTick claimed) {
-        JobTick before = registry.currentTick().orElse(null);
+        JobTick previous = registry.currentTick().orElse(null);
         registry.setCurrentTick(claimed);
-        return () -> registry.setCurrentTick(before);
+        return () -> registry.setCurrentTick(previous);
     }
 
     /** {@return whether the store has confirmed the claim} */
@@ -138,9 +138,9 @@ public final class ScheduledCall {
     }
 
     /** Records that the method does not run in this attempt because its lock was not acquired. */
-    public void refused(Reason reason) {
+    public void onLockNotAcquired(Reason reason) {
         synchronized (this) {
-            refusal = reason == Reason.BUSY ? NotRun.LOCK_BUSY : NotRun.LOCK_UNAVAILABLE;
+            skipReason = reason == Reason.BUSY ? NotRun.LOCK_BUSY : NotRun.LOCK_UNAVAILABLE;
         }
     }
 
@@ -167,32 +167,32 @@ public final class ScheduledCall {
     /** Records that the attempt has ended and released its lock. */
     public void finish(@Nullable Throwable failure) {
         synchronized (this) {
-            if (!hasBegun) {
+            if (!claimAttempted) {
                 ending = NotRun.DECLINED;
-            } else if (refusal == null) {
-                ending = endingOf(failure);
+            } else if (skipReason == null) {
+                ending = toEnding(failure);
             } else if (ending instanceof NotRun) {
-                ending = refusal;
+                ending = skipReason;
             }
         }
         release();
     }
 
-    private Ending endingOf(@Nullable Throwable thrown) {
+    private JobCallResult toEnding(@Nullable Throwable thrown) {
         Throwable failure =
                 thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
         boolean hasLostLease = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAXIMUM_CAUSES)
                 .anyMatch(cause -> cause instanceof LeaseLostException lost
                         && LEASE_EXPIRY_REASONS.contains(lost.loss().reason()));
-        return failure != null && hasLostLease && !isWorkDone ? new Ending.Aborted(failure) : new Ending.Ran(failure);
+        return failure != null && hasLostLease && !isWorkDone ? new JobCallResult.Aborted(failure) : new JobCallResult.Ran(failure);
     }
 
     /** Records an exception thrown by the scheduler's call, which the ShedLock adapter does not see. */
     void recordFailure(Throwable failure) {
         synchronized (this) {
-            if (ending instanceof Ending.Ran ran && ran.failure() == null) {
-                ending = new Ending.Ran(failure);
+            if (ending instanceof JobCallResult.Ran ran && ran.failure() == null) {
+                ending = new JobCallResult.Ran(failure);
             }
         }
     }
@@ -206,19 +206,19 @@ public final class ScheduledCall {
 
     /** Returns whether this release ended the firing. */
     boolean release() {
-        Ending last;
+        JobCallResult last;
         synchronized (this) {
             if (--referenceCount > 0) {
                 return false;
             }
             last = ending;
         }
-        Object unused = firing.end(last).thenRun(() -> stored.complete(null));
+        Object unused = firing.end(last).thenRun(() -> outcomeStored.complete(null));
         return true;
     }
 
     /** Completes after the firing has ended and its outcome has been stored, or storing has failed. */
-    CompletableFuture<@Nullable Void> stored() {
-        return stored;
+    CompletableFuture<@Nullable Void> outcomeStored() {
+        return outcomeStored;
     }
 }

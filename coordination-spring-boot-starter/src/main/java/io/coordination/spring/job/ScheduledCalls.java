@@ -56,7 +56,7 @@ public final class ScheduledCalls {
     private void end(ScheduledCall call) {
         currentCall.remove();
         if (call.release()) {
-            awaitStore(call);
+            awaitOutcomeStored(call);
         }
     }
 
@@ -82,10 +82,10 @@ public final class ScheduledCalls {
         return arrival != null;
     }
 
-    private static void awaitStore(ScheduledCall call) {
+    private static void awaitOutcomeStored(ScheduledCall call) {
         boolean isInterrupted = Thread.interrupted();
         try {
-            call.stored().get(STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            call.outcomeStored().get(STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             isInterrupted = true;
         } catch (ExecutionException | TimeoutException failure) {

@@ -19,7 +19,7 @@ import org.springframework.util.ReflectionUtils;
 public final class SpringTasks {
 
     /** The class names of the wrapper around every task and of the task for a reactive method. */
-    public static final List<String> WRAPPERS = List.of(
+    public static final List<String> WRAPPER_CLASS_NAMES = List.of(
             "org.springframework.scheduling.config.Task$OutcomeTrackingRunnable",
             "org.springframework.scheduling.annotation.ScheduledAnnotationReactiveSupport$SubscribingRunnable");
 
@@ -29,45 +29,45 @@ public final class SpringTasks {
     private SpringTasks() {}
 
     /** Returns null if the task does not come from {@code @Scheduled}. */
-    static @Nullable ScheduledMethod methodOf(Runnable task) {
+    static @Nullable ScheduledMethod findScheduledMethod(Runnable task) {
         if (task instanceof ScheduledMethodRunnable runnable) {
             return ScheduledMethod.of(runnable.getTarget(), runnable.getMethod());
         }
-        if (!WRAPPERS.contains(task.getClass().getName())) {
+        if (!WRAPPER_CLASS_NAMES.contains(task.getClass().getName())) {
             return null;
         }
-        if (field(task, "runnable") instanceof Runnable inner) {
-            return methodOf(inner);
+        if (privateField(task, "runnable") instanceof Runnable inner) {
+            return findScheduledMethod(inner);
         }
-        Object publisher = field(task, "publisher");
-        ScheduledMethod marked = publisher == null || !HAS_REACTOR ? null : JobPublishers.methodOf(publisher);
-        return marked != null ? marked : coroutineOf(task);
+        Object publisher = privateField(task, "publisher");
+        ScheduledMethod marked = publisher == null || !HAS_REACTOR ? null : JobPublishers.findScheduledMethod(publisher);
+        return marked != null ? marked : findSuspendingFunction(task);
     }
 
     /**
      * The publisher of a coroutine hides its source. The bean is reachable only through the lambda that supplies the
      * task's observation context.
      */
-    private static @Nullable ScheduledMethod coroutineOf(Runnable task) {
-        if (!(field(task, "contextSupplier") instanceof Supplier<?> lambda
+    private static @Nullable ScheduledMethod findSuspendingFunction(Runnable task) {
+        if (!(privateField(task, "contextSupplier") instanceof Supplier<?> lambda
                 && lambda.get() instanceof ScheduledTaskObservationContext observationContext
                 && KotlinDetector.isKotlinType(observationContext.getMethod().getDeclaringClass()))) {
             return null;
         }
         return Arrays.stream(lambda.getClass().getDeclaredFields())
-                .flatMap(captured -> Stream.ofNullable(field(lambda, captured.getName())))
+                .flatMap(captured -> Stream.ofNullable(privateField(lambda, captured.getName())))
                 .filter(observationContext.getMethod().getDeclaringClass()::isInstance)
                 .map(bean -> ScheduledMethod.of(bean, observationContext.getMethod()))
                 .findFirst()
                 .orElse(null);
     }
 
-    private static @Nullable Object field(Object owner, String name) {
-        Field field = ReflectionUtils.findField(owner.getClass(), name);
-        if (field == null) {
+    private static @Nullable Object privateField(Object owner, String name) {
+        Field privateField = ReflectionUtils.findField(owner.getClass(), name);
+        if (privateField == null) {
             return null;
         }
-        ReflectionUtils.makeAccessible(field);
-        return ReflectionUtils.getField(field, owner);
+        ReflectionUtils.makeAccessible(privateField);
+        return ReflectionUtils.getField(privateField, owner);
     }
 }

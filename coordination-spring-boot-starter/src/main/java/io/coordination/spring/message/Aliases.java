@@ -46,7 +46,7 @@ final class Aliases {
     static <N> @Nullable List<N> of(
             @Nullable AnnotatedElement member,
             Predicate<Class<? extends Annotation>> hasAnnotation,
-            Function<String, N> name) {
+            Function<String, N> nameFactory) {
         if (!(member instanceof Method method)
                 || Stream.of(JsonAlias.class, JsonProperty.class, JsonSetter.class)
                         .anyMatch(hasAnnotation)) {
@@ -61,7 +61,7 @@ final class Aliases {
                         setter.group(2).toLowerCase(Locale.ROOT) + setter.group(3),
                         StringUtils.uncapitalize(capitalized),
                         capitalized)
-                .map(name)
+                .map(nameFactory)
                 .toList();
     }
 }

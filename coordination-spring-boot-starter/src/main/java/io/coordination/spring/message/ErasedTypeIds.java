@@ -25,14 +25,14 @@ final class ErasedTypeIds extends SerializationContexts {
 
     ErasedTypeIds() {}
 
-    private ErasedTypeIds(TokenStreamFactory streams, SerializerFactory serializers, SerializerCache cache) {
-        super(streams, serializers, cache);
+    private ErasedTypeIds(TokenStreamFactory streamFactory, SerializerFactory serializerFactory, SerializerCache cache) {
+        super(streamFactory, serializerFactory, cache);
     }
 
     @Override
     protected SerializationContexts forMapper(
-            Object mapper, TokenStreamFactory streams, SerializerFactory serializers, SerializerCache cache) {
-        return new ErasedTypeIds(streams, serializers, cache);
+            Object mapper, TokenStreamFactory streamFactory, SerializerFactory serializerFactory, SerializerCache cache) {
+        return new ErasedTypeIds(streamFactory, serializerFactory, cache);
     }
 
     @Override
@@ -53,35 +53,35 @@ final class ErasedTypeIds extends SerializationContexts {
 
         @Override
         public ValueSerializer<Object> findPrimaryPropertySerializer(JavaType type, @Nullable BeanProperty property) {
-            return withId(super.findPrimaryPropertySerializer(type, property), type, property);
+            return withTypeId(super.findPrimaryPropertySerializer(type, property), type, property);
         }
 
         @Override
         public ValueSerializer<Object> findPrimaryPropertySerializer(Class<?> type, @Nullable BeanProperty property) {
-            return withId(super.findPrimaryPropertySerializer(type, property), constructType(type), property);
+            return withTypeId(super.findPrimaryPropertySerializer(type, property), constructType(type), property);
         }
 
         @Override
         public ValueSerializer<Object> findContentValueSerializer(JavaType type, @Nullable BeanProperty property) {
-            return withId(super.findContentValueSerializer(type, property), type, property);
+            return withTypeId(super.findContentValueSerializer(type, property), type, property);
         }
 
         @Override
         public ValueSerializer<Object> findContentValueSerializer(Class<?> type, @Nullable BeanProperty property) {
-            return withId(super.findContentValueSerializer(type, property), constructType(type), property);
+            return withTypeId(super.findContentValueSerializer(type, property), constructType(type), property);
         }
 
         /** @param property null if the payload itself is a collection, map or similar container */
-        private ValueSerializer<Object> withId(
+        private ValueSerializer<Object> withTypeId(
                 ValueSerializer<Object> serializer, JavaType type, @Nullable BeanProperty property) {
-            TypeSerializer id = property == null || isErased(property.getMember()) ? findTypeSerializer(type) : null;
-            if (id == null || !ErasedTypes.canWriteId(serializer, ValueSerializer.class)) {
+            TypeSerializer typeSerializer = property == null || isErased(property.getMember()) ? findTypeSerializer(type) : null;
+            if (typeSerializer == null || !ErasedTypes.canWriteId(serializer, ValueSerializer.class)) {
                 return serializer;
             }
-            return id.getTypeIdResolver() != null
-                            && ErasedTypes.isClassName(id.getTypeIdResolver().getMechanism())
+            return typeSerializer.getTypeIdResolver() != null
+                            && ErasedTypes.isClassName(typeSerializer.getTypeIdResolver().getMechanism())
                     ? serializer
-                    : new TypeIdWriter(serializer, id.forProperty(this, property));
+                    : new TypeIdWriter(serializer, typeSerializer.forProperty(this, property));
         }
 
         /** An annotation on the property takes precedence, even if it specifies that no type id is written. */

@@ -24,19 +24,19 @@ final class ErasedTypes {
 
     static boolean isErased(@Nullable Member property) {
         return property instanceof Method getter
-                ? hasVariable(getter.getGenericReturnType())
-                : property instanceof Field field && hasVariable(field.getGenericType());
+                ? hasTypeVariable(getter.getGenericReturnType())
+                : property instanceof Field field && hasTypeVariable(field.getGenericType());
     }
 
-    private static boolean hasVariable(Type type) {
+    private static boolean hasTypeVariable(Type type) {
         if (type instanceof ParameterizedType generic) {
-            return Arrays.stream(generic.getActualTypeArguments()).anyMatch(ErasedTypes::hasVariable);
+            return Arrays.stream(generic.getActualTypeArguments()).anyMatch(ErasedTypes::hasTypeVariable);
         }
         if (type instanceof WildcardType wildcard) {
-            return hasVariable(wildcard.getUpperBounds()[0]);
+            return hasTypeVariable(wildcard.getUpperBounds()[0]);
         }
         if (type instanceof GenericArrayType array) {
-            return hasVariable(array.getGenericComponentType());
+            return hasTypeVariable(array.getGenericComponentType());
         }
         return type instanceof TypeVariable;
     }

@@ -40,7 +40,7 @@ import org.springframework.beans.factory.BeanFactory;
 /** A {@link Mapper} for Jackson 2. Jackson's checked exceptions are wrapped in an {@code UncheckedIOException}. */
 final class Jackson2Mapper implements Mapper {
 
-    private static final ObjectReader PLAIN =
+    private static final ObjectReader PLAIN_READER =
             new ObjectMapper().readerFor(Object.class).with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private final ObjectMapper mapper;
@@ -60,28 +60,28 @@ final class Jackson2Mapper implements Mapper {
     }
 
     static Mapper internal() {
-        return new Jackson2Mapper(withRules(new ObjectMapper()).registerModule(Jackson2Modules.javaTimeTypes()));
+        return new Jackson2Mapper(applyCodecSettings(new ObjectMapper()).registerModule(Jackson2Modules.javaTimeTypes()));
     }
 
     /** @param original the mapper whose modules and settings are copied; it is not modified */
     static Mapper of(ObjectMapper original) {
-        return new Jackson2Mapper(withRules(new CopiedObjectMapper(original)
-                .registerModules(Jackson2Modules.builtIntoJackson3())
+        return new Jackson2Mapper(applyCodecSettings(new CopiedObjectMapper(original)
+                .registerModules(Jackson2Modules.findStandardModules())
                 .registerModules(Jackson2Modules.months(), Jackson2Modules.locales())));
     }
 
-    private static ObjectMapper withRules(ObjectMapper mapper) {
+    private static ObjectMapper applyCodecSettings(ObjectMapper mapper) {
         // Keep a custom serializer provider if the application has set one
         if (mapper.getSerializerProvider() instanceof DefaultSerializerProvider.Impl standard) {
             mapper.setSerializerProvider(new Jackson2TypeIds(standard));
         }
-        AnnotationIntrospector additions = AnnotationIntrospector.pair(new Jackson2Aliases(), new Jackson2Subtypes());
+        AnnotationIntrospector introspector = AnnotationIntrospector.pair(new Jackson2Aliases(), new Jackson2Subtypes());
         return mapper.deactivateDefaultTyping()
                 .setAnnotationIntrospectors(
                         AnnotationIntrospector.pair(
-                                additions, mapper.getSerializationConfig().getAnnotationIntrospector()),
+                                introspector, mapper.getSerializationConfig().getAnnotationIntrospector()),
                         AnnotationIntrospector.pair(
-                                additions, mapper.getDeserializationConfig().getAnnotationIntrospector()))
+                                introspector, mapper.getDeserializationConfig().getAnnotationIntrospector()))
                 // A validator without rules allows no types
                 .setPolymorphicTypeValidator(
                         BasicPolymorphicTypeValidator.builder().build())
@@ -106,14 +106,14 @@ final class Jackson2Mapper implements Mapper {
     }
 
     @Override
-    public Mapper forFingerprints(Map<Class<?>, Function<Object, String>> texts) {
+    public Mapper forFingerprints(Map<Class<?>, Function<Object, String>> converters) {
         SimpleModule module = new SimpleModule("coordination-fingerprints");
-        texts.forEach((type, text) -> module.addSerializer(type, new StringValueSerializer(text))
-                .addKeySerializer(type, new StringValueSerializer(text) {
+        converters.forEach((type, converter) -> module.addSerializer(type, new StringValueSerializer(converter))
+                .addKeySerializer(type, new StringValueSerializer(converter) {
                     @Override
                     public void serialize(Object key, JsonGenerator json, SerializerProvider context)
                             throws IOException {
-                        json.writeFieldName(text.apply(key));
+                        json.writeFieldName(converter.apply(key));
                     }
                 }));
         return new Jackson2Mapper(new CopiedObjectMapper(mapper)
@@ -126,7 +126,7 @@ final class Jackson2Mapper implements Mapper {
         try {
             return mapper.writeValueAsBytes(value);
         } catch (IOException e) {
-            throw unchecked(e);
+            throw toUnchecked(e);
         }
     }
 
@@ -135,7 +135,7 @@ final class Jackson2Mapper implements Mapper {
         try {
             return mapper.readValue(array, offset, length, mapper.constructType(type));
         } catch (IOException e) {
-            throw unchecked(e);
+            throw toUnchecked(e);
         }
     }
 
@@ -148,7 +148,7 @@ final class Jackson2Mapper implements Mapper {
                 values.add(mapper.readValue(parser, mapper.constructType(typeAt.apply(values.size()))));
             }
         } catch (IOException e) {
-            throw unchecked(e);
+            throw toUnchecked(e);
         }
         return values;
     }
@@ -156,30 +156,30 @@ final class Jackson2Mapper implements Mapper {
     @Override
     public @Nullable Object readPlain(byte[] json) {
         try {
-            return PLAIN.readValue(json);
+            return PLAIN_READER.readValue(json);
         } catch (IOException e) {
-            throw unchecked(e);
+            throw toUnchecked(e);
         }
     }
 
     @Override
-    public boolean hasProperty(Body json, Predicate<String> name) {
+    public boolean hasProperty(Body json, Predicate<String> propertyName) {
         try (JsonParser parser = mapper.createParser(json.array(), json.offset(), json.length())) {
             parser.nextToken();
             for (String next = parser.nextFieldName(); next != null; next = parser.nextFieldName()) {
-                if (name.test(next)) {
+                if (propertyName.test(next)) {
                     return true;
                 }
                 parser.nextToken();
                 parser.skipChildren();
             }
         } catch (IOException e) {
-            throw unchecked(e);
+            throw toUnchecked(e);
         }
         return false;
     }
 
-    private static UncheckedIOException unchecked(IOException failure) {
+    private static UncheckedIOException toUnchecked(IOException failure) {
         return new UncheckedIOException(failure.getMessage(), failure);
     }
 
@@ -218,9 +218,9 @@ final class Jackson2Mapper implements Mapper {
     }
 
     @Override
-    public Resolved resolve(Type declared) {
+    public ResolvedType resolve(Type declared) {
         JavaType type = mapper.constructType(declared);
-        return new Resolved(
+        return new ResolvedType(
                 type.toCanonical(),
                 type.getRawClass(),
                 type.getContentType(),
@@ -228,7 +228,7 @@ final class Jackson2Mapper implements Mapper {
     }
 
     @Override
-    public @Nullable Exception definitionFailure(Type type) {
+    public @Nullable Exception findDefinitionFailure(Type type) {
         try {
             Object unused = mapper.readValue("{}", mapper.constructType(type));
             return null;
@@ -250,19 +250,19 @@ final class Jackson2Mapper implements Mapper {
 
     private static class StringValueSerializer extends JsonSerializer<Object> {
 
-        private final Function<Object, String> text;
+        private final Function<Object, String> converter;
 
-        StringValueSerializer(Function<Object, String> text) {
-            this.text = text;
+        StringValueSerializer(Function<Object, String> converter) {
+            this.converter = converter;
         }
 
         @Override
         public void serialize(Object value, JsonGenerator json, SerializerProvider context) throws IOException {
-            json.writeString(text.apply(value));
+            json.writeString(converter.apply(value));
         }
 
         @Override
-        public void serializeWithType(Object value, JsonGenerator json, SerializerProvider context, TypeSerializer id)
+        public void serializeWithType(Object value, JsonGenerator json, SerializerProvider context, TypeSerializer typeSerializer)
                 throws IOException {
             serialize(value, json, context);
         }
@@ -274,8 +274,8 @@ final class Jackson2Mapper implements Mapper {
         private static final long serialVersionUID = 1L;
 
         @Override
-        public String translate(String name) {
-            return name.toLowerCase(Locale.ROOT);
+        public String translate(String propertyName) {
+            return propertyName.toLowerCase(Locale.ROOT);
         }
     }
 }

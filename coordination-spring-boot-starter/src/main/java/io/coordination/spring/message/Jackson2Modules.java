@@ -20,7 +20,7 @@ import java.util.function.Function;
 /** Modules that add Jackson 3's built-in features to Jackson 2. */
 final class Jackson2Modules {
 
-    private static final Set<String> STANDARD = Set.of(
+    private static final Set<String> STANDARD_MODULES = Set.of(
             "com.fasterxml.jackson.datatype.jdk8.Jdk8Module",
             "com.fasterxml.jackson.datatype.jsr310.JavaTimeModule",
             "com.fasterxml.jackson.module.paramnames.ParameterNamesModule");
@@ -31,9 +31,9 @@ final class Jackson2Modules {
      * Returns the modules on the classpath whose features are built into Jackson 3. A mapper ignores modules that are
      * already registered.
      */
-    static List<Module> builtIntoJackson3() {
+    static List<Module> findStandardModules() {
         return ServiceLoader.load(Module.class).stream()
-                .filter(module -> STANDARD.contains(module.type().getName()))
+                .filter(module -> STANDARD_MODULES.contains(module.type().getName()))
                 .map(ServiceLoader.Provider::get)
                 .toList();
     }

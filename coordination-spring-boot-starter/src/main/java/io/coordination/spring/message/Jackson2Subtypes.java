@@ -43,22 +43,22 @@ final class Jackson2Subtypes extends NopAnnotationIntrospector {
     @Override
     public @Nullable TypeResolverBuilder<?> findTypeResolver(
             MapperConfig<?> config, AnnotatedClass annotated, JavaType type) {
-        return deduction(config, annotated);
+        return findDeductionResolver(config, annotated);
     }
 
     @Override
     public @Nullable TypeResolverBuilder<?> findPropertyTypeResolver(
             MapperConfig<?> config, AnnotatedMember property, JavaType type) {
-        return type.isContainerType() || type.isReferenceType() ? null : deduction(config, property);
+        return type.isContainerType() || type.isReferenceType() ? null : findDeductionResolver(config, property);
     }
 
     @Override
     public @Nullable TypeResolverBuilder<?> findPropertyContentTypeResolver(
             MapperConfig<?> config, AnnotatedMember property, JavaType container) {
-        return deduction(config, property);
+        return findDeductionResolver(config, property);
     }
 
-    private static @Nullable TypeResolverBuilder<?> deduction(MapperConfig<?> config, Annotated annotated) {
+    private static @Nullable TypeResolverBuilder<?> findDeductionResolver(MapperConfig<?> config, Annotated annotated) {
         JsonTypeInfo.Value typeInfo = config.getAnnotationIntrospector().findPolymorphicTypeInfo(config, annotated);
         boolean isCustom =
                 annotated.hasAnnotation(JsonTypeResolver.class) || annotated.hasAnnotation(JsonTypeIdResolver.class);

@@ -32,8 +32,8 @@ final class Jackson2TypeIds extends DefaultSerializerProvider {
         super(original, caches);
     }
 
-    private Jackson2TypeIds(Jackson2TypeIds original, SerializationConfig config, SerializerFactory serializers) {
-        super(original, config, serializers);
+    private Jackson2TypeIds(Jackson2TypeIds original, SerializationConfig config, SerializerFactory serializerFactory) {
+        super(original, config, serializerFactory);
     }
 
     @Override
@@ -47,45 +47,45 @@ final class Jackson2TypeIds extends DefaultSerializerProvider {
     }
 
     @Override
-    public DefaultSerializerProvider createInstance(SerializationConfig config, SerializerFactory serializers) {
-        return new Jackson2TypeIds(this, config, serializers);
+    public DefaultSerializerProvider createInstance(SerializationConfig config, SerializerFactory serializerFactory) {
+        return new Jackson2TypeIds(this, config, serializerFactory);
     }
 
     @Override
     public JsonSerializer<Object> findPrimaryPropertySerializer(JavaType type, @Nullable BeanProperty property)
             throws JsonMappingException {
-        return withId(super.findPrimaryPropertySerializer(type, property), type, property);
+        return withTypeId(super.findPrimaryPropertySerializer(type, property), type, property);
     }
 
     @Override
     public JsonSerializer<Object> findPrimaryPropertySerializer(Class<?> type, @Nullable BeanProperty property)
             throws JsonMappingException {
-        return withId(super.findPrimaryPropertySerializer(type, property), constructType(type), property);
+        return withTypeId(super.findPrimaryPropertySerializer(type, property), constructType(type), property);
     }
 
     @Override
     public JsonSerializer<Object> findContentValueSerializer(JavaType type, @Nullable BeanProperty property)
             throws JsonMappingException {
-        return withId(super.findContentValueSerializer(type, property), type, property);
+        return withTypeId(super.findContentValueSerializer(type, property), type, property);
     }
 
     @Override
     public JsonSerializer<Object> findContentValueSerializer(Class<?> type, @Nullable BeanProperty property)
             throws JsonMappingException {
-        return withId(super.findContentValueSerializer(type, property), constructType(type), property);
+        return withTypeId(super.findContentValueSerializer(type, property), constructType(type), property);
     }
 
-    private JsonSerializer<Object> withId(
+    private JsonSerializer<Object> withTypeId(
             JsonSerializer<Object> serializer, JavaType type, @Nullable BeanProperty property)
             throws JsonMappingException {
-        TypeSerializer id = property == null || isErased(property.getMember()) ? findTypeSerializer(type) : null;
-        if (id == null || !ErasedTypes.canWriteId(serializer, JsonSerializer.class)) {
+        TypeSerializer typeSerializer = property == null || isErased(property.getMember()) ? findTypeSerializer(type) : null;
+        if (typeSerializer == null || !ErasedTypes.canWriteId(serializer, JsonSerializer.class)) {
             return serializer;
         }
-        return id.getTypeIdResolver() != null
-                        && ErasedTypes.isClassName(id.getTypeIdResolver().getMechanism())
+        return typeSerializer.getTypeIdResolver() != null
+                        && ErasedTypes.isClassName(typeSerializer.getTypeIdResolver().getMechanism())
                 ? serializer
-                : new IdWriter(serializer, id.forProperty(property));
+                : new IdWriter(serializer, typeSerializer.forProperty(property));
     }
 
     private boolean isErased(@Nullable AnnotatedMember property) {
@@ -98,17 +98,17 @@ final class Jackson2TypeIds extends DefaultSerializerProvider {
     private static final class IdWriter extends JsonSerializer<Object> implements ContextualSerializer {
 
         private final JsonSerializer<Object> serializer;
-        private final TypeSerializer id;
+        private final TypeSerializer typeSerializer;
 
         @SuppressWarnings("unchecked")
-        IdWriter(JsonSerializer<?> serializer, TypeSerializer id) {
+        IdWriter(JsonSerializer<?> serializer, TypeSerializer typeSerializer) {
             this.serializer = (JsonSerializer<Object>) serializer;
-            this.id = id;
+            this.typeSerializer = typeSerializer;
         }
 
         @Override
         public void serialize(Object value, JsonGenerator json, SerializerProvider context) throws IOException {
-            serializer.serializeWithType(value, json, context, id);
+            serializer.serializeWithType(value, json, context, typeSerializer);
         }
 
         @Override
@@ -121,13 +121,13 @@ final class Jackson2TypeIds extends DefaultSerializerProvider {
         @Override
         public JsonSerializer<?> createContextual(SerializerProvider context, @Nullable BeanProperty property)
                 throws JsonMappingException {
-            return new IdWriter(context.handleSecondaryContextualization(serializer, property), id);
+            return new IdWriter(context.handleSecondaryContextualization(serializer, property), typeSerializer);
         }
 
         @Override
         public @Nullable JsonSerializer<?> withIgnoredProperties(Set<String> names) {
             JsonSerializer<?> changed = serializer.withIgnoredProperties(names);
-            return changed == null ? null : new IdWriter(changed, id);
+            return changed == null ? null : new IdWriter(changed, typeSerializer);
         }
 
         @Override

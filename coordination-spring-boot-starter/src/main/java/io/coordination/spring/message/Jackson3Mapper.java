@@ -41,8 +41,8 @@ final class Jackson3Mapper implements Mapper {
 
     private final JsonMapper mapper;
 
-    private Jackson3Mapper(JsonMapper.Builder settings) {
-        this.mapper = settings.build();
+    private Jackson3Mapper(JsonMapper.Builder builder) {
+        this.mapper = builder.build();
     }
 
     static Mapper of(BeanFactory beans) {
@@ -89,13 +89,13 @@ final class Jackson3Mapper implements Mapper {
     }
 
     @Override
-    public Mapper forFingerprints(Map<Class<?>, Function<Object, String>> texts) {
+    public Mapper forFingerprints(Map<Class<?>, Function<Object, String>> converters) {
         SimpleModule module = new SimpleModule("coordination-fingerprints");
-        texts.forEach((type, text) -> module.addSerializer(type, new StringValueSerializer(text))
-                .addKeySerializer(type, new StringValueSerializer(text) {
+        converters.forEach((type, converter) -> module.addSerializer(type, new StringValueSerializer(converter))
+                .addKeySerializer(type, new StringValueSerializer(converter) {
                     @Override
                     public void serialize(Object key, JsonGenerator json, SerializationContext context) {
-                        json.writeName(text.apply(key));
+                        json.writeName(converter.apply(key));
                     }
                 }));
         return new Jackson3Mapper(mapper.rebuild().addModule(module).propertyNamingStrategy(new LowerCaseStrategy()));
@@ -160,10 +160,10 @@ final class Jackson3Mapper implements Mapper {
             return List.of();
         }
         DeserializationConfig config = mapper.deserializationConfig();
-        ClassIntrospector classes = config.classIntrospectorInstance();
-        var annotated = classes.introspectClassAnnotations(type);
+        ClassIntrospector classIntrospector = config.classIntrospectorInstance();
+        var annotated = classIntrospector.introspectClassAnnotations(type);
         var annotations = config.getAnnotationIntrospector();
-        var description = classes.introspectForDeserialization(type, annotated);
+        var description = classIntrospector.introspectForDeserialization(type, annotated);
         if (annotations.findDeserializer(config, annotated) != null
                 || annotations.findPolymorphicTypeInfo(config, annotated) != null
                 || description.findAnySetterAccessor() != null
@@ -183,9 +183,9 @@ final class Jackson3Mapper implements Mapper {
     }
 
     @Override
-    public Resolved resolve(Type declared) {
+    public ResolvedType resolve(Type declared) {
         JavaType type = mapper.constructType(declared);
-        return new Resolved(
+        return new ResolvedType(
                 type.toCanonical(),
                 type.getRawClass(),
                 type.getContentType(),
@@ -193,7 +193,7 @@ final class Jackson3Mapper implements Mapper {
     }
 
     @Override
-    public @Nullable Exception definitionFailure(Type type) {
+    public @Nullable Exception findDefinitionFailure(Type type) {
         try {
             Object unused = mapper.readValue("{}", mapper.constructType(type));
             return null;
@@ -205,20 +205,20 @@ final class Jackson3Mapper implements Mapper {
 
     private static class StringValueSerializer extends ValueSerializer<Object> {
 
-        private final Function<Object, String> text;
+        private final Function<Object, String> converter;
 
-        StringValueSerializer(Function<Object, String> text) {
-            this.text = text;
+        StringValueSerializer(Function<Object, String> converter) {
+            this.converter = converter;
         }
 
         @Override
         public void serialize(Object value, JsonGenerator json, SerializationContext context) {
-            json.writeString(text.apply(value));
+            json.writeString(converter.apply(value));
         }
 
         @Override
         public void serializeWithType(
-                Object value, JsonGenerator json, SerializationContext context, TypeSerializer id) {
+                Object value, JsonGenerator json, SerializationContext context, TypeSerializer typeSerializer) {
             serialize(value, json, context);
         }
     }

@@ -16,7 +16,7 @@ public enum JsonLibrary {
     NONE;
 
     /** The advice appended to error messages caused by {@link #NONE}. */
-    public static final String HOW_TO_ADD =
+    public static final String MISSING_DEPENDENCY_HINT =
             "Add spring-boot-starter-jackson, or spring-boot-starter-json on Spring Boot 3.";
 
     /**
@@ -39,12 +39,12 @@ public enum JsonLibrary {
      * mapper}
      */
     public PayloadCodec payloadCodec(BeanFactory beans) {
-        return new JsonPayloads(mapperOf(beans));
+        return new JsonPayloads(createMapper(beans));
     }
 
     /** {@return a codec for the journal, with the settings of the application's mapper} */
     public ValueCodec valueCodec(BeanFactory beans) {
-        return new JsonValueCodec(mapperOf(beans));
+        return new JsonValueCodec(createMapper(beans));
     }
 
     /** {@return a codec for the starter's own records, independent of the application's settings} */
@@ -57,7 +57,7 @@ public enum JsonLibrary {
                 });
     }
 
-    private Mapper mapperOf(BeanFactory beans) {
+    private Mapper createMapper(BeanFactory beans) {
         return switch (this) {
             case JACKSON_3 -> Jackson3Mapper.of(beans);
             case JACKSON_2 -> Jackson2Mapper.of(beans);
@@ -66,6 +66,6 @@ public enum JsonLibrary {
     }
 
     private static IllegalStateException missingJacksonException() {
-        return new IllegalStateException("Jackson must be on the classpath. " + HOW_TO_ADD);
+        return new IllegalStateException("Jackson must be on the classpath. " + MISSING_DEPENDENCY_HINT);
     }
 }

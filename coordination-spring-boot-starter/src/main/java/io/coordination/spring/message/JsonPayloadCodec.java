@@ -24,11 +24,11 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class JsonPayloadCodec implements PayloadCodec {
 
-    private final JsonPayloads payloads;
+    private final JsonPayloads delegate;
 
     /** @param mapper the mapper whose modules and settings are copied; it is not modified */
     public JsonPayloadCodec(JsonMapper mapper) {
-        this.payloads = new JsonPayloads(Jackson3Mapper.of(mapper));
+        this.delegate = new JsonPayloads(Jackson3Mapper.of(mapper));
     }
 
     /**
@@ -38,7 +38,7 @@ public final class JsonPayloadCodec implements PayloadCodec {
      */
     @Override
     public byte[] write(Object value) throws CharacterCodingException {
-        return payloads.write(value);
+        return delegate.write(value);
     }
 
     /**
@@ -48,17 +48,17 @@ public final class JsonPayloadCodec implements PayloadCodec {
      */
     @Override
     public Object read(byte[] bytes, Type type) throws CharacterCodingException {
-        return payloads.read(bytes, type);
+        return delegate.read(bytes, type);
     }
 
     @Override
     public Object read(byte[] array, int offset, int length, Type type) throws CharacterCodingException {
-        return payloads.read(array, offset, length, type);
+        return delegate.read(array, offset, length, type);
     }
 
     /** {@inheritDoc} Two types can be distinguished if each has a property that the other lacks. */
     @Override
     public @Nullable Predicate<Body> otherKind(Type declared, Type other) {
-        return payloads.otherKind(declared, other);
+        return delegate.otherKind(declared, other);
     }
 }

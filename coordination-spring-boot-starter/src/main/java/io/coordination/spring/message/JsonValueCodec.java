@@ -1,7 +1,7 @@
 package io.coordination.spring.message;
 
 import io.coordination.journal.ValueCodec;
-import io.coordination.spring.message.Mapper.Resolved;
+import io.coordination.spring.message.Mapper.ResolvedType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -52,21 +52,21 @@ final class JsonValueCodec implements ValueCodec {
 
     @Override
     public void requireReadable(Type type) {
-        Resolved declared = mapper.resolve(type);
+        ResolvedType declared = mapper.resolve(type);
         if (declared.rawClass() == Object.class) {
             throw unreadableTypeException(declared, null);
         }
-        requireCreator(type, new HashSet<>());
+        requireInstantiable(type, new HashSet<>());
     }
 
     /** Jackson reports that it cannot instantiate a type only when it tries to read a value. */
-    private void requireCreator(Type declared, Set<String> seen) {
-        Resolved type = mapper.resolve(declared);
+    private void requireInstantiable(Type declared, Set<String> seen) {
+        ResolvedType type = mapper.resolve(declared);
         if (type.content() != null) {
-            requireCreator(type.content(), seen);
+            requireInstantiable(type.content(), seen);
             return;
         }
-        Exception failure = mapper.definitionFailure(declared);
+        Exception failure = mapper.findDefinitionFailure(declared);
         if (failure != null) {
             throw unreadableTypeException(type, failure);
         }
@@ -75,11 +75,11 @@ final class JsonValueCodec implements ValueCodec {
             Arrays.stream(type.rawClass().getRecordComponents())
                     .filter(component -> component.getAccessor().getAnnotations().length == 0)
                     .map(component -> type.memberType().apply(component.getGenericType()))
-                    .forEach(component -> requireCreator(component, seen));
+                    .forEach(component -> requireInstantiable(component, seen));
         }
     }
 
-    private static IllegalArgumentException unreadableTypeException(Resolved type, @Nullable Throwable cause) {
+    private static IllegalArgumentException unreadableTypeException(ResolvedType type, @Nullable Throwable cause) {
         return new IllegalArgumentException(
                 "The journal must be able to read " + type.name()
                         + " from JSON, without a stored class name. Declare a record, a plain value"
@@ -106,17 +106,17 @@ final class JsonValueCodec implements ValueCodec {
     public List<@Nullable Object> read(String text, List<Type> types) {
         List<@Nullable Object> values = mapper.readElements(text, index -> {
             if (index == types.size()) {
-                throw wrongValueCount(types);
+                throw wrongValueCountException(types);
             }
             return types.get(index);
         });
         if (values.size() < types.size()) {
-            throw wrongValueCount(types);
+            throw wrongValueCountException(types);
         }
         return values;
     }
 
-    private static IllegalArgumentException wrongValueCount(List<Type> types) {
+    private static IllegalArgumentException wrongValueCountException(List<Type> types) {
         return new IllegalArgumentException("There must be one value for each of the types " + types + ".");
     }
 
@@ -124,8 +124,8 @@ final class JsonValueCodec implements ValueCodec {
     @Override
     public String fingerprint(List<? extends @Nullable Object> values) {
         try {
-            byte[] canonical = canonicalText(values).getBytes(StandardCharsets.UTF_8);
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(canonical), 0, 16);
+            byte[] canonicalForm = canonicalText(values).getBytes(StandardCharsets.UTF_8);
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(canonicalForm), 0, 16);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-256 must be available on every Java platform.", e);
         }
@@ -139,19 +139,19 @@ final class JsonValueCodec implements ValueCodec {
     }
 
     private String canonicalText(List<? extends @Nullable Object> values) {
-        return canonical(mapper.readPlain(fingerprintMapper.write(values)));
+        return canonicalForm(mapper.readPlain(fingerprintMapper.write(values)));
     }
 
-    private static String canonical(@Nullable Object json) {
+    private static String canonicalForm(@Nullable Object json) {
         if (json instanceof Map<?, ?> object) {
             return object.entrySet().stream()
                     .filter(property -> property.getValue() != null)
-                    .map(property -> canonical(property.getKey()) + canonical(property.getValue()))
+                    .map(property -> canonicalForm(property.getKey()) + canonicalForm(property.getValue()))
                     .sorted()
                     .collect(Collectors.joining(",", "{", "}"));
         }
         if (json instanceof List<?> array) {
-            return array.stream().map(JsonValueCodec::canonical).collect(Collectors.joining(",", "[", "]"));
+            return array.stream().map(JsonValueCodec::canonicalForm).collect(Collectors.joining(",", "[", "]"));
         }
         if (json instanceof Number number) {
             return new BigDecimal(number.toString()).stripTrailingZeros().toString();

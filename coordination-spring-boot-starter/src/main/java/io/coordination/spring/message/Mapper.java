@@ -44,11 +44,11 @@ interface Mapper {
      */
     List<String> propertyNames(Type type);
 
-    Resolved resolve(Type type);
+    ResolvedType resolve(Type type);
 
     /** Returns the reason why this type cannot be deserialized, or null if it can. */
     @Nullable
-    Exception definitionFailure(Type type);
+    Exception findDefinitionFailure(Type type);
 
     /** Returns a mapper that writes compact ASCII, and times as ISO text with their zones. */
     Mapper forJournal();
@@ -57,7 +57,7 @@ interface Mapper {
      * Returns a mapper that writes property names in lower case, and converts values and keys of the given classes to
      * strings with the given functions.
      */
-    Mapper forFingerprints(Map<Class<?>, Function<Object, String>> texts);
+    Mapper forFingerprints(Map<Class<?>, Function<Object, String>> converters);
 
     /**
      * A type with its type arguments.
@@ -65,6 +65,6 @@ interface Mapper {
      * @param content the element type of an array, collection, map or optional
      * @param memberType resolves the type variables in a member's type
      */
-    record Resolved(
+    record ResolvedType(
             String name, Class<?> rawClass, @Nullable Type content, UnaryOperator<Type> memberType) {}
 }

@@ -55,6 +55,6 @@ public final class PlainPayloadCodec implements PayloadCodec {
 
     private static IllegalArgumentException unsupported(String problem) {
         return new IllegalArgumentException(problem + ": without a JSON mapper, only String and byte[] are supported. "
-                + JsonLibrary.HOW_TO_ADD + " Or define a bean of type PayloadCodec.");
+                + JsonLibrary.MISSING_DEPENDENCY_HINT + " Or define a bean of type PayloadCodec.");
     }
 }

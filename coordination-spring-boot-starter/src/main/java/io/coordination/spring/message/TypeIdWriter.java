@@ -16,17 +16,17 @@ import tools.jackson.databind.util.NameTransformer;
 final class TypeIdWriter extends ValueSerializer<Object> {
 
     private final ValueSerializer<Object> serializer;
-    private final TypeSerializer id;
+    private final TypeSerializer typeSerializer;
 
     @SuppressWarnings("unchecked")
-    TypeIdWriter(ValueSerializer<?> serializer, TypeSerializer id) {
+    TypeIdWriter(ValueSerializer<?> serializer, TypeSerializer typeSerializer) {
         this.serializer = (ValueSerializer<Object>) serializer;
-        this.id = id;
+        this.typeSerializer = typeSerializer;
     }
 
     @Override
     public void serialize(Object value, JsonGenerator json, SerializationContext context) {
-        serializer.serializeWithType(value, json, context, id);
+        serializer.serializeWithType(value, json, context, typeSerializer);
     }
 
     @Override
@@ -37,13 +37,13 @@ final class TypeIdWriter extends ValueSerializer<Object> {
 
     @Override
     public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
-        return new TypeIdWriter(context.handleSecondaryContextualization(serializer, property), id);
+        return new TypeIdWriter(context.handleSecondaryContextualization(serializer, property), typeSerializer);
     }
 
     @Override
     public @Nullable ValueSerializer<?> withIgnoredProperties(Set<String> names) {
         ValueSerializer<?> changed = serializer.withIgnoredProperties(names);
-        return changed == null ? null : new TypeIdWriter(changed, id);
+        return changed == null ? null : new TypeIdWriter(changed, typeSerializer);
     }
 
     /** An unwrapped value cannot carry a type id. */

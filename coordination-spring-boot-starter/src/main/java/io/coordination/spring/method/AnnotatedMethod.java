@@ -17,7 +17,7 @@ record AnnotatedMethod(
         OperationGraph.@Nullable Declaration declaration) {
 
     List<DeclaredLock> declaredLocks() {
-        return lock == null ? List.of() : lock.declared();
+        return lock == null ? List.of() : lock.declaredLocks();
     }
 
     /** Chooses how to run calls, based on the annotations and the method's return type. */
@@ -41,10 +41,10 @@ record AnnotatedMethod(
         // Only the leader may claim a tick (a scheduled execution of the job)
         return job.locked().result().isPublisher()
                 ? new ReactiveJob(job, call)
-                : job.reporting(restrictToLeader(job.claiming(call)));
+                : job.withCompletionReporting(restrictToLeader(job.withTickClaim(call)));
     }
 
     private MethodCall restrictToLeader(MethodCall call) {
-        return leader == null ? call : leader.around(call);
+        return leader == null ? call : leader.wrap(call);
     }
 }

@@ -20,7 +20,7 @@ final class AnnotatedMethodAdvisor extends AbstractPointcutAdvisor {
     private static final long serialVersionUID = 1L;
 
     /** Shared, because Spring reuses a proxy class only if the pointcuts are equal. */
-    private static final Pointcut POINTCUT = new InterceptedMethods();
+    private static final Pointcut POINTCUT = new InterceptedMethodsPointcut();
 
     private final transient MethodInterceptor advice;
 
@@ -42,8 +42,8 @@ final class AnnotatedMethodAdvisor extends AbstractPointcutAdvisor {
     }
 
     /** A custom pointcut, because Spring's annotation pointcut does not find repeated annotations. */
-    private static final class InterceptedMethods extends StaticMethodMatcherPointcut {
-        InterceptedMethods() {
+    private static final class InterceptedMethodsPointcut extends StaticMethodMatcherPointcut {
+        InterceptedMethodsPointcut() {
             setClassFilter(AnnotatedMethods::isCandidate);
         }
 
@@ -52,9 +52,9 @@ final class AnnotatedMethodAdvisor extends AbstractPointcutAdvisor {
             if (AnnotatedMethods.isIntercepted(method)) {
                 return true;
             }
-            Method specific =
+            Method specificMethod =
                     Proxy.isProxyClass(targetClass) ? method : AopUtils.getMostSpecificMethod(method, targetClass);
-            return !specific.equals(method) && AnnotatedMethods.isIntercepted(specific);
+            return !specificMethod.equals(method) && AnnotatedMethods.isIntercepted(specificMethod);
         }
     }
 }

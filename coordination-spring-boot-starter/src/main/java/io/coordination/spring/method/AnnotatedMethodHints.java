@@ -36,8 +36,8 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
         if (methods.isEmpty()) {
             return null;
         }
-        return (generation, code) -> {
-            ReflectionHints hints = generation.getRuntimeHints().reflection();
+        return (generationContext, registrationCode) -> {
+            ReflectionHints hints = generationContext.getRuntimeHints().reflection();
             for (Method method : methods) {
                 registerCall(method, type, hints);
                 registerPayload(method, type, hints);
@@ -70,7 +70,7 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
     private static void registerAttributes(AnnotationAttributes attributes, ReflectionHints hints) {
         Method method = attributes.method();
         Class<?> type = attributes.targetClass();
-        DeclaredLock.annotationsOf(method).forEach(lock -> registerExpression(lock.key(), attributes, hints));
+        DeclaredLock.findAnnotations(method).forEach(lock -> registerExpression(lock.key(), attributes, hints));
         AtomicOperation operation = AnnotatedElementUtils.findMergedAnnotation(method, AtomicOperation.class);
         if (operation != null) {
             new RollbackMethod.Finder(operation.rollback(), method, type)
@@ -96,8 +96,8 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
         hints.registerType(CallRoot.class, MemberCategory.INVOKE_PUBLIC_METHODS);
         for (PropertyPath.ReflectiveRead read : expression.reads()) {
             hints.registerType(read.owner());
-            if (read.member() instanceof Method called) {
-                hints.registerMethod(called, ExecutableMode.INVOKE);
+            if (read.member() instanceof Method invokedMethod) {
+                hints.registerMethod(invokedMethod, ExecutableMode.INVOKE);
             } else {
                 hints.registerField((Field) read.member());
             }

@@ -42,17 +42,17 @@ import org.springframework.util.ReflectionUtils;
  */
 final class AnnotatedMethods implements JobFinder {
 
-    private static final List<Class<? extends Annotation>> INTERCEPTED =
+    private static final List<Class<? extends Annotation>> INTERCEPTED_ANNOTATIONS =
             List.of(WithLock.class, AtomicOperation.class, LeaderOnly.class);
     private static final List<Class<? extends Annotation>> ANNOTATIONS =
             List.of(WithLock.class, AtomicOperation.class, LeaderOnly.class, CausalListener.class);
 
     private final Map<MethodClassKey, MethodCall> calls = new ConcurrentHashMap<>();
     private final ConfigurableBeanFactory beans;
-    private final ConfiguredLocks configured;
+    private final ConfiguredLocks configuredLocks;
     private final RunningTransaction transaction;
-    private final DurableMethods durable;
-    private final ScheduledCalls scheduled;
+    private final DurableMethods durableMethods;
+    private final ScheduledCalls scheduledCalls;
     private final Supplier<DistributedLockManager> locks;
     private final Supplier<AtomicOperationExecutor> executor;
     private final Supplier<InstanceCoordinator> coordinator;
@@ -61,18 +61,18 @@ final class AnnotatedMethods implements JobFinder {
 
     AnnotatedMethods(
             ConfigurableBeanFactory beans,
-            ConfiguredLocks configured,
+            ConfiguredLocks configuredLocks,
             RunningTransaction transaction,
-            DurableMethods durable,
-            ScheduledCalls scheduled,
+            DurableMethods durableMethods,
+            ScheduledCalls scheduledCalls,
             Supplier<DistributedLockManager> locks,
             Supplier<AtomicOperationExecutor> executor,
             Supplier<InstanceCoordinator> coordinator) {
         this.beans = beans;
-        this.configured = configured;
+        this.configuredLocks = configuredLocks;
         this.transaction = transaction;
-        this.durable = durable;
-        this.scheduled = scheduled;
+        this.durableMethods = durableMethods;
+        this.scheduledCalls = scheduledCalls;
         this.locks = locks;
         this.executor = executor;
         this.coordinator = coordinator;
@@ -102,9 +102,9 @@ final class AnnotatedMethods implements JobFinder {
         Class<?> targetClass = ProxyMethod.isGeneratedImplementation(type)
                 ? invocation.getMethod().getDeclaringClass()
                 : type;
-        Method specific = AopUtils.getMostSpecificMethod(invocation.getMethod(), targetClass);
+        Method specificMethod = AopUtils.getMostSpecificMethod(invocation.getMethod(), targetClass);
         // The target class of a repository does not implement the interface that carries the annotation
-        Method method = isIntercepted(specific) ? specific : invocation.getMethod();
+        Method method = isIntercepted(specificMethod) ? specificMethod : invocation.getMethod();
         List<String> problems = new ArrayList<>();
         AnnotatedMethod annotated = read(method, targetClass, problems);
         if (!problems.isEmpty()) {
@@ -134,11 +134,11 @@ final class AnnotatedMethods implements JobFinder {
     /** Parses the method's annotations and adds any errors to {@code problems}. */
     AnnotatedMethod read(Method method, Class<?> targetClass, List<String> problems) {
         int initialProblemCount = problems.size();
-        List<WithLock> withLocks = Objects.requireNonNullElse(
-                findOrReportConflict(() -> DeclaredLock.annotationsOf(method), problems), List.of());
-        AtomicOperation atomic = findAnnotation(method, AtomicOperation.class, problems);
+        List<WithLock> lockAnnotations = Objects.requireNonNullElse(
+                findOrReportConflict(() -> DeclaredLock.findAnnotations(method), problems), List.of());
+        AtomicOperation operationAnnotation = findAnnotation(method, AtomicOperation.class, problems);
         LeaderOnly leaderOnly = findAnnotation(method, LeaderOnly.class, problems);
-        if (withLocks.isEmpty() && atomic == null && leaderOnly == null) {
+        if (lockAnnotations.isEmpty() && operationAnnotation == null && leaderOnly == null) {
             if (problems.size() == initialProblemCount) {
                 problems.add("the method is not annotated.");
             }
@@ -150,19 +150,19 @@ final class AnnotatedMethods implements JobFinder {
         }
         var lockAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         LockedMethod lock =
-                withLocks.isEmpty() ? null : LockedMethod.read(withLocks, lockAttributes, configured, locks);
-        JobMethod job = lock == null ? null : JobMethod.read(lock, withLocks, lockAttributes, scheduled);
+                lockAnnotations.isEmpty() ? null : LockedMethod.read(lockAnnotations, lockAttributes, configuredLocks, locks);
+        JobMethod job = lock == null ? null : JobMethod.read(lock, lockAnnotations, lockAttributes, scheduledCalls);
         if (job != null) {
             jobFound = true;
         }
         var operationAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         OperationMethod operation =
-                atomic == null ? null : OperationMethod.read(atomic, operationAttributes, lock, durable, executor);
+                operationAnnotation == null ? null : OperationMethod.read(operationAnnotation, operationAttributes, lock, durableMethods, executor);
         var leaderAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         LeaderMethod leader = leaderOnly == null ? null : LeaderMethod.read(leaderOnly, leaderAttributes, coordinator);
 
         boolean hasMultipleAnnotations =
-                Stream.of(lock, atomic, leaderOnly).filter(Objects::nonNull).count() > 1;
+                Stream.of(lock, operationAnnotation, leaderOnly).filter(Objects::nonNull).count() > 1;
         lockAttributes
                 .problems()
                 .forEach(problem -> problems.add(hasMultipleAnnotations ? "@WithLock: " + problem : problem));
@@ -172,10 +172,10 @@ final class AnnotatedMethods implements JobFinder {
         leaderAttributes
                 .problems()
                 .forEach(problem -> problems.add(hasMultipleAnnotations ? "@LeaderOnly: " + problem : problem));
-        OperationGraph.Declaration declared = operation == null ? null : operation.declared();
+        OperationGraph.Declaration declaration = operation == null ? null : operation.declaration();
         return problems.size() == initialProblemCount
-                ? new AnnotatedMethod(lock, operation, leader, job, declared)
-                : new AnnotatedMethod(null, null, null, null, declared);
+                ? new AnnotatedMethod(lock, operation, leader, job, declaration)
+                : new AnnotatedMethod(null, null, null, null, declaration);
     }
 
     /**
@@ -214,7 +214,7 @@ final class AnnotatedMethods implements JobFinder {
     }
 
     static boolean isIntercepted(Method method) {
-        return hasAnyAnnotation(INTERCEPTED, method);
+        return hasAnyAnnotation(INTERCEPTED_ANNOTATIONS, method);
     }
 
     private static boolean hasAnyAnnotation(List<Class<? extends Annotation>> annotations, Method method) {

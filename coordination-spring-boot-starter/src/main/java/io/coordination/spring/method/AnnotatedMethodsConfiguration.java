@@ -39,7 +39,7 @@ public final class AnnotatedMethodsConfiguration {
     static final class AutoProxyRegistrar implements ImportBeanDefinitionRegistrar {
 
         @Override
-        public void registerBeanDefinitions(AnnotationMetadata importing, BeanDefinitionRegistry registry) {
+        public void registerBeanDefinitions(AnnotationMetadata importingClassMetadata, BeanDefinitionRegistry registry) {
             AopConfigUtils.registerAutoProxyCreatorIfNecessary(registry);
         }
     }

@@ -17,7 +17,7 @@ final class AnnotatedOperationSettings {
     private static final String NO_LIMIT = "none";
 
     private final AnnotationAttributes attributes;
-    private UnaryOperator<OperationOptions> changes = options -> options;
+    private UnaryOperator<OperationOptions> overrides = options -> options;
 
     private AnnotatedOperationSettings(AnnotationAttributes attributes) {
         this.attributes = attributes;
@@ -26,7 +26,7 @@ final class AnnotatedOperationSettings {
     static UnaryOperator<OperationOptions> read(AtomicOperation annotation, AnnotationAttributes attributes) {
         AnnotatedOperationSettings settings = new AnnotatedOperationSettings(attributes);
         settings.read(annotation);
-        return settings.changes;
+        return settings.overrides;
     }
 
     private void read(AtomicOperation annotation) {
@@ -36,12 +36,12 @@ final class AnnotatedOperationSettings {
         readDuration("retryBackoff", annotation.retryBackoff(), (o, value) -> o.withRetries(o.retries(), value));
         readDuration("cancelGrace", annotation.cancelGrace(), OperationOptions::withCancelGrace);
         readDuration("rollbackTimeout", annotation.rollbackTimeout(), OperationOptions::withRollbackTimeout);
-        number("retries", annotation.retries(), (o, value) -> o.withRetries(value, o.retryBackoff()));
-        number("rollbackAttempts", annotation.rollbackAttempts(), OperationOptions::withRollbackAttempts);
-        add(attributes.<Priority>single("priority", annotation.priority()), OperationOptions::withPriority);
-        add(attributes.<Boolean>single("interrupt", annotation.interrupt()), OperationOptions::withInterrupt);
-        add(attributes.<OnAbandoned>single("onAbandoned", annotation.onAbandoned()), OperationOptions::withOnAbandoned);
-        add(
+        readNumber("retries", annotation.retries(), (o, value) -> o.withRetries(value, o.retryBackoff()));
+        readNumber("rollbackAttempts", annotation.rollbackAttempts(), OperationOptions::withRollbackAttempts);
+        addOverride(attributes.<Priority>single("priority", annotation.priority()), OperationOptions::withPriority);
+        addOverride(attributes.<Boolean>single("interrupt", annotation.interrupt()), OperationOptions::withInterrupt);
+        addOverride(attributes.<OnAbandoned>single("onAbandoned", annotation.onAbandoned()), OperationOptions::withOnAbandoned);
+        addOverride(
                 attributes.<WhenDuplicate>single("whenDuplicate", annotation.whenDuplicate()),
                 OperationOptions::withWhenDuplicate);
     }
@@ -59,26 +59,26 @@ final class AnnotatedOperationSettings {
     private void readDuration(
             String attribute, String text, BiFunction<OperationOptions, Duration, OperationOptions> change) {
         OperationOptions defaults = OperationOptions.defaults();
-        add(
-                attributes.duration(attribute, text, value -> Objects.requireNonNull(change.apply(defaults, value))),
+        addOverride(
+                attributes.readDuration(attribute, text, value -> Objects.requireNonNull(change.apply(defaults, value))),
                 change);
     }
 
-    private void number(String attribute, int number, BiFunction<OperationOptions, Integer, OperationOptions> change) {
+    private void readNumber(String attribute, int number, BiFunction<OperationOptions, Integer, OperationOptions> change) {
         OperationOptions defaults = OperationOptions.defaults();
-        add(
+        addOverride(
                 attributes.number(attribute, number, value -> Objects.requireNonNull(change.apply(defaults, value))),
                 change);
     }
 
-    private <T> void add(@Nullable T value, BiFunction<OperationOptions, T, OperationOptions> change) {
+    private <T> void addOverride(@Nullable T value, BiFunction<OperationOptions, T, OperationOptions> change) {
         if (value != null) {
             append(options -> change.apply(options, value));
         }
     }
 
     private void append(UnaryOperator<OperationOptions> change) {
-        UnaryOperator<OperationOptions> previous = changes;
-        changes = options -> change.apply(previous.apply(options));
+        UnaryOperator<OperationOptions> previous = overrides;
+        overrides = options -> change.apply(previous.apply(options));
     }
 }

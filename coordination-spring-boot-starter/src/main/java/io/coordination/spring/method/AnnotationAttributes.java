@@ -82,9 +82,9 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
     }
 
     @Nullable
-    Duration duration(String attribute, String text, Consumer<Duration> check) {
+    Duration readDuration(String attribute, String text, Consumer<Duration> check) {
         String resolved = text(attribute, text);
-        Duration value = resolved.isBlank() ? null : create(attribute + " = ", () -> Quantities.duration(resolved));
+        Duration value = resolved.isBlank() ? null : create(attribute + " = ", () -> Quantities.parseDuration(resolved));
         return value == null ? null : validate(attribute, value, check);
     }
 

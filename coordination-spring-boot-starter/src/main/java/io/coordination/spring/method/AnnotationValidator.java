@@ -29,23 +29,23 @@ final class AnnotationValidator implements SmartInitializingSingleton {
 
     private final ConfigurableListableBeanFactory beans;
     private final AnnotatedMethods reader;
-    private final ConfiguredLocks configured;
+    private final ConfiguredLocks configuredLocks;
     private final ListenerMethods listeners;
     private final DefaultNames defaultNames;
-    private final PermitsByName permits = new PermitsByName();
+    private final PermitCountValidator permits = new PermitCountValidator();
     private final OperationGraph operations = new OperationGraph();
     private final List<String> annotatedBeans = new ArrayList<>();
-    private final Set<String> names = new TreeSet<>();
+    private final Set<String> lockNames = new TreeSet<>();
     private final List<String> problems = new ArrayList<>();
 
     AnnotationValidator(
             ConfigurableListableBeanFactory beans,
             AnnotatedMethods reader,
-            ConfiguredLocks configured,
+            ConfiguredLocks configuredLocks,
             ListenerMethods listeners) {
         this.beans = beans;
         this.reader = reader;
-        this.configured = configured;
+        this.configuredLocks = configuredLocks;
         this.listeners = listeners;
         this.defaultNames = new DefaultNames(beans);
     }
@@ -53,26 +53,26 @@ final class AnnotationValidator implements SmartInitializingSingleton {
     @Override
     public void afterSingletonsInstantiated() {
         for (String beanName : beans.getBeanNamesForType(Object.class, true, false)) {
-            Class<?> type = annotatedClass(beanName);
+            Class<?> type = resolveBeanClass(beanName);
             if (type != null) {
                 check(beanName, type);
             }
         }
         DestructionOrder.register(beans, annotatedBeans);
         problems.addAll(operations.problems());
-        problems.addAll(configured.variables().ambiguities(names));
+        problems.addAll(configuredLocks.variables().findAmbiguities(lockNames));
         checkExecutors();
         if (!problems.isEmpty()) {
             throw new InvalidAnnotationException(problems);
         }
-        if (!names.isEmpty()) {
+        if (!lockNames.isEmpty()) {
             beans.getBeanProvider(LockNameListener.class)
-                    .forEach(listener -> names.forEach(name -> listener.lockNamed(name, permits.permitsFor(name))));
+                    .forEach(listener -> lockNames.forEach(name -> listener.lockNamed(name, permits.permitsFor(name))));
         }
         listeners.register();
-        configured.names().keySet().stream()
+        configuredLocks.names().keySet().stream()
                 .filter(name ->
-                        names.stream().map(configured.variables()::entryFor).noneMatch(name::equals))
+                        lockNames.stream().map(configuredLocks.variables()::entryFor).noneMatch(name::equals))
                 .forEach(name -> log.info(
                         "coordination.locks.names has settings for the lock \"{}\", which no annotated method uses",
                         name));
@@ -92,7 +92,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         }
     }
 
-    private @Nullable Class<?> annotatedClass(String beanName) {
+    private @Nullable Class<?> resolveBeanClass(String beanName) {
         // For scoped beans, the lock is applied to the target bean, not to the scoped proxy
         if (beans.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(beanName))
                 || beanName.startsWith("org.springframework.")) {
@@ -116,7 +116,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
 
     private void check(String beanName, Class<?> type) {
         Set<Method> methods = AnnotatedMethods.findIn(type);
-        if (methods.isEmpty() || Mocks.isMock(ProxyMethod.innermost(beans.getSingleton(beanName)))) {
+        if (methods.isEmpty() || Mocks.isMock(ProxyMethod.getUltimateTarget(beans.getSingleton(beanName)))) {
             return;
         }
         annotatedBeans.add(beanName);
@@ -130,7 +130,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
                 }
                 AnnotatedMethod annotated = reader.read(method, type, methodProblems);
                 for (DeclaredLock lock : annotated.declaredLocks()) {
-                    names.add(lock.name());
+                    lockNames.add(lock.name());
                     permits.check(lock.name(), lock.options().permits(), location, methodProblems);
                     warnIfKeyMissing(lock, method, location);
                 }

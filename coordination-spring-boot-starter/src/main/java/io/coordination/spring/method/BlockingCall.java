@@ -19,17 +19,17 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
 
     @Override
     public @Nullable Object run(MethodInvocation invocation) throws Throwable {
-        LockSet requested = method.locksOf(invocation);
+        LockSet requestedLocks = method.locksOf(invocation);
         Lease lease;
         try {
-            lease = LockSets.acquire(method.locks().get(), requested);
+            lease = LockSets.acquire(method.locks().get(), requestedLocks);
         } catch (InterruptedException interrupted) {
-            throw CallInterruptedException.of("the lock " + requested, method.method(), interrupted);
-        } catch (LockNotAcquiredException refused) {
-            if (method.shouldSkip(refused, invocation)) {
+            throw CallInterruptedException.of("the lock " + requestedLocks, method.method(), interrupted);
+        } catch (LockNotAcquiredException notAcquired) {
+            if (method.shouldSkip(notAcquired, invocation)) {
                 return method.result().skipped();
             }
-            method.proceedOrThrow(refused);
+            method.proceedOrThrow(notAcquired);
             return invocation.proceed();
         }
         return method.result().isStage() ? runUntilCompleted(invocation, lease) : runUntilReturned(invocation, lease);
@@ -42,9 +42,9 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
         }
         try (LeaseFrame frame = lease.enter()) {
             Object result = invocation.proceed();
-            ScheduledCall scheduled = ScheduledCall.of(invocation);
-            if (scheduled != null) {
-                scheduled.workIsDone();
+            ScheduledCall scheduledCall = ScheduledCall.of(invocation);
+            if (scheduledCall != null) {
+                scheduledCall.workIsDone();
             }
             return result;
         } finally {

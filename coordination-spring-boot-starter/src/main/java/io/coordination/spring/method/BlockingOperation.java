@@ -31,9 +31,9 @@ record BlockingOperation(OperationMethod method, RunningTransaction transaction)
                 throw interrupted;
             }
         } catch (InterruptedException interrupted) {
-            throw call.interrupted(interrupted);
+            throw call.toInterruptedException(interrupted);
         }
-        if (call.isSkippedBy(result.failure())) {
+        if (call.shouldSkip(result.failure())) {
             return method.result().skipped();
         }
         if (result.failure() != null) {
@@ -47,18 +47,18 @@ record BlockingOperation(OperationMethod method, RunningTransaction transaction)
         try {
             handle = start(Operation.ofAsync(method.name(), context -> stage(call, context)), call);
         } catch (InterruptedException interrupted) {
-            throw call.interrupted(interrupted);
+            throw call.toInterruptedException(interrupted);
         }
         CompletableFuture<@Nullable Object> result = handle.result();
         return result.isCompletedExceptionally()
-                        && call.isSkippedBy(Result.of(handle).failure())
+                        && call.shouldSkip(Result.of(handle).failure())
                 ? method.result().skipped()
                 : result;
     }
 
     private OperationHandle<@Nullable Object> start(Operation<@Nullable Object> operation, OperationCall call)
             throws InterruptedException {
-        return method.executor().get().start(method.describe(operation, call.invocation(), UnaryOperator.identity()));
+        return method.executor().get().start(method.configure(operation, call.invocation(), UnaryOperator.identity()));
     }
 
     @SuppressWarnings("unchecked")

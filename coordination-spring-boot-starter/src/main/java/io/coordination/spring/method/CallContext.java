@@ -27,28 +27,28 @@ import org.springframework.expression.spel.support.StandardEvaluationContext;
  * the call. Spring's own context copies the arguments into a map on every call, which would cost more than acquiring
  * the lock.
  */
-record CallContext(EvaluationContext shared, Map<String, Integer> positions, MethodInvocation call, TypedValue root)
+record CallContext(EvaluationContext sharedContext, Map<String, Integer> argumentIndexes, MethodInvocation call, TypedValue root)
         implements EvaluationContext {
 
     /**
      * Returns a thread-safe function that creates the context for each call of the method. Arguments are available as
      * {@code #p0} and {@code #a0}, and by name if the parameter names are known.
      */
-    static Function<MethodInvocation, EvaluationContext> forCallsOf(
-            Method method, @Nullable String @Nullable [] names, BeanFactory beans, TypeConverter typeConverter) {
-        Map<String, Integer> positions = new HashMap<>();
+    static Function<MethodInvocation, EvaluationContext> createFactory(
+            Method method, @Nullable String @Nullable [] parameterNames, BeanFactory beans, TypeConverter typeConverter) {
+        Map<String, Integer> argumentIndexes = new HashMap<>();
         for (int i = 0; i < Signatures.parameterCount(method); i++) {
-            positions.put("p" + i, i);
-            positions.put("a" + i, i);
-            if (names != null && names[i] != null) {
-                positions.put(names[i], i);
+            argumentIndexes.put("p" + i, i);
+            argumentIndexes.put("a" + i, i);
+            if (parameterNames != null && parameterNames[i] != null) {
+                argumentIndexes.put(parameterNames[i], i);
             }
         }
-        StandardEvaluationContext shared = new StandardEvaluationContext();
-        shared.setBeanResolver(new BeanFactoryResolver(beans));
-        shared.setTypeConverter(typeConverter);
+        StandardEvaluationContext sharedContext = new StandardEvaluationContext();
+        sharedContext.setBeanResolver(new BeanFactoryResolver(beans));
+        sharedContext.setTypeConverter(typeConverter);
         return call -> new CallContext(
-                shared, positions, call, new TypedValue(new CallRoot(method, call.getThis(), call.getArguments())));
+                sharedContext, argumentIndexes, call, new TypedValue(new CallRoot(method, call.getThis(), call.getArguments())));
     }
 
     @Override
@@ -58,7 +58,7 @@ record CallContext(EvaluationContext shared, Map<String, Integer> positions, Met
 
     @Override
     public @Nullable Object lookupVariable(String name) {
-        Integer position = positions.get(name);
+        Integer position = argumentIndexes.get(name);
         return position == null ? null : call.getArguments()[position];
     }
 
@@ -70,46 +70,46 @@ record CallContext(EvaluationContext shared, Map<String, Integer> positions, Met
 
     @Override
     public List<PropertyAccessor> getPropertyAccessors() {
-        return shared.getPropertyAccessors();
+        return sharedContext.getPropertyAccessors();
     }
 
     @Override
     public List<IndexAccessor> getIndexAccessors() {
-        return shared.getIndexAccessors();
+        return sharedContext.getIndexAccessors();
     }
 
     @Override
     public List<ConstructorResolver> getConstructorResolvers() {
-        return shared.getConstructorResolvers();
+        return sharedContext.getConstructorResolvers();
     }
 
     @Override
     public List<MethodResolver> getMethodResolvers() {
-        return shared.getMethodResolvers();
+        return sharedContext.getMethodResolvers();
     }
 
     @Override
     public @Nullable BeanResolver getBeanResolver() {
-        return shared.getBeanResolver();
+        return sharedContext.getBeanResolver();
     }
 
     @Override
     public TypeLocator getTypeLocator() {
-        return shared.getTypeLocator();
+        return sharedContext.getTypeLocator();
     }
 
     @Override
     public TypeConverter getTypeConverter() {
-        return shared.getTypeConverter();
+        return sharedContext.getTypeConverter();
     }
 
     @Override
     public TypeComparator getTypeComparator() {
-        return shared.getTypeComparator();
+        return sharedContext.getTypeComparator();
     }
 
     @Override
     public OperatorOverloader getOperatorOverloader() {
-        return shared.getOperatorOverloader();
+        return sharedContext.getOperatorOverloader();
     }
 }

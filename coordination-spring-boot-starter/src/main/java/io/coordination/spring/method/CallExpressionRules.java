@@ -42,17 +42,17 @@ final class CallExpressionRules {
     private final Map<String, ResolvableType> namedParameters = new LinkedHashMap<>();
     private final Map<String, ResolvableType> indexedParameters = new LinkedHashMap<>();
     private final List<String> violations = new ArrayList<>();
-    private final List<String> missingSteps = new ArrayList<>();
+    private final List<String> unresolvedMembers = new ArrayList<>();
     private boolean hasReference;
 
-    CallExpressionRules(ExpressionText source, Class<?> targetClass, @Nullable String @Nullable [] names) {
+    CallExpressionRules(ExpressionText source, Class<?> targetClass, @Nullable String @Nullable [] parameterNames) {
         Method method = source.method();
         this.source = source;
-        this.parameterNamesMissing = names == null && Signatures.parameterCount(method) > 0;
+        this.parameterNamesMissing = parameterNames == null && Signatures.parameterCount(method) > 0;
         for (int i = 0; i < Signatures.parameterCount(method); i++) {
             ResolvableType type = ResolvableType.forMethodParameter(method, i, targetClass);
-            if (names != null && names[i] != null) {
-                namedParameters.put("#" + names[i], type);
+            if (parameterNames != null && parameterNames[i] != null) {
+                namedParameters.put("#" + parameterNames[i], type);
             }
             indexedParameters.put("#p" + i, type);
             indexedParameters.put("#a" + i, type);
@@ -65,7 +65,7 @@ final class CallExpressionRules {
         if (violations.isEmpty() && !hasReference && !(root instanceof Literal)) {
             violations.add("evaluates to the same value for every call: it is SpEL, not text");
         }
-        missingSteps.forEach(problem -> problems.add(source + " " + problem + "."));
+        unresolvedMembers.forEach(problem -> problems.add(source + " " + problem + "."));
         for (String problem : violations) {
             problems.add(
                     source + " " + problem + ". Refer to an argument as #name, and put a constant in single quotes: \"'"
@@ -76,11 +76,11 @@ final class CallExpressionRules {
     /**
      * Checks a node and its children.
      *
-     * @param onRoot whether a bare name refers to a property of the root object
+     * @param isRootScope whether a bare name refers to a property of the root object
      */
-    private void visit(SpelNode node, boolean onRoot) {
+    private void visit(SpelNode node, boolean isRootScope) {
         if (node instanceof CompoundExpression) {
-            visitPath(node, onRoot);
+            visitPath(node, isRootScope);
             return;
         }
         if (node instanceof Assign || node instanceof OpInc || node instanceof OpDec) {
@@ -94,33 +94,33 @@ final class CallExpressionRules {
                 || node instanceof ConstructorReference
                 || node instanceof MethodReference) {
             hasReference = true;
-        } else if (node instanceof PropertyOrFieldReference property && onRoot) {
+        } else if (node instanceof PropertyOrFieldReference property && isRootScope) {
             checkRootProperty(property.getName());
         }
         if (node instanceof TypeReference || node instanceof ConstructorReference) {
             return;
         }
-        boolean childrenOnRoot = onRoot && !(node instanceof Projection) && !(node instanceof Selection);
+        boolean areChildrenInRootScope = isRootScope && !(node instanceof Projection) && !(node instanceof Selection);
         for (int i = 0; i < node.getChildCount(); i++) {
-            visit(node.getChild(i), childrenOnRoot);
+            visit(node.getChild(i), areChildrenInRootScope);
         }
     }
 
-    private void visitPath(SpelNode path, boolean onRoot) {
+    private void visitPath(SpelNode path, boolean isRootScope) {
         SpelNode first = path.getChild(0);
-        visit(first, onRoot);
-        PropertyPath properties = new PropertyPath(typeOf(first), reads);
+        visit(first, isRootScope);
+        PropertyPath properties = new PropertyPath(resolveType(first), reads);
         for (int i = 1; i < path.getChildCount(); i++) {
             SpelNode step = path.getChild(i);
             String missing = properties.follow(step);
             if (missing != null) {
-                missingSteps.add(missing);
+                unresolvedMembers.add(missing);
             }
             if (step instanceof MethodReference || step instanceof Indexer) {
                 for (int child = 0; child < step.getChildCount(); child++) {
                     // SpEL treats a bare name in an index as a map key
                     if (!(step instanceof Indexer && step.getChild(child) instanceof PropertyOrFieldReference)) {
-                        visit(step.getChild(child), onRoot);
+                        visit(step.getChild(child), isRootScope);
                     }
                 }
             } else if (step instanceof Projection || step instanceof Selection) {
@@ -129,7 +129,7 @@ final class CallExpressionRules {
         }
     }
 
-    private ResolvableType typeOf(SpelNode node) {
+    private ResolvableType resolveType(SpelNode node) {
         if (!(node instanceof VariableReference)) {
             return ResolvableType.NONE;
         }
@@ -150,7 +150,7 @@ final class CallExpressionRules {
                     + ", but the class was compiled without parameter names: compile with -parameters, or use "
                     + indexedParameters.keySet());
         } else {
-            violations.add("uses the unknown variable " + variable + "; known variables: " + knownVariables());
+            violations.add("uses the unknown variable " + variable + "; known variables: " + describeKnownVariables());
         }
     }
 
@@ -162,7 +162,7 @@ final class CallExpressionRules {
         }
     }
 
-    private String knownVariables() {
+    private String describeKnownVariables() {
         List<String> variables = new ArrayList<>(namedParameters.keySet());
         variables.addAll(indexedParameters.keySet().stream()
                 .filter(n -> n.startsWith("#p"))

@@ -18,7 +18,7 @@ import org.springframework.transaction.TransactionExecutionListener;
  */
 final class CommitCheck implements BeanPostProcessor {
 
-    private final List<DistributedLockManager> managers = new CopyOnWriteArrayList<>();
+    private final List<DistributedLockManager> lockManagers = new CopyOnWriteArrayList<>();
     private final List<DurableOperations> journals = new CopyOnWriteArrayList<>();
 
     /**
@@ -27,18 +27,18 @@ final class CommitCheck implements BeanPostProcessor {
     private final TransactionExecutionListener listener = new TransactionExecutionListener() {
         @Override
         public void beforeCommit(TransactionExecution transaction) {
-            managers.forEach(DistributedLockManager::ensureHeld);
+            lockManagers.forEach(DistributedLockManager::ensureHeld);
             journals.forEach(DurableOperations::ensureNotAborted);
         }
     };
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String beanName) {
-        if (bean instanceof ConfigurableTransactionManager transactions) {
-            transactions.addListener(listener);
+        if (bean instanceof ConfigurableTransactionManager transactionManager) {
+            transactionManager.addListener(listener);
         }
         if (bean instanceof DistributedLockManager locks) {
-            managers.add(locks);
+            lockManagers.add(locks);
         }
         if (bean instanceof DurableOperations journal) {
             journals.add(journal);

@@ -37,7 +37,7 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names,
         Map<String, LockOptions> options = new HashMap<>();
         names.keySet()
                 .forEach(name ->
-                        options.put(name, settings(name, LockSettings.NONE).withDefaults(LockOptions.defaults())));
+                        options.put(name, resolveSettings(name, LockSettings.NONE).withDefaults(LockOptions.defaults())));
         return options;
     }
 
@@ -45,7 +45,7 @@ public record ConfiguredLocks(LockSettings all, Map<String, LockSettings> names,
      * Merges the settings for a lock. The settings for its name take precedence over the annotation, and both take
      * precedence over the settings for all locks.
      */
-    LockSettings settings(String name, LockSettings annotated) {
+    LockSettings resolveSettings(String name, LockSettings annotated) {
         return names.getOrDefault(variables.entryFor(name), LockSettings.NONE)
                 .withDefaults(annotated.withDefaults(all));
     }

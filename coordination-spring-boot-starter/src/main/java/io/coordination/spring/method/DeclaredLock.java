@@ -35,7 +35,7 @@ record DeclaredLock(
         if (key == null) {
             return List.of(Resource.named(name));
         }
-        List<String> keys = key.keys(invocation);
+        List<String> keys = key.evaluateKeys(invocation);
         List<Resource> resources = new ArrayList<>(keys.size());
         for (String value : keys) {
             resources.add(Resource.of(name, value));
@@ -49,7 +49,7 @@ record DeclaredLock(
      *
      * @throws AnnotationConfigurationException if an annotation is inconsistent
      */
-    static List<WithLock> annotationsOf(Method method) {
+    static List<WithLock> findAnnotations(Method method) {
         List<MergedAnnotation<WithLock>> candidates =
                 MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(WithLock.class)
                         .toList();
@@ -67,7 +67,7 @@ record DeclaredLock(
     }
 
     /** Reads the annotation. The result must not be used if {@code attributes} reports problems afterwards. */
-    static DeclaredLock read(WithLock annotation, AnnotationAttributes attributes, ConfiguredLocks configured) {
+    static DeclaredLock read(WithLock annotation, AnnotationAttributes attributes, ConfiguredLocks configuredLocks) {
         attributes.checkName(annotation.name());
         boolean hasDefaultName = annotation.name().isEmpty();
         String name =
@@ -75,7 +75,7 @@ record DeclaredLock(
         // Validates the lock name
         attributes.create("", () -> Resource.named(name));
         CallExpression key = CallExpression.read("key", "lock \"" + name + "\"", annotation.key(), attributes);
-        LockSettings settings = configured.settings(name, settings(annotation, attributes));
+        LockSettings settings = configuredLocks.resolveSettings(name, settings(annotation, attributes));
         LockOptions options = attributes.create(
                 "the settings of coordination.locks for \"" + name + "\": ",
                 () -> settings.withDefaults(LockOptions.defaults()));
@@ -91,14 +91,14 @@ record DeclaredLock(
     private static LockSettings settings(WithLock annotation, AnnotationAttributes attributes) {
         LockOptions defaults = LockOptions.defaults();
         return new LockSettings(
-                attributes.duration("lease", annotation.lease(), defaults::withLease),
-                attributes.duration("waitAtMost", annotation.waitAtMost(), defaults::withWaitAtMost),
-                attributes.duration("retryInterval", annotation.retryInterval(), defaults::withRetryInterval),
+                attributes.readDuration("lease", annotation.lease(), defaults::withLease),
+                attributes.readDuration("waitAtMost", annotation.waitAtMost(), defaults::withWaitAtMost),
+                attributes.readDuration("retryInterval", annotation.retryInterval(), defaults::withRetryInterval),
                 attributes.number("maxRetries", annotation.maxRetries(), defaults::withMaxRetries),
-                attributes.duration("maximumHold", annotation.maximumHold(), defaults::withMaximumHold),
+                attributes.readDuration("maximumHold", annotation.maximumHold(), defaults::withMaximumHold),
                 attributes.single("onLost", annotation.onLost()),
                 attributes.single("renew", annotation.renew()),
-                attributes.duration("minimumHold", annotation.minimumHold(), defaults::withMinimumHold),
+                attributes.readDuration("minimumHold", annotation.minimumHold(), defaults::withMinimumHold),
                 attributes.single("whenBusy", annotation.whenBusy()),
                 attributes.single("onStoreFailure", annotation.onStoreFailure()),
                 attributes.validate("permits", annotation.permits(), defaults::withPermits));

@@ -25,11 +25,11 @@ final class DefaultNames {
      *
      * @param target the target object, which may be registered under several bean names; null if it has not been
      *     created yet
-     * @param waits whether the method waits and runs later if its lock is busy
+     * @param mayWait whether the method waits and runs later if its lock is busy
      */
-    private record Usage(String beanName, @Nullable Object target, String location, boolean waits) {
+    private record Usage(String beanName, @Nullable Object target, String location, boolean mayWait) {
 
-        boolean isSameAs(Usage other) {
+        boolean isSameBeanAs(Usage other) {
             return beanName.equals(other.beanName) || target != null && target == other.target;
         }
     }
@@ -48,12 +48,12 @@ final class DefaultNames {
      */
     void check(AnnotatedMethod annotated, Method method, String beanName, String location, List<String> problems) {
         LockedMethod lock = annotated.lock();
-        Object target = ProxyMethod.innermost(beans.getSingleton(beanName));
+        Object target = ProxyMethod.getUltimateTarget(beans.getSingleton(beanName));
         Usage usage = new Usage(beanName, target, location, lock != null && lock.mayWait());
         if (annotated.declaredLocks().stream().anyMatch(DeclaredLock::hasDefaultName)) {
             String name = MethodNames.name(method);
             Usage other = findConflict(locks, name, usage);
-            if (other != null && other.waits() && usage.waits()) {
+            if (other != null && other.mayWait() && usage.mayWait()) {
                 log.warn("{}: {}", location, conflictMessage("lock", name, other, "one waits while the other runs"));
             } else if (other != null) {
                 problems.add(conflictMessage("lock", name, other, "one is skipped while the other runs"));
@@ -75,7 +75,7 @@ final class DefaultNames {
 
     private static @Nullable Usage findConflict(Map<String, Usage> usages, String name, Usage usage) {
         Usage first = usages.putIfAbsent(name, usage);
-        return first == null || first.isSameAs(usage) ? null : first;
+        return first == null || first.isSameBeanAs(usage) ? null : first;
     }
 
     private static String conflictMessage(String kind, String name, Usage other, String consequence) {

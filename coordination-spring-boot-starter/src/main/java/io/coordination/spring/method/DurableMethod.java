@@ -20,7 +20,7 @@ final class DurableMethod {
 
     private final ConfigurableBeanFactory beans;
     private final boolean usesArguments;
-    private final DurableOperation<List<@Nullable Object>, @Nullable Object> registered;
+    private final DurableOperation<List<@Nullable Object>, @Nullable Object> durableOperation;
     private volatile @Nullable String beanName;
 
     /**
@@ -40,22 +40,22 @@ final class DurableMethod {
      * Registers the method with the journal. Only values that a rollback or a duplicate call can use are stored, so the
      * types of other values need not be deserializable.
      */
-    DurableMethod(Declaration declared, AnnotationAttributes attributes, DurableOperations journal) {
-        RollbackMethod rollback = declared.rollback();
+    DurableMethod(Declaration declaration, AnnotationAttributes attributes, DurableOperations journal) {
+        RollbackMethod rollback = declaration.rollback();
         this.beans = attributes.beans();
-        this.usesArguments = declared.hasId() || rollback != null && rollback.arguments() > 0;
-        boolean usesResult = declared.hasId() || rollback != null && rollback.takesContext();
+        this.usesArguments = declaration.hasId() || rollback != null && rollback.arguments() > 0;
+        boolean usesResult = declaration.hasId() || rollback != null && rollback.hasContextParameter();
         DurableOperationBuilder<List<@Nullable Object>, @Nullable Object> builder = journal.<@Nullable Object>define(
-                        declared.name(),
+                        declaration.name(),
                         usesArguments ? argumentTypes(attributes) : List.of(),
                         usesResult ? resultType(attributes) : Void.class)
-                .formerNames(declared.formerNames().toArray(String[]::new))
-                .lockNames(declared.locks().stream().map(DeclaredLock::name).toArray(String[]::new));
+                .formerNames(declaration.formerNames().toArray(String[]::new))
+                .lockNames(declaration.locks().stream().map(DeclaredLock::name).toArray(String[]::new));
         if (rollback != null) {
             builder.rollback((values, context) ->
-                    rollback.undo(receiver(), values.toArray(), context, UnaryOperator.identity()));
+                    rollback.undo(resolveReceiver(), values.toArray(), context, UnaryOperator.identity()));
         }
-        this.registered = builder.register();
+        this.durableOperation = builder.register();
     }
 
     private static List<Type> argumentTypes(AnnotationAttributes attributes) {
@@ -85,7 +85,7 @@ final class DurableMethod {
         beanName = bean;
     }
 
-    private RollbackMethod.Receiver receiver() {
+    private RollbackMethod.Receiver resolveReceiver() {
         String name = beanName;
         if (name == null) {
             return Objects.requireNonNull(lastReceiver, "The bean of the rollback method is not known yet.");
@@ -102,6 +102,6 @@ final class DurableMethod {
         List<@Nullable Object> arguments = usesArguments
                 ? Arrays.asList(call.getArguments()).subList(0, Signatures.parameterCount(call.getMethod()))
                 : List.of();
-        return (Operation<T>) registered.of(arguments, (Operation<@Nullable Object>) operation);
+        return (Operation<T>) durableOperation.of(arguments, (Operation<@Nullable Object>) operation);
     }
 }

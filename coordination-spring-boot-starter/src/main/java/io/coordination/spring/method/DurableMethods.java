@@ -50,14 +50,14 @@ final class DurableMethods {
                     "durable: the method must not return a Flux or Flow, which emits values before the operation has succeeded. Return a Mono of a list.");
         }
         List<String> formerNames = Arrays.stream(annotation.formerNames())
-                .map(former -> attributes.text("formerNames", former))
+                .map(formerName -> attributes.text("formerNames", formerName))
                 .toList();
-        var declared = new DurableMethod.Declaration(
-                name, formerNames, !annotation.id().isBlank(), rollback, lock == null ? List.of() : lock.declared());
-        return problems.isEmpty() ? register(declared, attributes) : null;
+        var declaration = new DurableMethod.Declaration(
+                name, formerNames, !annotation.id().isBlank(), rollback, lock == null ? List.of() : lock.declaredLocks());
+        return problems.isEmpty() ? register(declaration, attributes) : null;
     }
 
-    private @Nullable DurableMethod register(DurableMethod.Declaration declared, AnnotationAttributes attributes) {
+    private @Nullable DurableMethod register(DurableMethod.Declaration declaration, AnnotationAttributes attributes) {
         DurableOperations operations = journal.get();
         if (operations == null) {
             attributes
@@ -69,7 +69,7 @@ final class DurableMethods {
         registrationLock.lock();
         try {
             return registered.computeIfAbsent(
-                    attributes.method(), method -> new DurableMethod(declared, attributes, operations));
+                    attributes.method(), method -> new DurableMethod(declaration, attributes, operations));
         } catch (IllegalArgumentException | IllegalStateException rejected) {
             attributes.problems().add("durable: " + rejected.getMessage());
             return null;

@@ -72,24 +72,24 @@ final class ExplicitAttributesReader extends ClassVisitor {
 
     @Override
     public @Nullable AnnotationVisitor visitAnnotation(String annotationDescriptor, boolean visible) {
-        return method == null ? attributesOf(annotationDescriptor) : null;
+        return method == null ? createAttributeVisitor(annotationDescriptor) : null;
     }
 
     @Override
     public @Nullable MethodVisitor visitMethod(
-            int access, String name, String parameters, @Nullable String signature, String @Nullable [] exceptions) {
-        if (method == null || !name.equals(method.getName()) || !parameters.equals(Type.getMethodDescriptor(method))) {
+            int access, String name, String methodDescriptor, @Nullable String signature, String @Nullable [] exceptions) {
+        if (method == null || !name.equals(method.getName()) || !methodDescriptor.equals(Type.getMethodDescriptor(method))) {
             return null;
         }
         return new MethodVisitor(api) {
             @Override
             public @Nullable AnnotationVisitor visitAnnotation(String annotationDescriptor, boolean visible) {
-                return attributesOf(annotationDescriptor);
+                return createAttributeVisitor(annotationDescriptor);
             }
         };
     }
 
-    private @Nullable AnnotationVisitor attributesOf(String annotationDescriptor) {
+    private @Nullable AnnotationVisitor createAttributeVisitor(String annotationDescriptor) {
         return !annotationDescriptor.equals(descriptor)
                 ? null
                 : new AnnotationVisitor(api) {

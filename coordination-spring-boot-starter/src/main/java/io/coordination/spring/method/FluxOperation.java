@@ -28,8 +28,8 @@ record FluxOperation(OperationMethod method) implements MethodCall {
 
     private static final class Subscription {
 
-        private final SubscriptionOperation turn;
-        private final CompletableFuture<@Nullable Object> end = new CompletableFuture<>();
+        private final SubscriptionOperation operation;
+        private final CompletableFuture<@Nullable Object> completion = new CompletableFuture<>();
 
         /**
          * Whether the source that completes {@link #completion} has been chosen: either the method's publisher or an
@@ -37,37 +37,37 @@ record FluxOperation(OperationMethod method) implements MethodCall {
          */
         private final AtomicBoolean hasSource = new AtomicBoolean();
 
-        Subscription(SubscriptionOperation turn) {
-            this.turn = turn;
+        Subscription(SubscriptionOperation operation) {
+            this.operation = operation;
         }
 
         Flux<Object> values() {
-            return Mono.create(sink -> turn.submit(sink, context -> begin(context, sink)))
-                    .flatMapMany(context -> work((OperationContext) context))
-                    .doOnCancel(turn::cancel);
+            return Mono.create(sink -> operation.submit(sink, context -> startAttempt(context, sink)))
+                    .flatMapMany(context -> invokeMethod((OperationContext) context))
+                    .doOnCancel(operation::cancel);
         }
 
-        private CompletionStage<@Nullable Object> begin(OperationContext context, MonoSink<Object> sink) {
+        private CompletionStage<@Nullable Object> startAttempt(OperationContext context, MonoSink<Object> sink) {
             context.onCancel(() -> {
                 if (hasSource.compareAndSet(false, true)) {
-                    end.completeExceptionally(SubscriptionOperation.cancellation(context));
+                    completion.completeExceptionally(SubscriptionOperation.cancellation(context));
                 }
             });
             sink.success(context);
-            return end;
+            return completion;
         }
 
-        private Publisher<Object> work(OperationContext context) {
+        private Publisher<Object> invokeMethod(OperationContext context) {
             if (!hasSource.compareAndSet(false, true)) {
                 return outcome();
             }
-            return Flux.from(turn.proceed())
-                    .contextWrite(inside -> turn.createContext(inside, context))
-                    .doOnComplete(() -> end.complete(null))
-                    .doOnError(end::completeExceptionally)
+            return Flux.from(operation.proceed())
+                    .contextWrite(reactorContext -> operation.createContext(reactorContext, context))
+                    .doOnComplete(() -> completion.complete(null))
+                    .doOnError(completion::completeExceptionally)
                     .doFinally(signal -> {
                         if (signal == SignalType.CANCEL) {
-                            end.completeExceptionally(SubscriptionOperation.cancellation(context));
+                            completion.completeExceptionally(SubscriptionOperation.cancellation(context));
                         }
                     })
                     // Complete instead of failing, because takeUntilOther cancels the work only on completion
@@ -78,7 +78,7 @@ record FluxOperation(OperationMethod method) implements MethodCall {
 
         /** Returns an empty Flux that completes or fails with the operation. */
         private Flux<Object> outcome() {
-            return Mono.fromFuture(turn.result, true).thenMany(Flux.empty());
+            return Mono.fromFuture(operation.result, true).thenMany(Flux.empty());
         }
     }
 }

@@ -44,7 +44,7 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
                 return null;
             }
             // Prefer the more specific cause if the class or method is final
-            String classProblem = classProxyProblem(method, targetClass);
+            String classProblem = findClassProxyProblem(method, targetClass);
             return classProblem != null
                     ? classProblem
                     : "the bean has no proxy with the advice, because it was created before proxies"
@@ -53,7 +53,7 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
         }
         boolean usesJdkProxy =
                 bean == null ? isProxiedByInterfaces(targetClass, beanName) : AopUtils.isJdkDynamicProxy(bean);
-        return usesJdkProxy ? interfaceProxyProblem(method, targetClass) : classProxyProblem(method, targetClass);
+        return usesJdkProxy ? findInterfaceProxyProblem(method, targetClass) : findClassProxyProblem(method, targetClass);
     }
 
     /** Also returns true for an opaque proxy, which does not expose its advisors. */
@@ -63,7 +63,7 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
                 : AopUtils.isAopProxy(bean);
     }
 
-    private static @Nullable String classProxyProblem(Method method, Class<?> targetClass) {
+    private static @Nullable String findClassProxyProblem(Method method, Class<?> targetClass) {
         if (Modifier.isFinal(method.getModifiers())) {
             return "a final method cannot be intercepted. Remove final.";
         }
@@ -74,7 +74,7 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
         return null;
     }
 
-    private static @Nullable String interfaceProxyProblem(Method method, Class<?> targetClass) {
+    private static @Nullable String findInterfaceProxyProblem(Method method, Class<?> targetClass) {
         if (method.getDeclaringClass().isInterface()
                 || ProxyMethod.findInInterfaces(
                                 ClassUtils.getAllInterfacesForClassAsSet(targetClass), method, targetClass)

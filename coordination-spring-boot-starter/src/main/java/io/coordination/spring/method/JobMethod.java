@@ -3,7 +3,7 @@ package io.coordination.spring.method;
 import io.coordination.annotation.OnStoreFailure;
 import io.coordination.annotation.SchedulerLock;
 import io.coordination.annotation.WithLock;
-import io.coordination.job.Hold;
+import io.coordination.job.HoldLimits;
 import io.coordination.job.JobNotStartedException;
 import io.coordination.job.JobSettings;
 import io.coordination.job.JobTick;
@@ -54,7 +54,7 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         }
         SchedulerLock annotation =
                 Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, SchedulerLock.class));
-        DeclaredLock lock = locked.declared().get(annotations.indexOf(merged.synthesize()));
+        DeclaredLock lock = locked.declaredLocks().get(annotations.indexOf(merged.synthesize()));
         JobSettings baseSettings = JobSettings.of(lock.options().lease())
                 .withFiresWithoutStore(locked.onStoreFailure() != OnStoreFailure.SKIP);
         JobSettings settings = attributes.create(
@@ -80,7 +80,7 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
     JobFinder.Job describe(ScheduledMethod method) {
         String name = lock.name();
         if (lock.key() != null) {
-            name += " " + lock.key().keys(new UnstartedInvocation(method));
+            name += " " + lock.key().evaluateKeys(new UnstartedInvocation(method));
         }
         return new JobFinder.Job(name, settings, !lock.options().minimumHold().isZero());
     }
@@ -117,11 +117,11 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
     @Nullable
     JobTick begin(ScheduledCall call) {
         LockOptions options = lock.options();
-        Duration maximum = options.renew() ? options.maximumHold() : options.lease();
-        boolean isExplicit = !maximum.equals(LockOptions.defaults().maximumHold());
-        JobTick tick = call.begin(new Hold(
+        Duration maximumHold = options.renew() ? options.maximumHold() : options.lease();
+        boolean isExplicit = !maximumHold.equals(LockOptions.defaults().maximumHold());
+        JobTick tick = call.begin(new HoldLimits(
                 options.minimumHold(),
-                maximum.compareTo(options.minimumHold()) < 0 ? options.minimumHold() : maximum,
+                maximumHold.compareTo(options.minimumHold()) < 0 ? options.minimumHold() : maximumHold,
                 isExplicit));
         if (tick != null && !call.isClaimed() && locked.onStoreFailure() == OnStoreFailure.FAIL) {
             throw new JobNotStartedException(MethodNames.describe(locked.method()), tick);
@@ -138,10 +138,10 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
      * Returns a call that runs {@code inner} if the method is invoked directly, or if the scheduled call claims its
      * tick.
      */
-    MethodCall claiming(MethodCall inner) {
+    MethodCall withTickClaim(MethodCall inner) {
         return invocation -> {
             ScheduledCall call = ScheduledCall.of(invocation);
-            return call == null || begin(call) != null ? inner.run(invocation) : skipped();
+            return call == null || begin(call) != null ? inner.run(invocation) : skippedResult();
         };
     }
 
@@ -149,7 +149,7 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
      * Returns the result of a skipped call. Only the scheduler and outer advice see it, so it may be null for any
      * reference type.
      */
-    private @Nullable Object skipped() {
+    private @Nullable Object skippedResult() {
         Class<?> type = locked.method().getReturnType();
         return type.isPrimitive() && type != void.class
                 ? Array.get(Array.newInstance(type, 1), 0)
@@ -157,9 +157,9 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
     }
 
     /**
-     * Returns a call that reports the completion of {@code inner}, which must already be wrapped by {@link #claiming}.
+     * Returns a call that reports the completion of {@code inner}, which must already be wrapped by {@link #withTickClaim}.
      */
-    MethodCall reporting(MethodCall inner) {
+    MethodCall withCompletionReporting(MethodCall inner) {
         return invocation -> {
             ScheduledCall call = calls.enter(invocation);
             if (call == null) {

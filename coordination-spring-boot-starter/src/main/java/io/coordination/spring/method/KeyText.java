@@ -33,25 +33,25 @@ final class KeyText implements TypeConverter {
     private static final SpelExpressionParser PARSER = new SpelExpressionParser();
 
     private final ExpressionText source;
-    private final ConversionService conversion;
-    private final TypeConverter standard = new StandardTypeConverter();
+    private final ConversionService conversionService;
+    private final TypeConverter standardConverter = new StandardTypeConverter();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    KeyText(ExpressionText source, ConversionService conversion) {
+    KeyText(ExpressionText source, ConversionService conversionService) {
         this.source = source;
-        this.conversion = conversion;
+        this.conversionService = conversionService;
     }
 
     /** Converts the result of a whole expression. Returns null if an application converter returns null. */
     @Nullable
     String of(Object value) {
-        String exact = exact(value);
+        String portableText = portableText(value);
         Class<?> type = value.getClass();
-        if (exact != null && !hasCustomConverter(value)) {
-            return exact;
+        if (portableText != null && !hasCustomConverter(value)) {
+            return portableText;
         }
-        if (!BeanUtils.isSimpleValueType(type) && conversion.canConvert(type, String.class)) {
-            return conversion.convert(value, String.class);
+        if (!BeanUtils.isSimpleValueType(type) && conversionService.canConvert(type, String.class)) {
+            return conversionService.convert(value, String.class);
         }
         return value instanceof Enum<?> constant ? constant.name() : value.toString();
     }
@@ -62,33 +62,33 @@ final class KeyText implements TypeConverter {
      */
     private boolean hasCustomConverter(Object value) {
         return value instanceof Record
-                && conversion.canConvert(value.getClass(), String.class)
+                && conversionService.canConvert(value.getClass(), String.class)
                 && !EntityId.of(value.getClass()).isDeclared()
-                && !PortableText.dependsOnMachine(value)
-                && !value.toString().equals(conversion.convert(value, String.class));
+                && !PortableText.isMachineDependent(value)
+                && !value.toString().equals(conversionService.convert(value, String.class));
     }
 
     @Override
     public boolean canConvert(@Nullable TypeDescriptor from, TypeDescriptor to) {
-        return to.getType() == String.class || standard.canConvert(from, to);
+        return to.getType() == String.class || standardConverter.canConvert(from, to);
     }
 
     /** Converts values inside an expression: operands of a concatenation, and method arguments. */
     @Override
     public @Nullable Object convertValue(@Nullable Object value, @Nullable TypeDescriptor from, TypeDescriptor to) {
         if (value == null || to.getType() != String.class) {
-            return standard.convertValue(value, from, to);
+            return standardConverter.convertValue(value, from, to);
         }
-        String exact = exact(value);
-        if (exact != null) {
-            return exact;
+        String portableText = portableText(value);
+        if (portableText != null) {
+            return portableText;
         }
-        Object single = ObjectUtils.unwrapOptional(value);
-        if (single instanceof Collection<?> || ObjectUtils.isArray(single)) {
-            Object elements = withPortableElements(single);
-            return standard.convertValue(elements, TypeDescriptor.forObject(elements), to);
+        Object unwrapped = ObjectUtils.unwrapOptional(value);
+        if (unwrapped instanceof Collection<?> || ObjectUtils.isArray(unwrapped)) {
+            Object elements = withPortableElements(unwrapped);
+            return standardConverter.convertValue(elements, TypeDescriptor.forObject(elements), to);
         }
-        return standard.canConvert(from, to) ? standard.convertValue(value, from, to) : value.toString();
+        return standardConverter.canConvert(from, to) ? standardConverter.convertValue(value, from, to) : value.toString();
     }
 
     private static @Nullable Object withPortableElements(@Nullable Object input) {
@@ -103,18 +103,18 @@ final class KeyText implements TypeConverter {
         return portable == null ? value : portable;
     }
 
-    private @Nullable String exact(Object value) {
-        Object single = ObjectUtils.unwrapOptional(value);
-        if (single == null || BeanUtils.isSimpleValueType(single.getClass())) {
-            return PortableText.of(single);
+    private @Nullable String portableText(Object value) {
+        Object unwrapped = ObjectUtils.unwrapOptional(value);
+        if (unwrapped == null || BeanUtils.isSimpleValueType(unwrapped.getClass())) {
+            return PortableText.of(unwrapped);
         }
-        EntityId id = EntityId.of(single.getClass());
+        EntityId id = EntityId.of(unwrapped.getClass());
         warnOnce(id, "%s.%s");
         return id.isDeclared()
                 ? id.properties().stream()
-                        .map(property -> idOf(single, property))
+                        .map(propertyName -> readIdProperty(unwrapped, propertyName))
                         .collect(Collectors.joining(", "))
-                : PortableText.of(single);
+                : PortableText.of(unwrapped);
     }
 
     /** Warns about an entity in a collection of keys, and suggests a projection. */
@@ -140,11 +140,11 @@ final class KeyText implements TypeConverter {
         }
     }
 
-    private String idOf(Object entity, String property) {
-        Object id = PARSER.parseRaw(property).getValue(entity);
+    private String readIdProperty(Object entity, String propertyName) {
+        Object id = PARSER.parseRaw(propertyName).getValue(entity);
         String text = id == null ? null : of(id);
         if (text == null) {
-            throw source.invalidValue("has no " + property);
+            throw source.invalidValueException("has no " + propertyName);
         }
         return text;
     }
@@ -158,7 +158,7 @@ final class KeyText implements TypeConverter {
      */
     record EntityId(List<String> properties, boolean isDeclared) {
 
-        private static final Set<String> ANNOTATIONS = Set.of("Id", "EmbeddedId");
+        private static final Set<String> ID_ANNOTATION_NAMES = Set.of("Id", "EmbeddedId");
         private static final String DEFAULT_ID_PROPERTY = "id";
 
         private static final ClassValue<EntityId> CACHE = new ClassValue<>() {
@@ -166,7 +166,7 @@ final class KeyText implements TypeConverter {
             protected EntityId computeValue(Class<?> type) {
                 Set<String> declared = new TreeSet<>();
                 ReflectionUtils.doWithFields(type, field -> declared.add(field.getName()), EntityId::isId);
-                ReflectionUtils.doWithMethods(type, getter -> declared.add(property(getter.getName())), EntityId::isId);
+                ReflectionUtils.doWithMethods(type, getter -> declared.add(propertyName(getter.getName())), EntityId::isId);
                 if (!declared.isEmpty()) {
                     return new EntityId(List.copyOf(declared), true);
                 }
@@ -186,10 +186,10 @@ final class KeyText implements TypeConverter {
         private static boolean isId(AnnotatedElement member) {
             return MergedAnnotations.from(member).stream()
                     .anyMatch(annotation ->
-                            ANNOTATIONS.contains(annotation.getType().getSimpleName()));
+                            ID_ANNOTATION_NAMES.contains(annotation.getType().getSimpleName()));
         }
 
-        private static String property(String getter) {
+        private static String propertyName(String getter) {
             return getter.matches("get[A-Z].*") ? StringUtils.uncapitalizeAsProperty(getter.substring(3)) : getter;
         }
     }

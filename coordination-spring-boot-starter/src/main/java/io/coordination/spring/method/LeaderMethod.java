@@ -18,7 +18,7 @@ record LeaderMethod(String group, Elsewhere elsewhere, ReturnType result, Suppli
 
     /** Returns a call that runs {@code inner} only on the leader. */
     @SuppressWarnings("NullAway") // on JDK 17 NullAway does not see that the type argument is nullable
-    MethodCall around(MethodCall inner) {
+    MethodCall wrap(MethodCall inner) {
         return invocation -> {
             AtomicBoolean hasBegun = new AtomicBoolean();
             try {
@@ -40,14 +40,14 @@ record LeaderMethod(String group, Elsewhere elsewhere, ReturnType result, Suppli
             LeaderOnly annotation, AnnotationAttributes attributes, Supplier<InstanceCoordinator> coordinator) {
         List<String> problems = attributes.problems();
         String group = attributes.text("group", annotation.group());
-        ReturnType result = ReturnType.of(attributes.method(), attributes.targetClass());
+        ReturnType returnType = ReturnType.of(attributes.method(), attributes.targetClass());
         String returnTypeName = Signatures.returnType(attributes.method()).getSimpleName();
-        if ((result.isStage() || result.isPublisher()) && !Signatures.isCoroutine(attributes.method())) {
+        if ((returnType.isStage() || returnType.isPublisher()) && !Signatures.isCoroutine(attributes.method())) {
             problems.add("it returns " + returnTypeName
                     + " and keeps running after it has returned, so it could not be stopped when leadership"
                     + " ends. Do the work before the method returns, or call InstanceCoordinator.callAsLeader"
                     + " where the work runs.");
-        } else if (!result.canSkip() && annotation.elsewhere() == Elsewhere.SKIP) {
+        } else if (!returnType.canSkip() && annotation.elsewhere() == Elsewhere.SKIP) {
             problems.add("a skipped call has no value for its return type, which is " + returnTypeName
                     + ". Return void or Optional, or set elsewhere to FAIL on the method.");
         }
@@ -55,6 +55,6 @@ record LeaderMethod(String group, Elsewhere elsewhere, ReturnType result, Suppli
             // Fails for an unknown group
             attributes.create("", () -> coordinator.get().status(group));
         }
-        return new LeaderMethod(group, annotation.elsewhere(), result, coordinator);
+        return new LeaderMethod(group, annotation.elsewhere(), returnType, coordinator);
     }
 }

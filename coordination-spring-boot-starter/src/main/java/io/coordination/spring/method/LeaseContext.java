@@ -34,10 +34,10 @@ final class LeaseContext {
      * Marks the work under the innermost lease as cancelled. Call this before the release, so that a transaction that
      * is about to commit rolls back.
      *
-     * @param inside a context returned by {@link #with}
+     * @param leaseContext a context returned by {@link #with}
      */
-    static void cancel(ContextView inside) {
-        inside.get(HeldLeases.class).cancelled().set(true);
+    static void cancel(ContextView leaseContext) {
+        leaseContext.get(HeldLeases.class).cancelled().set(true);
     }
 
     static boolean isCancelled(ContextView context) {

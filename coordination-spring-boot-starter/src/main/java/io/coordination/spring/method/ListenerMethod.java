@@ -21,12 +21,12 @@ final class ListenerMethod implements MessageHandler<Object> {
     final Method method;
     final ListenerParameters parameters;
 
-    private final BeanFactory beans;
+    private final BeanFactory beanFactory;
     private final String beanName;
     private volatile @Nullable ResolvedMethod resolvedMethod;
 
-    ListenerMethod(BeanFactory beans, String beanName, Method method, ListenerParameters parameters) {
-        this.beans = beans;
+    ListenerMethod(BeanFactory beanFactory, String beanName, Method method, ListenerParameters parameters) {
+        this.beanFactory = beanFactory;
         this.beanName = beanName;
         this.method = method;
         this.parameters = parameters;
@@ -37,7 +37,7 @@ final class ListenerMethod implements MessageHandler<Object> {
         Object bean = bean();
         ResolvedMethod cached = resolvedMethod;
         if (cached == null || cached.type != bean.getClass()) {
-            Method found = methodOf(bean, method);
+            Method found = findInvocableMethod(bean, method);
             if (found == null) {
                 throw new IllegalStateException(
                         "The bean \"" + beanName + "\" cannot receive messages: " + PROXY_PROBLEM);
@@ -54,11 +54,11 @@ final class ListenerMethod implements MessageHandler<Object> {
     }
 
     Object bean() {
-        return beans.getBean(beanName);
+        return beanFactory.getBean(beanName);
     }
 
     /** Returns the method to invoke on the bean through its proxy, or null if the proxy does not delegate the call. */
-    static @Nullable Method methodOf(Object bean, Method method) {
+    static @Nullable Method findInvocableMethod(Object bean, Method method) {
         return AopUtils.isAopProxy(bean) ? ProxyMethod.of(bean, method) : method;
     }
 

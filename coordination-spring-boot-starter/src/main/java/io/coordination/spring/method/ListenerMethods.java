@@ -23,14 +23,14 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 /** Reads the {@code @CausalListener} methods at startup, and registers them as subscribers. Not thread-safe. */
 final class ListenerMethods {
 
-    private final ConfigurableListableBeanFactory beans;
-    private final ObjectProvider<Inbox> inboxes;
-    private final List<Subscriber<?>> found = new ArrayList<>();
+    private final ConfigurableListableBeanFactory beanFactory;
+    private final ObjectProvider<Inbox> inboxProvider;
+    private final List<Subscriber<?>> subscribers = new ArrayList<>();
     private @Nullable Map<String, String> locations;
 
-    ListenerMethods(ConfigurableListableBeanFactory beans, ObjectProvider<Inbox> inboxes) {
-        this.beans = beans;
-        this.inboxes = inboxes;
+    ListenerMethods(ConfigurableListableBeanFactory beanFactory, ObjectProvider<Inbox> inboxProvider) {
+        this.beanFactory = beanFactory;
+        this.inboxProvider = inboxProvider;
     }
 
     void read(String beanName, Class<?> type, Method method, String location, List<String> problems) {
@@ -41,41 +41,41 @@ final class ListenerMethods {
         if (subscriber == null) {
             return;
         }
-        String other = locations().putIfAbsent(subscriber.name(), location);
-        if (other != null) {
-            problems.add("its name \"" + subscriber.name() + "\" is also used by " + other + ". Rename one of them.");
+        String otherLocation = locations().putIfAbsent(subscriber.name(), location);
+        if (otherLocation != null) {
+            problems.add("its name \"" + subscriber.name() + "\" is also used by " + otherLocation + ". Rename one of them.");
         }
-        found.add(subscriber);
+        subscribers.add(subscriber);
     }
 
     void register() {
-        SubscriberRegistry registry = found.isEmpty() ? null : registry();
+        SubscriberRegistry registry = subscribers.isEmpty() ? null : registry();
         if (registry != null) {
-            found.forEach(registry::add);
+            subscribers.forEach(registry::add);
         }
     }
 
     private @Nullable SubscriberRegistry registry() {
-        return beans.getBeanProvider(SubscriberRegistry.class).getIfUnique();
+        return beanFactory.getBeanProvider(SubscriberRegistry.class).getIfUnique();
     }
 
     /** Returns the location where each subscriber is declared, by subscriber name. */
     private Map<String, String> locations() {
-        Map<String, String> known = locations;
-        if (known == null) {
-            known = new HashMap<>();
-            for (String bean : beans.getBeanNamesForType(Subscriber.class)) {
-                known.put(beans.getBean(bean, Subscriber.class).name(), "the bean \"" + bean + "\"");
+        Map<String, String> knownLocations = locations;
+        if (knownLocations == null) {
+            knownLocations = new HashMap<>();
+            for (String bean : beanFactory.getBeanNamesForType(Subscriber.class)) {
+                knownLocations.put(beanFactory.getBean(bean, Subscriber.class).name(), "the bean \"" + bean + "\"");
             }
-            locations = known;
+            locations = knownLocations;
         }
-        return known;
+        return knownLocations;
     }
 
     /** Returns null if the method is invalid, and adds the reasons to {@code problems}. */
     private @Nullable Subscriber<?> subscriber(
             String beanName, Class<?> targetClass, Method method, List<String> problems) {
-        int before = problems.size();
+        int initialProblemCount = problems.size();
         CausalListener annotation = AnnotatedMethods.findAnnotation(method, CausalListener.class, problems);
         String problem = findProblem(beanName, method);
         if (problem != null) {
@@ -85,25 +85,25 @@ final class ListenerMethods {
             return null;
         }
         ListenerParameters parameters = ListenerParameters.read(method, targetClass, problems);
-        AnnotationAttributes attributes = new AnnotationAttributes(beans, method, targetClass, problems);
+        AnnotationAttributes attributes = new AnnotationAttributes(beanFactory, method, targetClass, problems);
         SubscriberOptions options = options(annotation, attributes, problems);
         String topic = attributes.text("topic", annotation.topic());
         String name = annotation.name().isEmpty()
                 ? originalBeanName(beanName) + "." + method.getName()
                 : attributes.text("name", annotation.name());
         CallExpression key = CallExpression.read("key", "listener \"" + name + "\"", annotation.key(), attributes);
-        checkOnce(annotation, topic, problems);
-        if (parameters == null || problems.size() > before) {
+        validateOncePerApplication(annotation, topic, problems);
+        if (parameters == null || problems.size() > initialProblemCount) {
             return null;
         }
-        ListenerMethod listener = new ListenerMethod(beans, beanName, method, parameters);
+        ListenerMethod listener = new ListenerMethod(beanFactory, beanName, method, parameters);
         MessageHandler<Object> handler =
                 annotation.oncePerApplication() ? new OnceListenerMethod(listener, key) : listener;
         return attributes.create(
                 "", () -> new Subscriber<>(name, topic, parameters.payload(), handler, options, null, null));
     }
 
-    private void checkOnce(CausalListener annotation, String topic, List<String> problems) {
+    private void validateOncePerApplication(CausalListener annotation, String topic, List<String> problems) {
         if (!annotation.oncePerApplication()) {
             if (!annotation.key().isEmpty()) {
                 problems.add(
@@ -116,7 +116,7 @@ final class ListenerMethods {
                     "exactlyOnce means once for each instance, which contradicts oncePerApplication. Remove exactlyOnce.");
         }
         SubscriberRegistry registry = registry();
-        String problem = registry == null ? null : registry.objectionToOnce(topic);
+        String problem = registry == null ? null : registry.findOncePerApplicationProblem(topic);
         if (problem != null) {
             problems.add(problem);
         }
@@ -143,7 +143,7 @@ final class ListenerMethods {
         SubscriberOptions options = SubscriberOptions.defaults();
         Integer concurrency = attributes.validate("concurrency", annotation.concurrency(), options::withConcurrency);
         Integer attempts = attributes.validate("attempts", annotation.attempts(), options::withAttempts);
-        Duration timeout = attributes.duration("timeout", annotation.timeout(), options::withTimeout);
+        Duration timeout = attributes.readDuration("timeout", annotation.timeout(), options::withTimeout);
         if (concurrency != null) {
             options = options.withConcurrency(concurrency);
         }
@@ -157,7 +157,7 @@ final class ListenerMethods {
             return oncePerApplicationOptions(options, attributes.method());
         }
         if (annotation.exactlyOnce()) {
-            Inbox inbox = inboxes.getIfUnique();
+            Inbox inbox = inboxProvider.getIfUnique();
             if (inbox != null) {
                 return options.withInbox(inbox);
             }
@@ -176,18 +176,18 @@ final class ListenerMethods {
         if (Modifier.isStatic(method.getModifiers())) {
             return "a static method would be called without the bean. Make it an instance method.";
         }
-        Class<?> returned = Signatures.returnType(method);
+        Class<?> returnType = Signatures.returnType(method);
         if (Signatures.isCoroutine(method) && Signatures.findCoroutineSupportProblem() != null) {
             return Signatures.findCoroutineSupportProblem() + ".";
         }
-        if (returned != void.class && !Signatures.isFlow(returned)) {
-            return "it returns " + returned.getSimpleName()
+        if (returnType != void.class && !Signatures.isFlow(returnType)) {
+            return "it returns " + returnType.getSimpleName()
                     + ", which would be ignored. Make it return void; the message counts as handled when the"
                     + " method returns.";
         }
-        Object bean = beans.getSingleton(beanName);
+        Object bean = beanFactory.getSingleton(beanName);
         boolean isDelegated =
-                bean == null || bean instanceof FactoryBean || ListenerMethod.methodOf(bean, method) != null;
+                bean == null || bean instanceof FactoryBean || ListenerMethod.findInvocableMethod(bean, method) != null;
         return isDelegated ? null : ListenerMethod.PROXY_PROBLEM;
     }
 

@@ -32,16 +32,16 @@ record ListenerParameters(Type payload, List<Boolean> messageFlags) {
             return null;
         }
         int payloadIndex = Math.max(0, messageFlags.indexOf(false));
-        Type payload = GenericTypeResolver.resolveType(method.getGenericParameterTypes()[payloadIndex], targetClass);
+        Type payloadType = GenericTypeResolver.resolveType(method.getGenericParameterTypes()[payloadIndex], targetClass);
         if (messageFlags.get(payloadIndex)) {
-            payload = payload instanceof ParameterizedType message ? message.getActualTypeArguments()[0] : null;
+            payloadType = payloadType instanceof ParameterizedType message ? message.getActualTypeArguments()[0] : null;
         }
-        if (payload == null || payload instanceof TypeVariable<?> || payload instanceof WildcardType) {
+        if (payloadType == null || payloadType instanceof TypeVariable<?> || payloadType instanceof WildcardType) {
             problems.add("its payload type cannot be determined. Declare a concrete type, such as Order or"
                     + " ReceivedMessage<Order>.");
             return null;
         }
-        return new ListenerParameters(payload, messageFlags);
+        return new ListenerParameters(payloadType, messageFlags);
     }
 
     @Nullable

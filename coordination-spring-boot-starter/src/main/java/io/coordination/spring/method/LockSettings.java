@@ -56,19 +56,19 @@ public record LockSettings(
     }
 
     /** Returns these settings, with unset values taken from more general settings. */
-    LockSettings withDefaults(LockSettings general) {
+    LockSettings withDefaults(LockSettings fallback) {
         return new LockSettings(
-                firstNonNull(lease, general.lease),
-                definesWait() ? waitAtMost : general.waitAtMost,
-                firstNonNull(retryInterval, general.retryInterval),
-                firstNonNull(maxRetries, general.maxRetries),
-                firstNonNull(maximumHold, general.maximumHold),
-                firstNonNull(onLost, general.onLost),
-                firstNonNull(renew, general.renew),
-                firstNonNull(minimumHold, general.minimumHold),
-                firstNonNull(whenBusy, general.whenBusy),
-                firstNonNull(onStoreFailure, general.onStoreFailure),
-                firstNonNull(permits, general.permits));
+                firstNonNull(lease, fallback.lease),
+                definesWait() ? waitAtMost : fallback.waitAtMost,
+                firstNonNull(retryInterval, fallback.retryInterval),
+                firstNonNull(maxRetries, fallback.maxRetries),
+                firstNonNull(maximumHold, fallback.maximumHold),
+                firstNonNull(onLost, fallback.onLost),
+                firstNonNull(renew, fallback.renew),
+                firstNonNull(minimumHold, fallback.minimumHold),
+                firstNonNull(whenBusy, fallback.whenBusy),
+                firstNonNull(onStoreFailure, fallback.onStoreFailure),
+                firstNonNull(permits, fallback.permits));
     }
 
     // Retry settings from this source take precedence over the wait from a more general source
@@ -89,7 +89,7 @@ public record LockSettings(
                 permits == null ? defaults.permits() : permits);
     }
 
-    private static <T> @Nullable T firstNonNull(@Nullable T specific, @Nullable T general) {
-        return specific == null ? general : specific;
+    private static <T> @Nullable T firstNonNull(@Nullable T specific, @Nullable T fallback) {
+        return specific == null ? fallback : specific;
     }
 }

@@ -23,9 +23,9 @@ final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T
             CompletionStage<T> stage, Lease lease, boolean abortOnLeaseLoss) {
         LockedFuture<T> future = new LockedFuture<>(stage.toCompletableFuture(), lease);
         if (abortOnLeaseLoss) {
-            lease.onLost(loss -> future.abandon());
+            lease.onLost(loss -> future.abort());
         }
-        stage.whenComplete(future::end);
+        stage.whenComplete(future::releaseAndComplete);
         return future;
     }
 
@@ -41,20 +41,20 @@ final class LockedFuture<T extends @Nullable Object> extends CompletableFuture<T
         return cancelled;
     }
 
-    private void abandon() {
-        end(null, null);
+    private void abort() {
+        releaseAndComplete(null, null);
         work.cancel(true);
     }
 
     // Checks for a loss before the release, because a released lease no longer reports that it was lost
-    private void end(@Nullable T value, @Nullable Throwable failure) {
+    private void releaseAndComplete(@Nullable T value, @Nullable Throwable failure) {
         if (hasEnded.compareAndSet(false, true)) {
             LeaseLostException lost = LostLease.exceptionOf(lease);
-            Object unused = lease.closeAsync().thenRun(() -> settle(value, failure, lost));
+            Object unused = lease.closeAsync().thenRun(() -> completeWith(value, failure, lost));
         }
     }
 
-    private void settle(@Nullable T value, @Nullable Throwable failure, @Nullable LeaseLostException lost) {
+    private void completeWith(@Nullable T value, @Nullable Throwable failure, @Nullable LeaseLostException lost) {
         if (failure != null) {
             if (lost != null) {
                 failure.addSuppressed(lost);

@@ -31,27 +31,27 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * @param locks the lock manager, looked up at the first call
  */
 record LockedMethod(
-        Method method, List<DeclaredLock> declared, ReturnType result, Supplier<DistributedLockManager> locks) {
+        Method method, List<DeclaredLock> declaredLocks, ReturnType result, Supplier<DistributedLockManager> locks) {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     /** Returns the locks for a call. If two annotations name the same resource, the options of the first one apply. */
     LockSet locksOf(MethodInvocation invocation) {
-        DeclaredLock first = declared.get(0);
+        DeclaredLock first = declaredLocks.get(0);
         List<Resource> firstResources = first.resources(invocation);
-        if (declared.size() == 1 && firstResources.size() == 1) {
+        if (declaredLocks.size() == 1 && firstResources.size() == 1) {
             // Fast path: the common case needs no map and no sorting
             return LockSet.of(firstResources.get(0), first.options());
         }
         Map<Resource, LockOptions> optionsByResource = new HashMap<>();
-        for (int i = 0; i < declared.size(); i++) {
-            DeclaredLock lock = declared.get(i);
+        for (int i = 0; i < declaredLocks.size(); i++) {
+            DeclaredLock lock = declaredLocks.get(i);
             for (Resource resource : i == 0 ? firstResources : lock.resources(invocation)) {
                 optionsByResource.putIfAbsent(resource, lock.options());
             }
         }
         if (optionsByResource.isEmpty()) {
-            throw Objects.requireNonNull(first.key()).source().emptyCollection();
+            throw Objects.requireNonNull(first.key()).source().emptyCollectionException();
         }
         return LockSet.of(
                 optionsByResource.keySet(), resource -> Objects.requireNonNull(optionsByResource.get(resource)));
@@ -59,25 +59,25 @@ record LockedMethod(
 
     /** Whether a call that finds a lock busy may still run later. */
     boolean mayWait() {
-        return declared.stream()
+        return declaredLocks.stream()
                 .noneMatch(lock -> lock.whenBusy() == WhenBusy.SKIP
                         || Duration.ZERO.equals(lock.options().waitAtMost()));
     }
 
     boolean abortsOnLeaseLoss() {
-        return declared.stream().anyMatch(lock -> lock.options().onLost() == OnLost.INTERRUPT);
+        return declaredLocks.stream().anyMatch(lock -> lock.options().onLost() == OnLost.INTERRUPT);
     }
 
     /** Returns the strictest policy of all locks, because a store failure leaves the call without any of them. */
     OnStoreFailure onStoreFailure() {
-        if (hasOnStoreFailure(OnStoreFailure.FAIL)) {
+        if (hasStoreFailurePolicy(OnStoreFailure.FAIL)) {
             return OnStoreFailure.FAIL;
         }
-        return hasOnStoreFailure(OnStoreFailure.SKIP) ? OnStoreFailure.SKIP : OnStoreFailure.PROCEED;
+        return hasStoreFailurePolicy(OnStoreFailure.SKIP) ? OnStoreFailure.SKIP : OnStoreFailure.PROCEED;
     }
 
-    private boolean hasOnStoreFailure(OnStoreFailure policy) {
-        return declared.stream().anyMatch(lock -> lock.onStoreFailure() == policy);
+    private boolean hasStoreFailurePolicy(OnStoreFailure policy) {
+        return declaredLocks.stream().anyMatch(lock -> lock.onStoreFailure() == policy);
     }
 
     /**
@@ -87,10 +87,10 @@ record LockedMethod(
     boolean shouldSkip(LockNotAcquiredException failure, MethodInvocation invocation) {
         ScheduledCall scheduled = ScheduledCall.of(invocation);
         if (scheduled != null && !shouldProceed(failure)) {
-            scheduled.refused(failure.reason());
+            scheduled.onLockNotAcquired(failure.reason());
         }
         boolean isSkipped = switch (failure.reason()) {
-            case BUSY -> skipsWhenBusy(failure.resource().name());
+            case BUSY -> shouldSkipWhenBusy(failure.resource().name());
             case STORE_UNAVAILABLE -> onStoreFailure() == OnStoreFailure.SKIP;
             case FULL, SHUT_DOWN -> false;
         };
@@ -118,29 +118,29 @@ record LockedMethod(
      * A call is skipped only if all annotations with this lock name specify SKIP. If a decorator of the lock manager
      * has changed the name, all annotations must specify it.
      */
-    private boolean skipsWhenBusy(String name) {
-        List<DeclaredLock> named =
-                declared.stream().filter(lock -> lock.name().equals(name)).toList();
-        return (named.isEmpty() ? declared : named).stream().allMatch(lock -> lock.whenBusy() == WhenBusy.SKIP);
+    private boolean shouldSkipWhenBusy(String name) {
+        List<DeclaredLock> locksWithName =
+                declaredLocks.stream().filter(lock -> lock.name().equals(name)).toList();
+        return (locksWithName.isEmpty() ? declaredLocks : locksWithName).stream().allMatch(lock -> lock.whenBusy() == WhenBusy.SKIP);
     }
 
     /** Reads the annotations. The result must not be used if {@code attributes} reports problems afterwards. */
     static LockedMethod read(
             List<WithLock> annotations,
             AnnotationAttributes attributes,
-            ConfiguredLocks configured,
-            Supplier<DistributedLockManager> locks) {
+            ConfiguredLocks configuredLocks,
+            Supplier<DistributedLockManager> lockManager) {
         Method method = attributes.method();
-        List<DeclaredLock> declared = annotations.stream()
-                .map(annotation -> DeclaredLock.read(annotation, attributes, configured))
+        List<DeclaredLock> declaredLocks = annotations.stream()
+                .map(annotation -> DeclaredLock.read(annotation, attributes, configuredLocks))
                 .toList();
-        LockedMethod read = new LockedMethod(method, declared, ReturnType.of(method, attributes.targetClass()), locks);
+        LockedMethod read = new LockedMethod(method, declaredLocks, ReturnType.of(method, attributes.targetClass()), lockManager);
         read.checkPolicies(attributes.problems());
         return read;
     }
 
     private void checkPolicies(List<String> problems) {
-        if (declared.stream().anyMatch(lock -> lock.whenBusy() == WhenBusy.SKIP)) {
+        if (declaredLocks.stream().anyMatch(lock -> lock.whenBusy() == WhenBusy.SKIP)) {
             checkCanSkip("whenBusy", problems);
         }
         if (onStoreFailure() == OnStoreFailure.SKIP) {

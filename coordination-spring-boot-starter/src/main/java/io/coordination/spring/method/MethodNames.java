@@ -19,11 +19,11 @@ final class MethodNames {
     }
 
     static String describe(Method method, Class<?> targetClass) {
-        Class<?> named = ProxyMethod.isGeneratedImplementation(targetClass)
+        Class<?> displayedClass = ProxyMethod.isGeneratedImplementation(targetClass)
                 ? method.getDeclaringClass()
                 : ClassUtils.getUserClass(targetClass);
         return Signatures.parameterTypes(method).stream()
                 .map(Class::getSimpleName)
-                .collect(Collectors.joining(", ", named.getName() + "." + method.getName() + "(", ")"));
+                .collect(Collectors.joining(", ", displayedClass.getName() + "." + method.getName() + "(", ")"));
     }
 }

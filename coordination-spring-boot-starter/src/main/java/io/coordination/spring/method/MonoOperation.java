@@ -21,9 +21,9 @@ record MonoOperation(OperationMethod method) implements MethodCall {
     public Object run(MethodInvocation invocation) {
         MethodInvocation call = ((ProxyMethodInvocation) invocation).invocableClone();
         return Mono.deferContextual(subscriberContext -> Mono.create(sink -> {
-            SubscriptionOperation turn = new SubscriptionOperation(method, call, subscriberContext);
-            sink.onCancel(turn::cancel);
-            turn.submit(sink, context -> work(turn, subscriberContext, context));
+            SubscriptionOperation operation = new SubscriptionOperation(method, call, subscriberContext);
+            sink.onCancel(operation::cancel);
+            operation.submit(sink, context -> subscribeToBody(operation, subscriberContext, context));
         }));
     }
 
@@ -31,20 +31,20 @@ record MonoOperation(OperationMethod method) implements MethodCall {
      * Subscribes to the method's Mono. If the operation is cancelled, the subscription is disposed of before the
      * returned stage completes.
      */
-    private static CompletionStage<@Nullable Object> work(
-            SubscriptionOperation turn, ContextView subscriberContext, OperationContext context) {
-        CompletableFuture<@Nullable Object> end = new CompletableFuture<>();
-        Disposable subscription = Mono.from(turn.proceed())
-                .contextWrite(inside -> turn.createContext(inside, context))
+    private static CompletionStage<@Nullable Object> subscribeToBody(
+            SubscriptionOperation operation, ContextView subscriberContext, OperationContext context) {
+        CompletableFuture<@Nullable Object> completion = new CompletableFuture<>();
+        Disposable subscription = Mono.from(operation.proceed())
+                .contextWrite(innerContext -> operation.createContext(innerContext, context))
                 .subscribe(
-                        end::complete,
-                        end::completeExceptionally,
-                        () -> end.complete(null),
+                        completion::complete,
+                        completion::completeExceptionally,
+                        () -> completion.complete(null),
                         Context.of(subscriberContext));
         context.onCancel(() -> {
             subscription.dispose();
-            end.completeExceptionally(SubscriptionOperation.cancellation(context));
+            completion.completeExceptionally(SubscriptionOperation.cancellation(context));
         });
-        return end;
+        return completion;
     }
 }

@@ -22,8 +22,8 @@ public final class NumberText {
         if (number instanceof BigDecimal decimal) {
             return formatDecimal(decimal);
         }
-        boolean isBinary = number instanceof Double || number instanceof Float;
-        return isBinary && Double.isFinite(number.doubleValue()) ? formatDecimal(shortestDecimal(number)) : null;
+        boolean isFloatingPoint = number instanceof Double || number instanceof Float;
+        return isFloatingPoint && Double.isFinite(number.doubleValue()) ? formatDecimal(shortestDecimal(number)) : null;
     }
 
     private static String formatDecimal(BigDecimal number) {
@@ -45,12 +45,12 @@ public final class NumberText {
      * Rounds to the fewest digits that still identify the value. {@code toString} is not used because its digits
      * changed in JDK 19.
      */
-    private static BigDecimal shortestDecimal(Number binary) {
-        BigDecimal exact = new BigDecimal(binary.doubleValue());
+    private static BigDecimal shortestDecimal(Number floatingPoint) {
+        BigDecimal exact = new BigDecimal(floatingPoint.doubleValue());
         for (int digits = 1; ; digits++) {
             BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
-            double parsed = binary instanceof Float ? rounded.floatValue() : rounded.doubleValue();
-            if (parsed == binary.doubleValue()) {
+            double parsed = floatingPoint instanceof Float ? rounded.floatValue() : rounded.doubleValue();
+            if (parsed == floatingPoint.doubleValue()) {
                 return rounded;
             }
         }

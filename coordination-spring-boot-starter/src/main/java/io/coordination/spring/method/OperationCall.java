@@ -39,7 +39,7 @@ final class OperationCall {
     }
 
     /** Returns the exception for a caller whose thread was interrupted while waiting. */
-    CallInterruptedException interrupted(InterruptedException interruption) throws InterruptedException {
+    CallInterruptedException toInterruptedException(InterruptedException interruption) throws InterruptedException {
         return CallInterruptedException.of(
                 "the turn of the operation \"" + method.name() + "\"", method.method(), interruption);
     }
@@ -53,11 +53,11 @@ final class OperationCall {
     }
 
     /** Returns whether the call is skipped because the lock could not be acquired. */
-    boolean isSkippedBy(@Nullable Throwable failure) {
+    boolean shouldSkip(@Nullable Throwable failure) {
         LockedMethod lock = method.lock();
         return !begun
                 && lock != null
-                && failure instanceof LockNotAcquiredException refused
-                && lock.shouldSkip(refused, invocation);
+                && failure instanceof LockNotAcquiredException notAcquired
+                && lock.shouldSkip(notAcquired, invocation);
     }
 }

@@ -40,9 +40,9 @@ final class OperationGraph {
         List<String> problems = new ArrayList<>();
         for (LocatedDeclaration declared : declarations) {
             for (String dependency : declared.operation().dependsOn()) {
-                String dependencyProblem = dependencyProblem(declared.operation(), dependency);
-                if (dependencyProblem != null) {
-                    problems.add(declared.location() + ": " + dependencyProblem);
+                String dependencyErrorMessage = dependencyErrorMessage(declared.operation(), dependency);
+                if (dependencyErrorMessage != null) {
+                    problems.add(declared.location() + ": " + dependencyErrorMessage);
                 }
             }
         }
@@ -51,15 +51,15 @@ final class OperationGraph {
         return problems;
     }
 
-    private @Nullable String dependencyProblem(Declaration operation, String dependency) {
-        List<LocatedDeclaration> named = byName.get(dependency);
-        if (named == null) {
+    private @Nullable String dependencyErrorMessage(Declaration operation, String dependency) {
+        List<LocatedDeclaration> declarationsWithName = byName.get(dependency);
+        if (declarationsWithName == null) {
             return "dependsOn = \"" + dependency + "\" is not the name of an annotated operation; known operations: "
                     + String.join(", ", byName.keySet())
                     + ". To refer to the id of another operation, write a SpEL expression over the arguments.";
         }
         if (operation.hasId()
-                && named.stream()
+                && declarationsWithName.stream()
                         .anyMatch(declaration -> declaration.operation().hasId())) {
             return null;
         }
@@ -70,19 +70,19 @@ final class OperationGraph {
 
     /** Searches depth-first. There are few names, so the recursion cannot overflow the stack. */
     private void findCycles(String name, List<String> path, Set<String> visited, List<String> problems) {
-        List<LocatedDeclaration> named = byName.get(name);
+        List<LocatedDeclaration> declarationsWithName = byName.get(name);
         int start = path.indexOf(name);
-        if (start >= 0 && named != null) {
+        if (start >= 0 && declarationsWithName != null) {
             String cycle = String.join(" -> ", path.subList(start, path.size())) + " -> " + name;
-            problems.add(named.get(0).location() + ": the operation depends on itself: " + cycle
+            problems.add(declarationsWithName.get(0).location() + ": the operation depends on itself: " + cycle
                     + ". Remove one of these from dependsOn.");
             return;
         }
-        if (named == null || visited.contains(name)) {
+        if (declarationsWithName == null || visited.contains(name)) {
             return;
         }
         path.add(name);
-        named.stream()
+        declarationsWithName.stream()
                 .flatMap(declaration -> declaration.operation().dependsOn().stream())
                 .distinct()
                 .sorted()

@@ -29,7 +29,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 record OperationMethod(
         Method method,
-        OperationGraph.Declaration declared,
+        OperationGraph.Declaration declaration,
         @Nullable CallExpression id,
         @Nullable CallExpression key,
         List<CallExpression> dependencyIdExpressions,
@@ -44,7 +44,7 @@ record OperationMethod(
     static final String SEPARATOR = ":";
 
     String name() {
-        return declared.name();
+        return declaration.name();
     }
 
     /**
@@ -52,13 +52,13 @@ record OperationMethod(
      *
      * @param contextDecorator adds the caller's context to a publisher returned by the rollback
      */
-    <T extends @Nullable Object> Operation<T> describe(
+    <T extends @Nullable Object> Operation<T> configure(
             Operation<T> baseOperation, ProxyMethodInvocation call, UnaryOperator<Object> contextDecorator) {
-        String value = id == null ? null : id.text(call);
+        String idValue = id == null ? null : id.text(call);
         Operation<T> operation =
-                baseOperation.withOptions(defaults -> options.get()).dependsOn(dependencies(value, call));
-        if (value != null) {
-            operation = operation.withId(name() + SEPARATOR + value);
+                baseOperation.withOptions(defaults -> options.get()).dependsOn(resolveDependencies(idValue, call));
+        if (idValue != null) {
+            operation = operation.withId(name() + SEPARATOR + idValue);
         }
         if (key != null) {
             operation = operation.withKey(key.text(call));
@@ -77,25 +77,25 @@ record OperationMethod(
     }
 
     /** Whether the operation starts without waiting when it is nested in another operation. */
-    boolean startsImmediately() {
+    boolean canStartImmediately() {
         return key == null
                 && lock == null
                 && durable == null
-                && declared.dependsOn().isEmpty()
+                && declaration.dependsOn().isEmpty()
                 && dependencyIdExpressions.isEmpty();
     }
 
-    private List<Dependency> dependencies(@Nullable String value, ProxyMethodInvocation call) {
-        if (declared.dependsOn().isEmpty() && dependencyIdExpressions.isEmpty()) {
+    private List<Dependency> resolveDependencies(@Nullable String idValue, ProxyMethodInvocation call) {
+        if (declaration.dependsOn().isEmpty() && dependencyIdExpressions.isEmpty()) {
             return List.of();
         }
         List<Dependency> result = new ArrayList<>();
-        if (value != null) {
-            declared.dependsOn()
-                    .forEach(dependency -> result.add(Dependency.onSuccessOf(dependency + SEPARATOR + value)));
+        if (idValue != null) {
+            declaration.dependsOn()
+                    .forEach(dependency -> result.add(Dependency.onSuccessOf(dependency + SEPARATOR + idValue)));
         }
         dependencyIdExpressions.forEach(expression ->
-                expression.texts(call).forEach(dependency -> result.add(Dependency.onSuccessOf(dependency))));
+                expression.evaluateAll(call).forEach(dependency -> result.add(Dependency.onSuccessOf(dependency))));
         return result;
     }
 
@@ -143,16 +143,16 @@ record OperationMethod(
         UnaryOperator<OperationOptions> settings = AnnotatedOperationSettings.read(annotation, attributes);
         ReturnType result = ReturnType.of(method, attributes.targetClass());
         if (result == ReturnType.FLUX) {
-            checkFlux(settings.apply(OperationOptions.defaults()), problems);
+            validateFluxOptions(settings.apply(OperationOptions.defaults()), problems);
         }
         Supplier<OperationOptions> options = SingletonSupplier.of(() -> {
             OperationOptions merged = settings.apply(executor.get().defaultOptions());
             return result == ReturnType.FLUX ? withoutRetriesOrJoin(merged) : merged;
         });
         DurableMethod durable = durableMethods.read(annotation, name, rollback, lock, attributes);
-        var declared = new OperationGraph.Declaration(name, hasId, dependencyNames);
+        var declaration = new OperationGraph.Declaration(name, hasId, dependencyNames);
         return new OperationMethod(
-                method, declared, id, key, dependencyIdExpressions, rollback, durable, options, result, lock, executor);
+                method, declaration, id, key, dependencyIdExpressions, rollback, durable, options, result, lock, executor);
     }
 
     private static String name(AtomicOperation annotation, AnnotationAttributes attributes) {
@@ -168,7 +168,7 @@ record OperationMethod(
         return name;
     }
 
-    private static void checkFlux(OperationOptions options, List<String> problems) {
+    private static void validateFluxOptions(OperationOptions options, List<String> problems) {
         if (options.retries() > 0) {
             problems.add("retries: a Flux or Flow cannot be retried, because it may already have emitted values."
                     + " Remove retries, or use Flux.retry where it is safe.");

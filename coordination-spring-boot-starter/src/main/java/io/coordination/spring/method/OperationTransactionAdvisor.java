@@ -23,15 +23,15 @@ public final class OperationTransactionAdvisor extends AbstractPointcutAdvisor {
     private static final long serialVersionUID = 1L;
 
     /** Shared, because Spring reuses a proxy class only if the pointcuts are equal. */
-    private static final Pointcut POINTCUT = new TransactionalOperations();
+    private static final Pointcut POINTCUT = new TransactionalOperationPointcut();
 
     private final transient MethodInterceptor advice;
 
-    public OperationTransactionAdvisor(Supplier<DurableOperations> journal) {
+    public OperationTransactionAdvisor(Supplier<DurableOperations> durableOperations) {
         this.advice = invocation -> {
             Object result = invocation.proceed();
-            if (journal.get().isInUse() && !Mocks.isMock(invocation.getThis())) {
-                journal.get().succeedWithTransaction(result);
+            if (durableOperations.get().isInUse() && !Mocks.isMock(invocation.getThis())) {
+                durableOperations.get().succeedWithTransaction(result);
             }
             return result;
         };
@@ -52,9 +52,9 @@ public final class OperationTransactionAdvisor extends AbstractPointcutAdvisor {
      * Also matches non-durable transactional operations, which record the outcome of the durable operations nested in
      * them.
      */
-    private static final class TransactionalOperations extends StaticMethodMatcherPointcut {
+    private static final class TransactionalOperationPointcut extends StaticMethodMatcherPointcut {
 
-        TransactionalOperations() {
+        TransactionalOperationPointcut() {
             setClassFilter(AnnotatedMethods::isCandidate);
         }
 

@@ -19,12 +19,12 @@ final class OuterTransaction {
     private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
             "org.springframework.transaction.TransactionExecution", OuterTransaction.class.getClassLoader());
 
-    private final Map<Resource, Lease> enclosing;
+    private final Map<Resource, Lease> enclosingLeases;
     private final @Nullable TransactionBoundLeases transactionLeases;
     private final CompletableFuture<@Nullable Void> completion = new CompletableFuture<>();
 
     OuterTransaction(ContextView context) {
-        this.enclosing = LeaseContext.held(context);
+        this.enclosingLeases = LeaseContext.held(context);
         this.transactionLeases = HAS_TRANSACTIONS ? TransactionBoundLeases.of(context) : null;
     }
 
@@ -34,8 +34,8 @@ final class OuterTransaction {
      */
     CompletableFuture<Map<Resource, Lease>> enter(Supplier<LockSet> requestedLocks) {
         return transactionLeases == null
-                ? CompletableFuture.completedFuture(enclosing)
-                : transactionLeases.enter(requestedLocks.get(), enclosing, completion);
+                ? CompletableFuture.completedFuture(enclosingLeases)
+                : transactionLeases.enter(requestedLocks.get(), enclosingLeases, completion);
     }
 
     /** Makes the transaction check the lease before it commits and hold the lock until it completes. */

@@ -41,10 +41,10 @@ final class PortableText {
     private static final PortableText WITH_NUMBERS = new PortableText(NumberText::of);
     private static final PortableText WITHOUT_NUMBERS = new PortableText(number -> null);
 
-    private final Function<Number, @Nullable String> numbers;
+    private final Function<Number, @Nullable String> numberFormatter;
 
-    private PortableText(Function<Number, @Nullable String> numbers) {
-        this.numbers = numbers;
+    private PortableText(Function<Number, @Nullable String> numberFormatter) {
+        this.numberFormatter = numberFormatter;
     }
 
     /**
@@ -52,16 +52,16 @@ final class PortableText {
      * by {@link NumberText}.
      */
     static @Nullable String of(@Nullable Object value) {
-        return WITH_NUMBERS.text(value);
+        return WITH_NUMBERS.format(value);
     }
 
-    static boolean dependsOnMachine(Object value) {
-        return WITHOUT_NUMBERS.text(value) != null;
+    static boolean isMachineDependent(Object value) {
+        return WITHOUT_NUMBERS.format(value) != null;
     }
 
-    private @Nullable String text(@Nullable Object value) {
+    private @Nullable String format(@Nullable Object value) {
         if (value instanceof Number number && !(value instanceof Record)) {
-            return numbers.apply(number);
+            return numberFormatter.apply(number);
         }
         if (value instanceof Date date) {
             // java.sql.Date and java.sql.Time have no time zone
@@ -91,15 +91,15 @@ final class PortableText {
     private @Nullable String formatRecord(Object value) {
         String name = value.getClass().getSimpleName();
         StringJoiner generated = new StringJoiner(", ", name + "[", "]");
-        StringJoiner exact = new StringJoiner(", ", name + "[", "]");
+        StringJoiner portable = new StringJoiner(", ", name + "[", "]");
         for (Field component : COMPONENTS.get(value.getClass())) {
             Object componentValue = ReflectionUtils.getField(component, value);
             generated.add(component.getName() + "=" + componentValue);
-            exact.add(component.getName() + "=" + formatComponent(componentValue));
+            portable.add(component.getName() + "=" + formatComponent(componentValue));
         }
         return generated.toString().equals(value.toString())
-                        && !exact.toString().equals(generated.toString())
-                ? exact.toString()
+                        && !portable.toString().equals(generated.toString())
+                ? portable.toString()
                 : null;
     }
 
@@ -121,6 +121,6 @@ final class PortableText {
         if (componentValue instanceof Optional<?> optional) {
             return optional.map(this::formatComponent).toString();
         }
-        return Objects.requireNonNullElse(text(componentValue), plain);
+        return Objects.requireNonNullElse(format(componentValue), plain);
     }
 }

@@ -74,7 +74,7 @@ final class PropertyPath {
         Method getter = getter(owner, name);
         if (getter != null) {
             reads.add(new ReflectiveRead(owner, getter));
-            type = returnTypeOf(getter, ownerType);
+            type = resolveReturnType(getter, ownerType);
             return null;
         }
         var field = ReflectionUtils.findField(owner, name);
@@ -120,14 +120,14 @@ final class PropertyPath {
                 .toList();
         candidates.forEach(candidate -> reads.add(new ReflectiveRead(owner, candidate)));
         if (candidates.size() == 1) {
-            type = returnTypeOf(candidates.get(0), ownerType);
+            type = resolveReturnType(candidates.get(0), ownerType);
         }
         return candidates.isEmpty()
                 ? "calls the unknown method " + call.getName() + " of " + owner.getSimpleName()
                 : null;
     }
 
-    private static ResolvableType returnTypeOf(Method method, ResolvableType ownerType) {
+    private static ResolvableType resolveReturnType(Method method, ResolvableType ownerType) {
         return ResolvableType.forMethodReturnType(method, ownerType.toClass());
     }
 }

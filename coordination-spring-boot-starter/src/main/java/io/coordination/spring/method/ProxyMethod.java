@@ -30,7 +30,7 @@ final class ProxyMethod {
      */
     static @Nullable Method of(Object proxy, Method method) {
         if (!Proxy.isProxyClass(proxy.getClass())) {
-            return overrides(proxy.getClass(), method) ? method : null;
+            return isOverriddenBy(proxy.getClass(), method) ? method : null;
         }
         Class<?> target = AopUtils.getTargetClass(proxy);
         return findInInterfaces(
@@ -56,9 +56,9 @@ final class ProxyMethod {
     }
 
     /** Returns the object behind all proxies. */
-    static @Nullable Object innermost(@Nullable Object target) {
+    static @Nullable Object getUltimateTarget(@Nullable Object target) {
         Object inner = target == null ? null : AopProxyUtils.getSingletonTarget(target);
-        return inner == null ? target : innermost(inner);
+        return inner == null ? target : getUltimateTarget(inner);
     }
 
     static @Nullable Object call(@Nullable Object target, Method method, @Nullable Object[] arguments)
@@ -72,7 +72,7 @@ final class ProxyMethod {
         }
     }
 
-    private static boolean overrides(Class<?> proxyClass, Method method) {
+    private static boolean isOverriddenBy(Class<?> proxyClass, Method method) {
         return Arrays.stream(proxyClass.getDeclaredMethods())
                 .anyMatch(declared -> declared.getName().equals(method.getName())
                         && Arrays.equals(declared.getParameterTypes(), method.getParameterTypes()));

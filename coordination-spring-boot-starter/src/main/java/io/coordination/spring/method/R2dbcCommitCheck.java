@@ -31,8 +31,8 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
     public Object postProcessAfterInitialization(Object bean, String beanName) {
         if (bean instanceof R2dbcTransactionManager manager) {
             ConnectionFactory factory = manager.getConnectionFactory();
-            if (factory != null && !(factory instanceof CheckingFactory)) {
-                manager.setConnectionFactory(new CheckingFactory(factory));
+            if (factory != null && !(factory instanceof CommitCheckingConnectionFactory)) {
+                manager.setConnectionFactory(new CommitCheckingConnectionFactory(factory));
             }
         }
         return bean;
@@ -42,9 +42,9 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
      * Implements {@link InfrastructureProxy} so that a transaction's connection is bound to the original factory, where
      * the application looks it up.
      */
-    private static final class CheckingFactory extends DelegatingConnectionFactory implements InfrastructureProxy {
+    private static final class CommitCheckingConnectionFactory extends DelegatingConnectionFactory implements InfrastructureProxy {
 
-        CheckingFactory(ConnectionFactory target) {
+        CommitCheckingConnectionFactory(ConnectionFactory target) {
             super(target);
         }
 
@@ -60,7 +60,7 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
                 List<Lease> leases = enclosingLeases(context);
                 return leases.isEmpty()
                         ? super.create()
-                        : super.create().map(connection -> new CheckedCommit(connection, leases, context).proxy());
+                        : super.create().map(connection -> new CommitCheckingHandler(connection, leases, context).proxy());
             });
         }
 
@@ -70,13 +70,13 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
             context.<Lease>getOrEmpty(Lease.class).ifPresent(leases::add);
             TransactionBoundLeases transactionLeases = TransactionBoundLeases.of(context);
             if (transactionLeases != null) {
-                leases.addAll(transactionLeases.all());
+                leases.addAll(transactionLeases.getLeases());
             }
             return leases;
         }
     }
 
-    private record CheckedCommit(Connection target, List<Lease> leases, ContextView context)
+    private record CommitCheckingHandler(Connection target, List<Lease> leases, ContextView context)
             implements InvocationHandler {
 
         Connection proxy() {
@@ -111,7 +111,7 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
             return Mono.using(
                     () -> new ArrayList<Lease>(),
                     handles -> {
-                        leases.forEach(lease -> hold(lease, handles));
+                        leases.forEach(lease -> retainLease(lease, handles));
                         return Mono.from(target.commitTransaction());
                     },
                     handles -> handles.forEach(Lease::close));
@@ -122,7 +122,7 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
          *
          * @throws LeaseLostException if the lease was lost, which causes the transaction manager to roll back
          */
-        private void hold(Lease lease, List<Lease> handles) {
+        private void retainLease(Lease lease, List<Lease> handles) {
             try {
                 handles.add(lease.reenter());
             } catch (IllegalStateException released) {

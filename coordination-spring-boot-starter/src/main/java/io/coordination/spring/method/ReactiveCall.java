@@ -26,13 +26,13 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
                         method.locksOf(call), method.locks().get(), context)
                 .onErrorResume(
                         LockNotAcquiredException.class,
-                        refused -> method.shouldSkip(refused, call) ? Mono.empty() : Mono.error(refused));
+                        notAcquired -> method.shouldSkip(notAcquired, call) ? Mono.empty() : Mono.error(notAcquired));
         return Flux.usingWhen(
                         acquisition,
-                        held -> body(call, held, LeaseContext.with(Context.of(context), held)),
-                        held -> lease.release(),
-                        (held, failure) -> lease.release(),
-                        held -> lease.release())
+                        heldLease -> body(call, heldLease, LeaseContext.with(Context.of(context), heldLease)),
+                        heldLease -> lease.release(),
+                        (heldLease, failure) -> lease.release(),
+                        heldLease -> lease.release())
                 .doFinally(signal -> lease.end());
     }
 

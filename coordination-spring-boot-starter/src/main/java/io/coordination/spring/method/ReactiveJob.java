@@ -26,13 +26,13 @@ record ReactiveJob(JobMethod job, MethodCall inner) implements MethodCall {
         Flux<Object> locked = Flux.from((Publisher<Object>) Objects.requireNonNull(inner.run(invocation)));
         Flux<Object> values = Flux.deferContextual(context -> {
             ScheduledCall call = context.getOrDefault(ScheduledCall.class, null);
-            return call != null && call.enter(invocation) ? attempt(call, locked) : locked;
+            return call != null && call.enter(invocation) ? runAttempt(call, locked) : locked;
         });
         return job.locked().result() == ReturnType.MONO ? values.singleOrEmpty() : values;
     }
 
     /** Finishes the attempt before outer advice, which may retry it, is notified of termination. */
-    private Flux<Object> attempt(ScheduledCall call, Flux<Object> locked) {
+    private Flux<Object> runAttempt(ScheduledCall call, Flux<Object> locked) {
         AtomicBoolean hasFinished = new AtomicBoolean();
         Consumer<@Nullable Throwable> finish = failure -> {
             if (hasFinished.compareAndSet(false, true)) {

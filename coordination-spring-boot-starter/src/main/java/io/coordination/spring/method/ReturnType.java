@@ -27,7 +27,7 @@ enum ReturnType {
     /** A Flux or a Kotlin Flow. */
     FLUX;
 
-    static final boolean REACTIVE =
+    static final boolean REACTOR_PRESENT =
             ClassUtils.isPresent("reactor.core.publisher.Mono", ReturnType.class.getClassLoader());
 
     static ReturnType of(Method method, Class<?> targetClass) {
@@ -95,7 +95,7 @@ enum ReturnType {
             return "it returns " + type.getSimpleName()
                     + ", whose completion cannot be tracked. Return CompletableFuture or CompletionStage";
         }
-        if (REACTIVE && Publishers.isOtherThanMonoOrFlux(type)) {
+        if (REACTOR_PRESENT && Publishers.isOtherThanMonoOrFlux(type)) {
             return "it returns " + type.getSimpleName()
                     + ", whose subscriptions cannot be tracked. Return Mono or Flux";
         }
@@ -103,9 +103,9 @@ enum ReturnType {
     }
 
     private static @Nullable String findCoroutineProblem(Class<?> type) {
-        String missing = Signatures.findCoroutineSupportProblem();
-        if (missing != null || Signatures.isFlow(type)) {
-            return missing;
+        String supportProblem = Signatures.findCoroutineSupportProblem();
+        if (supportProblem != null || Signatures.isFlow(type)) {
+            return supportProblem;
         }
         return Future.class.isAssignableFrom(type)
                         || CompletionStage.class.isAssignableFrom(type)

@@ -36,19 +36,19 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
         }
     }
 
-    boolean takesContext() {
+    boolean hasContextParameter() {
         return Signatures.parameterCount(method) > arguments && !takesCause;
     }
 
     /** Calls the rollback method, and waits for the stage or the publisher that it returns. */
     void undo(
             Receiver receiver,
-            @Nullable Object[] values,
+            @Nullable Object[] operationArguments,
             RollbackContext context,
             UnaryOperator<Object> contextDecorator)
             throws Exception {
-        Object result = call(receiver, values, context);
-        if (result != null && ReturnType.REACTIVE) {
+        Object result = call(receiver, operationArguments, context);
+        if (result != null && ReturnType.REACTOR_PRESENT) {
             result = Publishers.toStage(contextDecorator.apply(result));
         }
         if (result instanceof CompletionStage<?> stage) {
@@ -60,15 +60,15 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
         }
     }
 
-    private @Nullable Object call(Receiver receiver, @Nullable Object[] values, RollbackContext context)
+    private @Nullable Object call(Receiver receiver, @Nullable Object[] operationArguments, RollbackContext context)
             throws Exception {
-        @Nullable Object[] rollbackArguments = Arrays.copyOf(values, Signatures.parameterCount(method));
+        @Nullable Object[] rollbackArguments = Arrays.copyOf(operationArguments, Signatures.parameterCount(method));
         if (rollbackArguments.length > arguments) {
             rollbackArguments[arguments] = takesCause ? context.cause() : context;
         }
         Object proxy = receiver.proxy();
         Method proxyMethod = ProxyMethod.of(proxy, method);
-        Object target = proxyMethod != null ? proxy : ProxyMethod.innermost(receiver.target());
+        Object target = proxyMethod != null ? proxy : ProxyMethod.getUltimateTarget(receiver.target());
         Method callable = proxyMethod != null ? proxyMethod : method;
         return Signatures.isCoroutine(method)
                 ? BlockingCoroutine.onSubscription(target, callable, rollbackArguments, context.lease())
@@ -128,7 +128,7 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
                     .toList();
         }
 
-        private List<Class<?>> parameters(Method method) {
+        private List<Class<?>> resolveParameterTypes(Method method) {
             List<Class<?>> types = new ArrayList<>();
             for (int i = 0; i < Signatures.parameterCount(method); i++) {
                 types.add(ResolvableType.forMethodParameter(method, i, targetClass)
@@ -139,9 +139,9 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
 
         /** Returns null if the method's parameters do not match. */
         private @Nullable RollbackMethod match(Method method) {
-            List<Class<?>> types = parameters(method);
+            List<Class<?>> types = resolveParameterTypes(method);
             int count = Signatures.parameterCount(operation);
-            if (types.size() >= count && takesArguments(types)) {
+            if (types.size() >= count && acceptsOperationArguments(types)) {
                 List<Class<?>> rest = types.subList(count, types.size());
                 boolean takesCause = rest.equals(List.of(Throwable.class));
                 if (takesCause || isEmptyOrContext(rest)) {
@@ -155,14 +155,14 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
             return types.isEmpty() || types.equals(List.of(RollbackContext.class));
         }
 
-        private boolean takesArguments(List<Class<?>> types) {
-            List<Class<?>> arguments = parameters(operation);
+        private boolean acceptsOperationArguments(List<Class<?>> types) {
+            List<Class<?>> arguments = resolveParameterTypes(operation);
             return IntStream.range(0, arguments.size())
                     .allMatch(i -> ClassUtils.isAssignable(types.get(i), arguments.get(i)));
         }
 
         private String supportedSignatures() {
-            List<Class<?>> arguments = parameters(operation);
+            List<Class<?>> arguments = resolveParameterTypes(operation);
             String context = RollbackContext.class.getSimpleName();
             if (arguments.isEmpty()) {
                 return "nothing, (" + context + ") or (Throwable)";

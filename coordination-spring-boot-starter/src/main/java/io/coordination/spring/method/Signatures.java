@@ -19,7 +19,7 @@ import org.springframework.util.ClassUtils;
  */
 final class Signatures {
 
-    private static final String FLOW = "kotlinx.coroutines.flow.Flow";
+    private static final String FLOW_CLASS_NAME = "kotlinx.coroutines.flow.Flow";
 
     /** Spring needs both libraries to call a suspending function. */
     private static final boolean HAS_COROUTINES = Stream.of(
@@ -38,7 +38,7 @@ final class Signatures {
     }
 
     static boolean isFlow(Class<?> type) {
-        return type.getName().equals(FLOW);
+        return type.getName().equals(FLOW_CLASS_NAME);
     }
 
     /** Returns the reason why coroutines are not supported, or null if they are. */
@@ -86,10 +86,10 @@ final class Signatures {
      * internal or has value classes in its signature.
      */
     static boolean hasName(Method method, String name) {
-        String compiled = method.getName();
-        return compiled.equals(name)
+        String compiledName = method.getName();
+        return compiledName.equals(name)
                 || (KotlinDetector.isKotlinType(method.getDeclaringClass())
-                        && (compiled.startsWith(name + "-")
-                                || (compiled.startsWith(name + "$") && !Modifier.isStatic(method.getModifiers()))));
+                        && (compiledName.startsWith(name + "-")
+                                || (compiledName.startsWith(name + "$") && !Modifier.isStatic(method.getModifiers()))));
     }
 }

@@ -17,7 +17,7 @@ public interface SubscriberRegistry {
      * {@return the reason why listeners of the topic cannot run once per application and the remedy, or null if they
      * can}
      */
-    default @Nullable String objectionToOnce(String topic) {
+    default @Nullable String findOncePerApplicationProblem(String topic) {
         return "oncePerApplication requires the starter's own subscriber registry.";
     }
 }

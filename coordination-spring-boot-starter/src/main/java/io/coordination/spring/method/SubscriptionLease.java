@@ -23,18 +23,18 @@ final class SubscriptionLease {
      * Acquires the lease on subscription. Re-enters the resources that enclosing publishers or an outer transaction
      * hold. An outer transaction also retains this lease.
      */
-    Mono<Lease> acquire(LockSet requestedLocks, DistributedLockManager locks, ContextView context) {
+    Mono<Lease> acquire(LockSet requestedLocks, DistributedLockManager lockManager, ContextView context) {
         OuterTransaction outer = new OuterTransaction(context);
         transaction = outer;
         return Mono.fromFuture(() -> outer.enter(() -> requestedLocks), true)
-                .flatMap(held -> request(requestedLocks, locks, held))
+                .flatMap(heldLeases -> request(requestedLocks, lockManager, heldLeases))
                 .doOnNext(outer::retain)
                 .doOnError(failure -> outer.leave());
     }
 
-    private Mono<Lease> request(LockSet requestedLocks, DistributedLockManager locks, Map<Resource, Lease> held) {
+    private Mono<Lease> request(LockSet requestedLocks, DistributedLockManager lockManager, Map<Resource, Lease> heldLeases) {
         return Mono.create(sink -> {
-            CompletableFuture<Lease> pending = LockSets.acquireAsync(locks, requestedLocks, held);
+            CompletableFuture<Lease> pending = LockSets.acquireAsync(lockManager, requestedLocks, heldLeases);
             sink.onCancel(() -> pending.cancel(false));
             CompletableFuture<Lease> unused = pending.whenComplete((lease, failure) -> {
                 if (failure != null) {

@@ -71,19 +71,19 @@ final class SubscriptionOperation {
                 return body.start(context);
             });
             Operation<@Nullable Object> operation =
-                    method.describe(baseOperation, call.invocation(), this::withSubscriberContext);
+                    method.configure(baseOperation, call.invocation(), this::withSubscriberContext);
             AtomicOperationExecutor executor = method.executor().get();
-            OperationContext outer = subscriberContext
+            OperationContext outerOperation = subscriberContext
                     .<OperationContext>getOrEmpty(OperationContext.class)
                     .or(executor::current)
                     .orElse(null);
             LockedMethod lock = method.lock();
             if (lock == null) {
-                dispatch(operation, outer, Map.of());
+                dispatch(operation, outerOperation, Map.of());
             } else {
                 CompletableFuture<Void> unusedEnd = transaction
                         .enter(() -> lock.locksOf(call.invocation()))
-                        .thenAccept(reentrantLeases -> dispatch(operation, outer, reentrantLeases));
+                        .thenAccept(reentrantLeases -> dispatch(operation, outerOperation, reentrantLeases));
             }
         } catch (RuntimeException failure) {
             fail(failure);
@@ -97,20 +97,20 @@ final class SubscriptionOperation {
      */
     private void dispatch(
             Operation<@Nullable Object> operation,
-            @Nullable OperationContext outer,
+            @Nullable OperationContext outerOperation,
             Map<Resource, Lease> reentrantLeases) {
         try {
-            List<Lease> held = enclosingLeases(reentrantLeases);
+            List<Lease> heldLeases = findEnclosingLeases(reentrantLeases);
             if (cancelled) {
                 transaction.leave();
                 result.complete(null);
-            } else if (outer == null && held.isEmpty()) {
+            } else if (outerOperation == null && heldLeases.isEmpty()) {
                 track(method.executor().get().submit(operation));
-            } else if (outer != null && method.startsImmediately()) {
-                startWithin(outer, held, operation);
+            } else if (outerOperation != null && method.canStartImmediately()) {
+                startWithin(outerOperation, heldLeases, operation);
             } else {
                 // Starting may wait and block the thread
-                Schedulers.boundedElastic().schedule(() -> startWithin(outer, held, operation));
+                Schedulers.boundedElastic().schedule(() -> startWithin(outerOperation, heldLeases, operation));
             }
         } catch (RuntimeException failure) {
             fail(failure);
@@ -157,25 +157,25 @@ final class SubscriptionOperation {
 
     /** Returns the exception with which canceled work terminates. */
     static Throwable cancellation(OperationContext operation) {
-        Throwable cancellation = operation.cancellation();
-        return cancellation == null ? new CancellationException("The subscription was cancelled.") : cancellation;
+        Throwable cancellationCause = operation.cancellation();
+        return cancellationCause == null ? new CancellationException("The subscription was cancelled.") : cancellationCause;
     }
 
     /** Returns the held leases that cover resources of this call. */
-    private List<Lease> enclosingLeases(Map<Resource, Lease> held) {
+    private List<Lease> findEnclosingLeases(Map<Resource, Lease> heldLeases) {
         LockedMethod lock = method.lock();
-        return lock == null || held.isEmpty()
+        return lock == null || heldLeases.isEmpty()
                 ? List.of()
                 : lock.locksOf(call.invocation()).resources().stream()
-                        .map(held::get)
+                        .map(heldLeases::get)
                         .filter(Objects::nonNull)
                         .toList();
     }
 
     private void startWithin(
-            @Nullable OperationContext outer, List<Lease> held, Operation<@Nullable Object> operation) {
+            @Nullable OperationContext outerOperation, List<Lease> heldLeases, Operation<@Nullable Object> operation) {
         try {
-            track(startWithLeases(held, outer, operation));
+            track(startWithLeases(heldLeases, outerOperation, operation));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             fail(interrupted);
@@ -189,32 +189,32 @@ final class SubscriptionOperation {
      * itself.
      */
     private OperationHandle<@Nullable Object> startWithLeases(
-            List<Lease> held, @Nullable OperationContext outer, Operation<@Nullable Object> operation)
+            List<Lease> heldLeases, @Nullable OperationContext outerOperation, Operation<@Nullable Object> operation)
             throws InterruptedException {
         Deque<LeaseFrame> frames = new ArrayDeque<>();
         try {
-            for (Lease lease : held) {
+            for (Lease lease : heldLeases) {
                 if (lease.state() != LeaseState.RELEASED) {
                     frames.push(lease.enter());
                 }
             }
-            return start(outer, operation);
+            return start(outerOperation, operation);
         } finally {
             frames.forEach(LeaseFrame::leave);
         }
     }
 
     private OperationHandle<@Nullable Object> start(
-            @Nullable OperationContext outer, Operation<@Nullable Object> operation) throws InterruptedException {
+            @Nullable OperationContext outerOperation, Operation<@Nullable Object> operation) throws InterruptedException {
         AtomicOperationExecutor executor = method.executor().get();
-        if (outer == null) {
+        if (outerOperation == null) {
             return executor.start(operation);
         }
         try {
-            return outer.start(operation);
-        } catch (CancellationException cancellation) {
-            throw cancellation;
-        } catch (IllegalStateException turnEnded) {
+            return outerOperation.start(operation);
+        } catch (CancellationException cancellationCause) {
+            throw cancellationCause;
+        } catch (IllegalStateException operationEnded) {
             // The enclosing operation has ended, so its context no longer permits nesting
             return executor.submit(operation);
         }
@@ -234,7 +234,7 @@ final class SubscriptionOperation {
 
     private void fail(Throwable failure) {
         transaction.leave();
-        if (call.isSkippedBy(failure)) {
+        if (call.shouldSkip(failure)) {
             result.complete(null);
         } else {
             result.completeExceptionally(failure);

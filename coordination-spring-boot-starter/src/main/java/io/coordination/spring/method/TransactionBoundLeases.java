@@ -60,7 +60,7 @@ final class TransactionBoundLeases {
         }
     }
 
-    Collection<Lease> all() {
+    Collection<Lease> getLeases() {
         return leases.values();
     }
 
@@ -72,29 +72,29 @@ final class TransactionBoundLeases {
      * @param callCompletion completes when the call has ended
      */
     CompletableFuture<Map<Resource, Lease>> enter(
-            LockSet requested, Map<Resource, Lease> enclosing, CompletableFuture<?> end) {
+            LockSet requested, Map<Resource, Lease> enclosing, CompletableFuture<?> callCompletion) {
         List<Resource> resources = requested.resources().stream()
                 .filter(resource -> !isHeld(enclosing.get(resource)))
                 .toList();
-        CompletableFuture<?> earlier = queue(resources, end);
-        if (earlier.isDone()) {
+        CompletableFuture<?> earlierCalls = enqueue(resources, callCompletion);
+        if (earlierCalls.isDone()) {
             return CompletableFuture.completedFuture(withRetainedLeases(enclosing, resources));
         }
-        return earlier.thenApply(ended -> withRetainedLeases(enclosing, resources))
+        return earlierCalls.thenApply(ended -> withRetainedLeases(enclosing, resources))
                 .completeOnTimeout(enclosing, requested.waitAtMost().toNanos(), TimeUnit.NANOSECONDS)
                 // Switch threads, or a long queue of calls that complete immediately would overflow the stack
                 .thenApplyAsync(reentrantLeases -> reentrantLeases, Schedulers.boundedElastic()::schedule);
     }
 
-    private CompletableFuture<?> queue(List<Resource> resources, CompletableFuture<?> end) {
+    private CompletableFuture<?> enqueue(List<Resource> resources, CompletableFuture<?> callCompletion) {
         synchronized (calls) {
-            CompletableFuture<?> earlier = CompletableFuture.allOf(resources.stream()
+            CompletableFuture<?> earlierCalls = CompletableFuture.allOf(resources.stream()
                     .filter(calls::containsKey)
                     .map(calls::get)
                     .toArray(CompletableFuture<?>[]::new));
-            CompletableFuture<?> includingThisCall = CompletableFuture.allOf(earlier, end);
+            CompletableFuture<?> includingThisCall = CompletableFuture.allOf(earlierCalls, callCompletion);
             resources.forEach(resource -> calls.put(resource, includingThisCall));
-            return earlier;
+            return earlierCalls;
         }
     }
 
@@ -118,7 +118,7 @@ final class TransactionBoundLeases {
      * have ended.
      */
     void retain(Lease lease) {
-        ReleaseSynchronization release = release();
+        ReleaseSynchronization release = releaseSynchronization();
         if (release != null) {
             lease.byResource().forEach(release::add);
         }
@@ -128,7 +128,7 @@ final class TransactionBoundLeases {
      * Returns the synchronization of the current transaction, registering it on first use. Returns null if no
      * transaction is running.
      */
-    private synchronized @Nullable ReleaseSynchronization release() {
+    private synchronized @Nullable ReleaseSynchronization releaseSynchronization() {
         if (!transaction.isSynchronizationActive() || !transaction.isActualTransactionActive()) {
             return null;
         }

@@ -20,11 +20,11 @@ final class ValidationOrderPostProcessor implements BeanPostProcessor {
     public Object postProcessAfterInitialization(Object bean, String beanName) {
         if (bean instanceof Advised advised && !advised.isFrozen()) {
             List<Advisor> advisors = Arrays.asList(advised.getAdvisors());
-            int lockAdvice = indexOf(AnnotatedMethodAdvisor.class::isInstance, advisors);
-            int validation = indexOf(ValidationOrderPostProcessor::isValidationAdvisor, advisors);
-            if (lockAdvice >= 0 && lockAdvice < validation) {
-                advised.removeAdvisor(validation);
-                advised.addAdvisor(lockAdvice, advisors.get(validation));
+            int lockAdvisorIndex = indexOf(AnnotatedMethodAdvisor.class::isInstance, advisors);
+            int validationAdvisorIndex = indexOf(ValidationOrderPostProcessor::isValidationAdvisor, advisors);
+            if (lockAdvisorIndex >= 0 && lockAdvisorIndex < validationAdvisorIndex) {
+                advised.removeAdvisor(validationAdvisorIndex);
+                advised.addAdvisor(lockAdvisorIndex, advisors.get(validationAdvisorIndex));
             }
         }
         return bean;

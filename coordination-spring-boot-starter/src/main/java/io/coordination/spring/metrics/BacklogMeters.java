@@ -28,10 +28,10 @@ public final class BacklogMeters implements SmartLifecycle {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.durable");
 
-    private static final long MIN_PAUSE = Duration.ofSeconds(5).toNanos();
-    private static final long MAX_PAUSE = Duration.ofSeconds(30).toNanos();
-    private static final int PAUSE_PER_QUERY_TIME = 10;
-    private static final long MAX_AGE = Duration.ofMinutes(2).toNanos();
+    private static final long MIN_PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final int PAUSE_TO_QUERY_TIME_RATIO = 10;
+    private static final long MAX_AGE_NANOS = Duration.ofMinutes(2).toNanos();
 
     private final BeanFactory beans;
     private final TimeSource time;
@@ -85,45 +85,45 @@ public final class BacklogMeters implements SmartLifecycle {
     private void update(List<ListenerBacklog> backlogs, MeterRegistry registry) {
         Map<ListenerKey, BacklogStats> stats = new HashMap<>();
         for (ListenerBacklog backlog : backlogs) {
-            ListenerKey name =
-                    stats.size() < LimitedNames.MAX_NAMES ? ListenerKey.gaugeFunction(backlog) : ListenerKey.OTHER;
-            stats.merge(name, BacklogStats.gaugeFunction(backlog), BacklogStats::plus);
+            ListenerKey key =
+                    stats.size() < LimitedNames.MAX_NAMES ? ListenerKey.from(backlog) : ListenerKey.OTHER;
+            stats.merge(key, BacklogStats.from(backlog), BacklogStats::plus);
         }
         updateLock.lock();
         try {
             latest = new Reading(stats, time.nanos());
-            gauges.forEach((name, meters) -> {
-                if (!stats.containsKey(name)) {
+            gauges.forEach((key, meters) -> {
+                if (!stats.containsKey(key)) {
                     meters.forEach(registry::remove);
                 }
             });
             gauges.keySet().retainAll(stats.keySet());
-            stats.keySet().forEach(name -> gauges.computeIfAbsent(name, added -> register(added, registry)));
+            stats.keySet().forEach(key -> gauges.computeIfAbsent(key, added -> register(added, registry)));
         } finally {
             updateLock.unlock();
         }
     }
 
-    private List<Meter> register(ListenerKey name, MeterRegistry registry) {
+    private List<Meter> register(ListenerKey key, MeterRegistry registry) {
         Meters meters = new Meters(registry, MessageMeters.PREFIX)
-                .with("topic", name.topic)
-                .with("listener", name.listener);
+                .with("topic", key.topic)
+                .with("listener", key.listener);
         return List.of(
                 meters.gauge(
                         "backlog",
                         "Durable messages waiting for a listener",
                         this,
-                        gaugeFunction(name, BacklogStats::messages)),
-                meters.nanos(
+                        gaugeFunction(key, BacklogStats::messages)),
+                meters.timeGauge(
                         "backlog.age",
                         "Age of the oldest waiting message",
                         this,
-                        gaugeFunction(name, BacklogStats::ageNanos)),
+                        gaugeFunction(key, BacklogStats::ageNanos)),
                 meters.gauge(
                         "dead.letters.stored",
                         "Dead letters in the database",
                         this,
-                        gaugeFunction(name, BacklogStats::deadLetters)));
+                        gaugeFunction(key, BacklogStats::deadLetters)));
     }
 
     /**
@@ -131,11 +131,11 @@ public final class BacklogMeters implements SmartLifecycle {
      * other instances for long.
      */
     private static ToDoubleFunction<BacklogMeters> gaugeFunction(
-            ListenerKey name, ToDoubleFunction<BacklogStats> value) {
+            ListenerKey key, ToDoubleFunction<BacklogStats> value) {
         return meters -> {
             Reading reading = meters.latest;
-            BacklogStats stats = reading.stats.get(name);
-            boolean isOutdated = meters.time.nanos() - reading.atNanos > MAX_AGE;
+            BacklogStats stats = reading.stats.get(key);
+            boolean isOutdated = meters.time.nanos() - reading.atNanos > MAX_AGE_NANOS;
             return stats == null || isOutdated ? Double.NaN : value.applyAsDouble(stats);
         };
     }
@@ -171,7 +171,7 @@ public final class BacklogMeters implements SmartLifecycle {
             }
             // Every instance polls, so back off after a slow query to leave the database time for other work
             long endNanos = time.nanos();
-            long pause = Math.min(MAX_PAUSE, Math.max(MIN_PAUSE, PAUSE_PER_QUERY_TIME * (endNanos - startNanos)));
+            long pause = Math.min(MAX_PAUSE_NANOS, Math.max(MIN_PAUSE_NANOS, PAUSE_TO_QUERY_TIME_RATIO * (endNanos - startNanos)));
             Scheduler.Scheduled unused = scheduler.at(endNanos + pause, () -> executor.execute(this::poll));
         }
     }
@@ -186,14 +186,14 @@ public final class BacklogMeters implements SmartLifecycle {
          * Creates the key for a backlog. An empty listener name becomes "(none)", because Prometheus treats an empty
          * label as missing.
          */
-        static ListenerKey gaugeFunction(ListenerBacklog backlog) {
+        static ListenerKey.from(ListenerBacklog backlog) {
             return new ListenerKey(backlog.topic(), backlog.listener().isEmpty() ? "(none)" : backlog.listener());
         }
     }
 
     private record BacklogStats(long messages, long ageNanos, long deadLetters) {
 
-        static BacklogStats gaugeFunction(ListenerBacklog backlog) {
+        static BacklogStats.from(ListenerBacklog backlog) {
             return new BacklogStats(backlog.messages(), backlog.oldest().toNanos(), backlog.deadLetters());
         }
 

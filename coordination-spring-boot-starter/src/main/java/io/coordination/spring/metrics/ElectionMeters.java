@@ -32,7 +32,7 @@ public final class ElectionMeters implements ElectionObserver {
                 "The current term, which increases with each leader",
                 coordinator,
                 source -> term(source.status(group)));
-        meters.nanos(
+        meters.timeGauge(
                 "without.leader",
                 "How long the group has had no leader",
                 coordinator,
@@ -41,9 +41,9 @@ public final class ElectionMeters implements ElectionObserver {
 
     @Override
     public void ended(String group, ElectionOutcome outcome, Duration duration) {
-        Meters bound = meters;
-        if (bound != null) {
-            bound.with("group", group)
+        Meters boundMeters = meters;
+        if (boundMeters != null) {
+            boundMeters.with("group", group)
                     .with("outcome", Meters.toKebabCase(outcome))
                     .timer("held", "Elections held by this instance")
                     .record(duration);
@@ -55,8 +55,8 @@ public final class ElectionMeters implements ElectionObserver {
         if (leader == null) {
             return Double.NaN;
         }
-        long base = leader.term().value() / FencingToken.BLOCK;
-        return base;
+        long termNumber = leader.term().value() / FencingToken.BLOCK;
+        return termNumber;
     }
 
     private static double nanosWithoutLeader(GroupStatus status) {

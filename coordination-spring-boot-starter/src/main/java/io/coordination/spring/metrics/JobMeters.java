@@ -35,7 +35,7 @@ final class JobMeters {
      * gauges' source from being garbage collected.
      */
     static void bind(ScheduledJobs jobs, MeterRegistry registry) {
-        jobs.onJob(new JobMeters(jobs, new Meters(registry, "coordination.job."))::add);
+        jobs.addJobListener(new JobMeters(jobs, new Meters(registry, "coordination.job."))::add);
     }
 
     /**
@@ -43,7 +43,7 @@ final class JobMeters {
      * scheduled.
      */
     private void add(String job) {
-        String label = names.of(job);
+        String label = names.toTagValue(job);
         try {
             if (labels.add(label)) {
                 register(label);
@@ -55,11 +55,11 @@ final class JobMeters {
 
     private void register(String label) {
         Meters jobMeters = meters.with("name", label);
-        jobMeters.nanos(
+        jobMeters.timeGauge(
                 "last.success",
                 "End of the last successful run, as time since the epoch",
                 this,
-                source -> source.lastSuccess(label));
+                source -> source.lastSuccessNanos(label));
         jobMeters.gauge(
                 "failures",
                 "Runs that have failed or crashed since the last success",
@@ -72,8 +72,8 @@ final class JobMeters {
                 source -> source.max(label, status -> status.overdue() ? 1 : 0));
     }
 
-    private double lastSuccess(String label) {
-        return statuses(label)
+    private double lastSuccessNanos(String label) {
+        return findStatuses(label)
                 .flatMap(status -> Stream.ofNullable(status.lastSuccess()))
                 .mapToLong(Instant::toEpochMilli)
                 .mapToDouble(TimeUnit.MILLISECONDS::toNanos)
@@ -82,13 +82,13 @@ final class JobMeters {
     }
 
     private double max(String label, ToDoubleFunction<JobStatus> value) {
-        return statuses(label).mapToDouble(value).max().orElse(Double.NaN);
+        return findStatuses(label).mapToDouble(value).max().orElse(Double.NaN);
     }
 
-    private Stream<JobStatus> statuses(String label) {
-        Stream<String> named = label.equals(LimitedNames.OTHER)
-                ? jobs.names().stream().filter(job -> names.of(job).equals(label))
+    private Stream<JobStatus> findStatuses(String label) {
+        Stream<String> jobNames = label.equals(LimitedNames.OTHER)
+                ? jobs.names().stream().filter(job -> names.toTagValue(job).equals(label))
                 : Stream.of(label);
-        return named.flatMap(job -> jobs.status(job).stream());
+        return jobNames.flatMap(job -> jobs.status(job).stream());
     }
 }

@@ -17,7 +17,7 @@ final class LimitedNames {
     private static final Logger log = LoggerFactory.getLogger(LimitedNames.class);
 
     private final String kind;
-    private final Set<String> known = ConcurrentHashMap.newKeySet();
+    private final Set<String> knownNames = ConcurrentHashMap.newKeySet();
     private volatile boolean full;
 
     /**
@@ -29,20 +29,20 @@ final class LimitedNames {
         this.kind = kind;
     }
 
-    String of(String name) {
-        if (known.contains(name)) {
+    String toTagValue(String name) {
+        if (knownNames.contains(name)) {
             return name;
         }
         return full || !add(name) ? OTHER : name;
     }
 
     private boolean add(String name) {
-        synchronized (known) {
-            if (known.contains(name)) {
+        synchronized (knownNames) {
+            if (knownNames.contains(name)) {
                 return true;
             }
-            if (known.size() < MAX_NAMES) {
-                return known.add(name);
+            if (knownNames.size() < MAX_NAMES) {
+                return knownNames.add(name);
             }
             if (full) {
                 return false;

@@ -1,7 +1,7 @@
 package io.coordination.spring.metrics;
 
 import static io.coordination.spring.metrics.MetersByName.increment;
-import static io.coordination.spring.metrics.MetersByName.time;
+import static io.coordination.spring.metrics.MetersByName.recordTime;
 
 import io.coordination.lock.EndedLease;
 import io.coordination.lock.FencingToken;
@@ -38,56 +38,56 @@ public final class LockMeters implements LockObserver, LockNameListener {
     /** Registers the meters for a name, with an initial value of zero. */
     @Override
     public void lockNamed(String name) {
-        byName.of(name);
+        byName.getOrCreate(name);
     }
 
     @Override
     public void lockNamed(String name, int permits) {
-        byName.of(name).permits.set(permits);
+        byName.getOrCreate(name).permits.set(permits);
     }
 
     @Override
-    public void permitsRequested(Resource lock, int permits) {
+    public void onPermitsRequested(Resource lock, int permits) {
         lockNamed(lock.name(), permits);
     }
 
     @Override
     public void waiting(Resource resource) {
-        NameMeters meters = byName.of(resource.name());
+        NameMeters meters = byName.getOrCreate(resource.name());
         meters.waiting.incrementAndGet();
         increment(meters.contended);
     }
 
     @Override
     public void acquired(Resource resource, FencingToken token, Duration waited, boolean contended) {
-        NameMeters meters = byName.of(resource.name());
-        meters.dequeue(contended);
+        NameMeters meters = byName.getOrCreate(resource.name());
+        meters.decrementWaiting(contended);
         meters.active.incrementAndGet();
-        time(meters.acquired, waited);
+        recordTime(meters.acquired, waited);
     }
 
     @Override
     public void notAcquired(Resource resource, Duration waited, boolean contended, @Nullable Reason reason) {
-        NameMeters meters = byName.of(resource.name());
-        meters.dequeue(contended);
-        time(meters.notAcquired(reason), waited);
+        NameMeters meters = byName.getOrCreate(resource.name());
+        meters.decrementWaiting(contended);
+        recordTime(meters.notAcquired(reason), waited);
     }
 
     @Override
-    public void deadlocked(Resource resource) {
-        increment(byName.of(resource.name()).deadlocks);
+    public void onDeadlock(Resource resource) {
+        increment(byName.getOrCreate(resource.name()).deadlocks);
     }
 
     @Override
     public void ended(EndedLease ended) {
-        NameMeters meters = byName.of(ended.resource().name());
+        NameMeters meters = byName.getOrCreate(ended.resource().name());
         meters.active.decrementAndGet();
-        time(meters.held, ended.heldFor());
+        recordTime(meters.held, ended.heldFor());
     }
 
     @Override
     public void lost(LeaseLoss loss) {
-        increment(byName.of(loss.resource().name()).lost);
+        increment(byName.getOrCreate(loss.resource().name()).lost);
     }
 
     /** The meters of one lock name. Created once per name, so that acquiring a lock requires no registry lookup. */
@@ -106,10 +106,10 @@ public final class LockMeters implements LockObserver, LockNameListener {
         private volatile @Nullable Counter deadlocks;
 
         void registerIn(Meters meters) {
-            acquired = acquire(meters, "acquired");
-            busy = acquire(meters, "busy");
-            cancelled = acquire(meters, "cancelled");
-            failed = acquire(meters, "failed");
+            acquired = createAcquireTimer(meters, "acquired");
+            busy = createAcquireTimer(meters, "busy");
+            cancelled = createAcquireTimer(meters, "cancelled");
+            failed = createAcquireTimer(meters, "failed");
             held = meters.timer("held", "How long leases were held");
             contended = meters.counter("contended", "Acquisitions that had to wait");
             lost = meters.counter("lost", "Leases that ended before they were released");
@@ -123,13 +123,13 @@ public final class LockMeters implements LockObserver, LockNameListener {
                     AtomicInteger::get);
         }
 
-        private void dequeue(boolean hasWaited) {
+        private void decrementWaiting(boolean hasWaited) {
             if (hasWaited) {
                 waiting.decrementAndGet();
             }
         }
 
-        private static Timer acquire(Meters meters, String outcome) {
+        private static Timer createAcquireTimer(Meters meters, String outcome) {
             return meters.with("outcome", outcome).timer("acquire", "Time from requesting a lease to the outcome");
         }
 

@@ -33,12 +33,12 @@ public final class MessageGauges {
                 "Messages held back because they arrived too early",
                 synchronizer,
                 gaugeFunction(MessagesStatus::heldBackMessages));
-        meters.bytes(
+        meters.bytesGauge(
                 "buffered",
                 "Size of the messages received but not yet handled",
                 synchronizer,
                 gaugeFunction(MessagesStatus::bufferedBytes));
-        meters.bytes(
+        meters.bytesGauge(
                 "kept",
                 "Size of the messages retained for other instances",
                 synchronizer,
@@ -53,30 +53,30 @@ public final class MessageGauges {
                 "Number of entries in the vector clock",
                 synchronizer,
                 gaugeFunction(status -> status.clock().entries().size()));
-        meters.nanos(
+        meters.timeGauge(
                 "held.back.longest",
                 "How long the oldest held-back message has been waiting",
                 synchronizer,
-                MessageGauges::longestHeldBack);
+                MessageGauges::maxHeldBackNanos);
         for (String node : listedNodeIds) {
             Gauge unused = registerBehindGauge(meters.with("node", node), synchronizer, node::equals);
         }
     }
 
     /** Registers the gauge for messages that the matching instances have not handled. */
-    static Gauge registerBehindGauge(Meters meters, CrossInstanceSynchronizer synchronizer, Predicate<String> nodes) {
+    static Gauge registerBehindGauge(Meters meters, CrossInstanceSynchronizer synchronizer, Predicate<String> nodeIdFilter) {
         return meters.gauge(
                 "behind",
                 "Messages from this instance that another instance has not handled",
                 synchronizer,
-                gaugeFunction(status -> unhandled(status, nodes)));
+                gaugeFunction(status -> countUnhandled(status, nodeIdFilter)));
     }
 
     private static ToDoubleFunction<CrossInstanceSynchronizer> gaugeFunction(ToDoubleFunction<MessagesStatus> value) {
         return synchronizer -> value.applyAsDouble(synchronizer.status());
     }
 
-    private static double longestHeldBack(CrossInstanceSynchronizer synchronizer) {
+    private static double maxHeldBackNanos(CrossInstanceSynchronizer synchronizer) {
         Duration longest = synchronizer.status().longestHeldBack();
         return longest == null ? 0 : longest.toNanos();
     }
@@ -85,9 +85,9 @@ public final class MessageGauges {
      * Returns the number of unhandled messages, summed over processes, because a node id may briefly have two processes
      * after a restart.
      */
-    private static double unhandled(MessagesStatus status, Predicate<String> nodes) {
+    private static double countUnhandled(MessagesStatus status, Predicate<String> nodeIdFilter) {
         return status.members().stream()
-                .filter(member -> nodes.test(member.process().nodeId()))
+                .filter(member -> nodeIdFilter.test(member.process().nodeId()))
                 .mapToDouble(MemberProgress::unhandled)
                 .reduce(Double::sum)
                 .orElse(Double.NaN);

@@ -1,7 +1,7 @@
 package io.coordination.spring.metrics;
 
 import static io.coordination.spring.metrics.MetersByName.increment;
-import static io.coordination.spring.metrics.MetersByName.time;
+import static io.coordination.spring.metrics.MetersByName.recordTime;
 
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.MessageId;
@@ -43,34 +43,34 @@ public final class MessageMeters implements MessageObserver {
         Meters meters = new Meters(target, PREFIX);
         byTopic.bindTo(meters);
         bySubscriber.bindTo(meters);
-        dropped = byReason(DropReason.class, meters, "dropped", "Messages that were received and dropped");
+        dropped = createCountersByReason(DropReason.class, meters, "dropped", "Messages that were received and dropped");
         repaired = meters.counter("repaired", "Missing messages that were received after being requested");
         skipped = meters.counter("skipped", "Messages that were not delivered to subscribers");
     }
 
     @Override
     public void published(String topic, MessageId id, int bytes) {
-        increment(byTopic.of(topic).published);
+        increment(byTopic.getOrCreate(topic).published);
     }
 
     @Override
     public void refused(String topic, Reason reason) {
-        increment(byTopic.of(topic).refused.get(reason));
+        increment(byTopic.getOrCreate(topic).refused.get(reason));
     }
 
     @Override
     public void handled(String subscriber, MessageId id, Duration duration) {
-        time(bySubscriber.of(subscriber).handled, duration);
+        recordTime(bySubscriber.getOrCreate(subscriber).handled, duration);
     }
 
     @Override
     public void failed(String subscriber, MessageId id, int attempt, Duration duration, Throwable cause) {
-        time(bySubscriber.of(subscriber).failed, duration);
+        recordTime(bySubscriber.getOrCreate(subscriber).failed, duration);
     }
 
     @Override
     public void deadLetter(DeadLetter letter) {
-        increment(bySubscriber.of(letter.subscriber()).deadLetters);
+        increment(bySubscriber.getOrCreate(letter.subscriber()).deadLetters);
     }
 
     @Override
@@ -85,21 +85,21 @@ public final class MessageMeters implements MessageObserver {
 
     @Override
     public void skipped(MessagesSkipped messages) {
-        Counter registered = skipped;
-        if (registered != null) {
-            registered.increment((double) (messages.last() - messages.first() + 1));
+        Counter counter = skipped;
+        if (counter != null) {
+            counter.increment((double) (messages.last() - messages.first() + 1));
         }
     }
 
-    static String tag(Enum<?> reason) {
+    static String toTagValue(Enum<?> reason) {
         return reason.name().toLowerCase(Locale.ROOT);
     }
 
-    private static <R extends Enum<R>> Map<R, Counter> byReason(
+    private static <R extends Enum<R>> Map<R, Counter> createCountersByReason(
             Class<R> reasons, Meters meters, String name, String description) {
         Map<R, Counter> counters = new EnumMap<>(reasons);
         for (R reason : reasons.getEnumConstants()) {
-            counters.put(reason, meters.with("reason", tag(reason)).counter(name, description));
+            counters.put(reason, meters.with("reason", toTagValue(reason)).counter(name, description));
         }
         return counters;
     }
@@ -110,7 +110,7 @@ public final class MessageMeters implements MessageObserver {
         private volatile Map<Reason, Counter> refused = Map.of();
 
         void registerIn(Meters meters) {
-            refused = byReason(Reason.class, meters, "refused", "Messages that were not published");
+            refused = createCountersByReason(Reason.class, meters, "refused", "Messages that were not published");
             published = meters.counter("published", "Messages that were published");
         }
     }

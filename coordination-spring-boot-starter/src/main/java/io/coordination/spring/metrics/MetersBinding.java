@@ -25,7 +25,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 public final class MetersBinding implements SmartInitializingSingleton {
 
     private final BeanFactory beans;
-    private final String executor;
+    private final String executorName;
     private final List<String> listedNodeIds;
 
     /**
@@ -34,9 +34,9 @@ public final class MetersBinding implements SmartInitializingSingleton {
      * @param executorName the name of the operation executor
      * @param listedNodeIds the node ids of the other instances whose meters are retained while they are down
      */
-    public MetersBinding(BeanFactory beans, String executor, List<String> listedNodeIds) {
+    public MetersBinding(BeanFactory beans, String executorName, List<String> listedNodeIds) {
         this.beans = beans;
-        this.executor = executor;
+        this.executorName = executorName;
         this.listedNodeIds = listedNodeIds;
     }
 
@@ -52,7 +52,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
         });
 
         beans.getBean(OperationMeters.class).bindTo(registry);
-        ifUnique(AtomicOperationExecutor.class, bean -> new OperationGauges(executor, bean).bindTo(registry));
+        ifUnique(AtomicOperationExecutor.class, bean -> new OperationGauges(executorName, bean).bindTo(registry));
         ifUnique(DurableOperations.class, bean -> JournalMeters.bind(bean, registry));
         ifUnique(ScheduledJobs.class, bean -> JobMeters.bind(bean, registry));
 
@@ -78,10 +78,10 @@ public final class MetersBinding implements SmartInitializingSingleton {
         BacklogMeters backlogs = beans.getBeanProvider(BacklogMeters.class).getIfAvailable();
         ifUnique(
                 KeptDeadLetters.class,
-                kept -> meters.gauge(
+                deadLetters -> meters.gauge(
                         "dead.letters.kept",
                         "Dead letters that can be redelivered",
-                        kept,
+                        deadLetters,
                         bean -> bean.inMemory().size() + (backlogs == null ? 0 : backlogs.deadLetters())));
         ifUnique(
                 Outbox.class,
@@ -103,13 +103,13 @@ public final class MetersBinding implements SmartInitializingSingleton {
             if (broker == null) {
                 return;
             }
-            String frames = "Browser frames exchanged between this instance and other instances";
+            String framesDescription = "Browser frames exchanged between this instance and other instances";
             meters.with("outcome", "sent")
-                    .counter("frames", frames, broker, bean -> bean.counts().sent());
+                    .counter("frames", framesDescription, broker, bean -> bean.counts().sent());
             meters.with("outcome", "received")
-                    .counter("frames", frames, broker, bean -> bean.counts().received());
+                    .counter("frames", framesDescription, broker, bean -> bean.counts().received());
             meters.with("outcome", "dropped")
-                    .counter("frames", frames, broker, bean -> bean.counts().dropped());
+                    .counter("frames", framesDescription, broker, bean -> bean.counts().dropped());
             meters.counter(
                     "subscriptions.refused",
                     "Subscriptions that were not propagated to other instances",

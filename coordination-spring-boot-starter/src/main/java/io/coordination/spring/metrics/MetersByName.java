@@ -20,11 +20,11 @@ final class MetersByName<M> {
     private final String kind;
     private final LimitedNames names;
     private final String tag;
-    private final Supplier<M> create;
-    private final BiConsumer<M, Meters> register;
+    private final Supplier<M> metersFactory;
+    private final BiConsumer<M, Meters> registrar;
     private final ConcurrentHashMap<String, M> byName = new ConcurrentHashMap<>();
     private final ReentrantLock registrationLock = new ReentrantLock();
-    private volatile @Nullable Meters bound;
+    private volatile @Nullable Meters boundMeters;
 
     /**
      * Creates an empty holder.
@@ -32,12 +32,12 @@ final class MetersByName<M> {
      * @param registrar registers the meters of one name; receives a {@link Meters} that has the name as the value of
      *     {@code tag}
      */
-    MetersByName(String kind, String tag, Supplier<M> create, BiConsumer<M, Meters> register) {
+    MetersByName(String kind, String tag, Supplier<M> metersFactory, BiConsumer<M, Meters> registrar) {
         this.kind = kind;
         this.names = new LimitedNames(kind);
         this.tag = tag;
-        this.create = create;
-        this.register = register;
+        this.metersFactory = metersFactory;
+        this.registrar = registrar;
     }
 
     /**
@@ -48,13 +48,13 @@ final class MetersByName<M> {
     void bindTo(Meters target) {
         registrationLock.lock();
         try {
-            if (bound != null) {
+            if (boundMeters != null) {
                 throw new IllegalStateException("The " + kind
                         + " meters are already registered. Use a composite registry to publish them to several"
                         + " registries.");
             }
-            bound = target;
-            byName.forEach((label, meters) -> register.accept(meters, target.with(tag, label)));
+            boundMeters = target;
+            byName.forEach((label, meters) -> registrar.accept(meters, target.with(tag, label)));
         } finally {
             registrationLock.unlock();
         }
@@ -62,11 +62,11 @@ final class MetersByName<M> {
 
     /** Returns the name itself, or the shared name if there are too many names. */
     String label(String name) {
-        return names.of(name);
+        return names.toTagValue(name);
     }
 
     /** Returns the meters for a name, or the shared meters if there are too many names. */
-    M of(String name) {
+    M getOrCreate(String name) {
         M existing = byName.get(name);
         if (existing != null) {
             return existing;
@@ -83,10 +83,10 @@ final class MetersByName<M> {
             if (existing != null) {
                 return existing;
             }
-            M added = create.get();
-            Meters target = bound;
+            M added = metersFactory.get();
+            Meters target = boundMeters;
             if (target != null) {
-                register.accept(added, target.with(tag, label));
+                registrar.accept(added, target.with(tag, label));
             }
             byName.put(label, added);
             return added;
@@ -95,15 +95,15 @@ final class MetersByName<M> {
         }
     }
 
-    static void increment(@Nullable Counter registered) {
-        if (registered != null) {
-            registered.increment();
+    static void increment(@Nullable Counter meter) {
+        if (meter != null) {
+            meter.increment();
         }
     }
 
-    static void time(@Nullable Timer registered, Duration duration) {
-        if (registered != null) {
-            registered.record(duration);
+    static void recordTime(@Nullable Timer meter, Duration duration) {
+        if (meter != null) {
+            meter.record(duration);
         }
     }
 }

@@ -21,7 +21,7 @@ final class NodeTags {
     /** Assigns tags to the current node ids and returns the tags in use. */
     Set<String> update(List<String> nodes) {
         Map<String, String> tags = new HashMap<>();
-        nodes.stream().filter(node -> covers(node, node)).forEach(node -> tags.put(node, node));
+        nodes.stream().filter(node -> isTagOf(node, node)).forEach(node -> tags.put(node, node));
         for (String node : nodes) {
             tags.putIfAbsent(node, tags.size() < MAX_NODES ? node : LimitedNames.OTHER);
         }
@@ -30,7 +30,7 @@ final class NodeTags {
     }
 
     /** Whether the node id is reported under this tag. */
-    boolean covers(String tag, String node) {
+    boolean isTagOf(String tag, String node) {
         return tag.equals(tagsByNode.get(node));
     }
 }

@@ -19,14 +19,14 @@ public final class ObservedOperations implements OperationSurroundings {
 
     private static final OperationObservationConvention DEFAULT_CONVENTION =
             new DefaultOperationObservationConvention();
-    private static final Observation.Context UNOBSERVED = new Observation.Context();
+    private static final Observation.Context EMPTY_CONTEXT = new Observation.Context();
 
-    private final String executor;
+    private final String executorName;
     private final OperationOptions defaults;
-    private final Supplier<ObservationRegistry> registry;
+    private final Supplier<ObservationRegistry> registrySupplier;
     private final @Nullable OperationObservationConvention convention;
     private final TurnTimes times;
-    private final Surrounding timed = new TimedSurrounding();
+    private final Surrounding timedSurrounding = new TimedSurrounding();
 
     /**
      * Creates an instance for one executor.
@@ -36,22 +36,22 @@ public final class ObservedOperations implements OperationSurroundings {
      * @param times records the durations that none of the registry's handlers record
      */
     public ObservedOperations(
-            String executor,
+            String executorName,
             OperationOptions defaults,
-            Supplier<ObservationRegistry> registry,
+            Supplier<ObservationRegistry> registrySupplier,
             @Nullable OperationObservationConvention convention,
             TurnTimes times) {
-        this.executor = executor;
+        this.executorName = executorName;
         this.defaults = defaults;
-        this.registry = registry;
+        this.registrySupplier = registrySupplier;
         this.convention = convention;
         this.times = times;
     }
 
     @Override
     public Surrounding of(String id, Operation<?> operation) {
-        ObservationRegistry current = registry.get();
-        return current.isNoop() ? timed : new ObservedSurrounding(current, id, operation);
+        ObservationRegistry current = registrySupplier.get();
+        return current.isNoop() ? timedSurrounding : new ObservedSurrounding(current, id, operation);
     }
 
     private final class TimedSurrounding implements Surrounding {
@@ -64,7 +64,7 @@ public final class ObservedOperations implements OperationSurroundings {
         @Override
         public void ended(OperationReport report) {
             if (report.body() != BodyOutcome.NOT_STARTED) {
-                times.over(report, UNOBSERVED);
+                times.over(report, EMPTY_CONTEXT);
             }
         }
     }
@@ -90,14 +90,14 @@ public final class ObservedOperations implements OperationSurroundings {
         public Scope enter() {
             if (hasEnded) {
                 // The operation is being rolled back as part of its enclosing operation
-                return parent == null ? Scope.NONE : scopeOf(parent);
+                return parent == null ? Scope.NONE : openScope(parent);
             }
             ActiveObservation started = running;
             if (started == null) {
-                started = begin();
+                started = startObservation();
                 running = started;
             }
-            return scopeOf(started.observation());
+            return openScope(started.observation());
         }
 
         @Override
@@ -108,13 +108,13 @@ public final class ObservedOperations implements OperationSurroundings {
                 started.end(report);
             }
             if (report.body() != BodyOutcome.NOT_STARTED) {
-                times.over(report, started == null ? UNOBSERVED : started.context());
+                times.over(report, started == null ? EMPTY_CONTEXT : started.context());
             }
         }
 
-        private ActiveObservation begin() {
+        private ActiveObservation startObservation() {
             OperationObservationContext context = new OperationObservationContext(
-                    executor,
+                    executorName,
                     id,
                     operation.name(),
                     times.tagged(operation.name()),
@@ -127,7 +127,7 @@ public final class ObservedOperations implements OperationSurroundings {
             return new ActiveObservation(observation.start(), context);
         }
 
-        private Scope scopeOf(Observation observation) {
+        private Scope openScope(Observation observation) {
             if (observation.isNoop()) {
                 return Scope.NONE;
             }

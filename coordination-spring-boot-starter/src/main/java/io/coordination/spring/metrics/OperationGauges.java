@@ -26,19 +26,19 @@ public final class OperationGauges {
         Meters meters = new Meters(registry, "coordination.operation.").with(OperationTags.EXECUTOR, name);
         for (Priority priority : Priority.values()) {
             Meters tagged = meters.with(OperationTags.PRIORITY, OperationTags.of(priority));
-            gauge(
+            registerGauge(
                     tagged,
                     "queued",
                     "Operations waiting for their turn",
                     source -> source.queued().getOrDefault(priority, 0));
         }
-        gauge(meters, "waiting", "Operations waiting for their dependencies", OperationCounts::waiting);
-        gauge(meters, "queue.remaining", "Remaining capacity of the operation queue", OperationCounts::remaining);
-        gauge(meters, "running", "Operations currently running", OperationCounts::running);
-        gauge(meters, "abandoned", "Cancelled operations whose body is still running", OperationCounts::abandoned);
+        registerGauge(meters, "waiting", "Operations waiting for their dependencies", OperationCounts::waiting);
+        registerGauge(meters, "queue.remaining", "Remaining capacity of the operation queue", OperationCounts::remaining);
+        registerGauge(meters, "running", "Operations currently running", OperationCounts::running);
+        registerGauge(meters, "abandoned", "Cancelled operations whose body is still running", OperationCounts::abandoned);
     }
 
-    private void gauge(Meters meters, String meter, String description, ToIntFunction<OperationCounts> count) {
-        meters.gauge(meter, description, executor, source -> count.applyAsInt(source.counts()));
+    private void registerGauge(Meters meters, String meterName, String description, ToIntFunction<OperationCounts> count) {
+        meters.gauge(meterName, description, executor, source -> count.applyAsInt(source.counts()));
     }
 }

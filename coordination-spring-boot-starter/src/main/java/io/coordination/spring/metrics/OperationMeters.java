@@ -1,7 +1,7 @@
 package io.coordination.spring.metrics;
 
 import static io.coordination.spring.metrics.MetersByName.increment;
-import static io.coordination.spring.metrics.MetersByName.time;
+import static io.coordination.spring.metrics.MetersByName.recordTime;
 
 import io.coordination.operation.BodyOutcome;
 import io.coordination.operation.OperationObserver;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperationMeters implements OperationObserver, TurnTimes {
 
-    private final String executor;
+    private final String executorName;
     private final MetersByName<NamedMeters> byName =
             new MetersByName<>("operation", OperationTags.NAME, NamedMeters::new, NamedMeters::registerIn);
     private volatile Map<Priority, Timer> waitTimers = Map.of();
@@ -46,8 +46,8 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
      *
      * @param executorName the name of the executor, added as a tag to every meter
      */
-    public OperationMeters(String executor) {
-        this.executor = executor;
+    public OperationMeters(String executorName) {
+        this.executorName = executorName;
     }
 
     /**
@@ -56,7 +56,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
      * @throws IllegalStateException if the meters are already bound to a registry
      */
     public void bindTo(MeterRegistry target) {
-        Meters meters = new Meters(target, "coordination.").with(OperationTags.EXECUTOR, executor);
+        Meters meters = new Meters(target, "coordination.").with(OperationTags.EXECUTOR, executorName);
         byName.bindTo(meters);
         waitTimers = register(
                 EnumSet.allOf(Priority.class),
@@ -86,7 +86,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
 
     @Override
     public void rolledBack(RollbackReport report) {
-        byName.of(report.name()).rolledBack(report);
+        byName.getOrCreate(report.name()).rolledBack(report);
     }
 
     @Override
@@ -94,7 +94,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
         if (report.body() == BodyOutcome.NOT_STARTED) {
             increment(unstarted.get(report.outcome()));
         } else if (report.within() == null) {
-            time(waitTimers.get(report.priority()), report.waited());
+            recordTime(waitTimers.get(report.priority()), report.waited());
         }
     }
 
@@ -109,17 +109,17 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
     }
 
     @Override
-    public void over(OperationReport report, Observation.ContextView observed) {
+    public void over(OperationReport report, Observation.ContextView observationContext) {
         // If Micrometer's meter handler left a sample, it has already recorded the time
-        if (observed.get(Timer.Sample.class) == null) {
-            byName.of(report.name()).recordDuration(report);
+        if (observationContext.get(Timer.Sample.class) == null) {
+            byName.getOrCreate(report.name()).recordDuration(report);
         }
     }
 
     private static final class NamedMeters {
 
         /** Caches the timers for successful operations. */
-        private final ConcurrentHashMap<Priority, Timer> succeeded = new ConcurrentHashMap<>();
+        private final ConcurrentHashMap<Priority, Timer> successTimers = new ConcurrentHashMap<>();
 
         private volatile @Nullable Meters meters;
 
@@ -133,7 +133,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
                 return;
             }
             Timer timer = report.outcome() == OperationOutcome.SUCCEEDED
-                    ? succeeded.computeIfAbsent(report.priority(), priority -> timer(report, target))
+                    ? successTimers.computeIfAbsent(report.priority(), priority -> timer(report, target))
                     : timer(report, target);
             // Measure like an observation: from the start of the operation until the body and all rollbacks have
             // finished

@@ -24,17 +24,17 @@ public final class PeerMeters {
 
     private final PeerChannel channel;
     private final @Nullable PeerLeaseStore store;
-    private final List<String> listed;
+    private final List<String> listedNodeIds;
 
     /**
      * Creates the meters.
      *
      * @param listedNodeIds the node ids of the other instances that each have a separate meter
      */
-    public PeerMeters(PeerChannel channel, @Nullable PeerLeaseStore store, List<String> listed) {
+    public PeerMeters(PeerChannel channel, @Nullable PeerLeaseStore store, List<String> listedNodeIds) {
         this.channel = channel;
         this.store = store;
-        this.listed = List.copyOf(listed);
+        this.listedNodeIds = List.copyOf(listedNodeIds);
     }
 
     public void bindTo(MeterRegistry registry) {
@@ -52,7 +52,7 @@ public final class PeerMeters {
                 "Links routed through the store",
                 channel,
                 source -> count(source, member -> member.detour() != null));
-        for (String node : listed) {
+        for (String node : listedNodeIds) {
             Gauge unused = registerRoundTripGauge(meters.with("node", node), channel, node::equals);
         }
         for (Lane lane : Lane.values()) {
@@ -98,14 +98,14 @@ public final class PeerMeters {
     }
 
     /** Registers a gauge for the maximum round-trip time to the matching instances. */
-    static Gauge registerRoundTripGauge(Meters meters, PeerChannel channel, Predicate<String> nodes) {
-        return meters.nanos(
-                "round.trip", "Round-trip time of the last ping", channel, source -> maxRoundTrip(source, nodes));
+    static Gauge registerRoundTripGauge(Meters meters, PeerChannel channel, Predicate<String> nodeIdFilter) {
+        return meters.timeGauge(
+                "round.trip", "Round-trip time of the last ping", channel, source -> maxRoundTrip(source, nodeIdFilter));
     }
 
-    private static double maxRoundTrip(PeerChannel channel, Predicate<String> nodes) {
+    private static double maxRoundTrip(PeerChannel channel, Predicate<String> nodeIdFilter) {
         return channel.members().stream()
-                .filter(member -> nodes.test(member.node()))
+                .filter(member -> nodeIdFilter.test(member.node()))
                 .map(Member::roundTrip)
                 .filter(Objects::nonNull)
                 .mapToDouble(Duration::toNanos)

@@ -70,7 +70,7 @@ public final class StateMeters implements StateObserver {
             Context context = new Context();
             Observation observation = Observation.createNotStarted(TIMER, () -> context, current)
                     .contextualName(
-                            "state of " + machines.of(manager.definition().name()))
+                            "state of " + machines.toTagValue(manager.definition().name()))
                     .start();
             context.scope = observation.openScope();
         }
@@ -101,7 +101,7 @@ public final class StateMeters implements StateObserver {
         // Rejected requests may carry arbitrary names, which would flood the registry
         boolean isKnown = transition.status() != TransitionStatus.NOT_PERMITTED;
         return Tags.of(
-                "machine", machines.of(manager.definition().name()),
+                "machine", machines.toTagValue(manager.definition().name()),
                 "from", String.valueOf(transition.from()),
                 "to", isKnown && transition.to() != null ? transition.to().toString() : NONE,
                 "event", isKnown && transition.event() != null ? transition.event() : NONE,
@@ -114,7 +114,7 @@ public final class StateMeters implements StateObserver {
         if (meters != null) {
             Counter.builder(PREFIX + "listener.errors")
                     .description("Listener failures")
-                    .tag("machine", machines.of(manager.definition().name()))
+                    .tag("machine", machines.toTagValue(manager.definition().name()))
                     .register(meters)
                     .increment();
         }

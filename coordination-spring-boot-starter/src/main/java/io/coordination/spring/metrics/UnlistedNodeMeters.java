@@ -51,26 +51,26 @@ public final class UnlistedNodeMeters {
     }
 
     /** Tracks the members until the scheduler is closed. */
-    void bindTo(MeterRegistry registry, PeerChannel channel, List<String> listed) {
-        new Poller(registry, channel, listed).poll();
+    void bindTo(MeterRegistry registry, PeerChannel channel, List<String> listedNodeIds) {
+        new Poller(registry, channel, listedNodeIds).poll();
     }
 
     private final class Poller {
 
         private final MeterRegistry registry;
         private final PeerChannel channel;
-        private final List<String> listed;
-        private final @Nullable CrossInstanceSynchronizer messages =
+        private final List<String> listedNodeIds;
+        private final @Nullable CrossInstanceSynchronizer synchronizer =
                 beans.getBeanProvider(CrossInstanceSynchronizer.class).getIfUnique();
         private final @Nullable Discovery discovery =
                 beans.getBeanProvider(Discovery.class).getIfUnique();
         private final Map<String, List<Gauge>> gaugesByTag = new HashMap<>();
         private final NodeTags tags = new NodeTags();
 
-        Poller(MeterRegistry registry, PeerChannel channel, List<String> listed) {
+        Poller(MeterRegistry registry, PeerChannel channel, List<String> listedNodeIds) {
             this.registry = registry;
             this.channel = channel;
-            this.listed = listed;
+            this.listedNodeIds = listedNodeIds;
         }
 
         void poll() {
@@ -85,7 +85,7 @@ public final class UnlistedNodeMeters {
         private void update() {
             Set<String> activeTags = tags.update(channel.members().stream()
                     .map(Member::node)
-                    .filter(node -> !listed.contains(node))
+                    .filter(node -> !listedNodeIds.contains(node))
                     .toList());
             gaugesByTag.forEach((tag, gauges) -> {
                 if (!activeTags.contains(tag)) {
@@ -97,21 +97,21 @@ public final class UnlistedNodeMeters {
         }
 
         private List<Gauge> register(String tag) {
-            Predicate<String> nodes = node -> tags.covers(tag, node);
-            Meters peers = new Meters(registry, PeerMeters.PREFIX).with("node", tag);
-            List<Gauge> gauges = new ArrayList<>(List.of(PeerMeters.registerRoundTripGauge(peers, channel, nodes)));
-            if (messages != null) {
+            Predicate<String> nodeIdFilter = node -> tags.isTagOf(tag, node);
+            Meters peerMeters = new Meters(registry, PeerMeters.PREFIX).with("node", tag);
+            List<Gauge> gauges = new ArrayList<>(List.of(PeerMeters.registerRoundTripGauge(peerMeters, channel, nodeIdFilter)));
+            if (synchronizer != null) {
                 gauges.add(MessageGauges.registerBehindGauge(
-                        new Meters(registry, MessageMeters.PREFIX).with("node", tag), messages, nodes));
+                        new Meters(registry, MessageMeters.PREFIX).with("node", tag), synchronizer, nodeIdFilter));
             }
             if (discovery != null) {
-                gauges.add(peers.gauge(
+                gauges.add(peerMeters.gauge(
                         "unreachable",
                         "Instances that remain registered but are not linked",
                         discovery,
                         source -> source.unreachable().stream()
                                 .map(Member::node)
-                                .filter(nodes)
+                                .filter(nodeIdFilter)
                                 .count()));
             }
             return gauges;

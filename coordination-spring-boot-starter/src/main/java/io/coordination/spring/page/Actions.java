@@ -49,7 +49,7 @@ record Actions(
                     + " unrestricted: check management.endpoint.coordinationpage.access and management.endpoints.access.";
 
     private static final Logger log = SanitizingLogger.named("io.coordination.page");
-    private static final String UNKNOWN = "Refused: there is no such action.";
+    private static final String UNKNOWN_ACTION = "Refused: there is no such action.";
 
     /** Runs the action and returns its outcome as a message for the operator. */
     String run(Action action, String user) {
@@ -69,20 +69,20 @@ record Actions(
         return switch (action.action()) {
             case Action.RELEASE -> release(action.target(), operator);
             case Action.STEP_DOWN -> stepDown(action.target());
-            case Action.GIVE_AGAIN ->
+            case Action.REDELIVER_IN_MEMORY ->
                 new DeadLettersEndpoint(beans.getBean(KeptDeadLetters.class), beans, durable)
                         .giveAgain(action.target(), null, operator)
                         .outcome();
-            case Action.UNDO_AGAIN -> retryRollback(Long.parseLong(action.target()));
+            case Action.RETRY_IN_MEMORY_ROLLBACK -> retryRollback(Long.parseLong(action.target()));
             case Action.RETRY_ROLLBACK ->
-                stuck == null ? UNKNOWN : stuck.retry(action.target(), operator).outcome();
+                stuck == null ? UNKNOWN_ACTION : stuck.retry(action.target(), operator).outcome();
             case Action.RESOLVE ->
                 stuck == null
-                        ? UNKNOWN
+                        ? UNKNOWN_ACTION
                         : stuck.resolve(action.target(), operator).outcome();
             case Action.RUN_JOB ->
-                jobs == null ? UNKNOWN : jobs.run(action.target(), operator).outcome();
-            default -> durable == null ? UNKNOWN : runDurable(action, durable, operator);
+                jobs == null ? UNKNOWN_ACTION : jobs.run(action.target(), operator).outcome();
+            default -> durable == null ? UNKNOWN_ACTION : runDurable(action, durable, operator);
         };
     }
 
@@ -99,20 +99,20 @@ record Actions(
             case Action.DISCARD -> durable.discard(listener, subject, operator).outcome();
             case Action.DISCARD_ALL -> durable.discard(target, null, operator).outcome();
             case Action.RETIRE -> durable.retire(subject, listener, operator).outcome();
-            default -> UNKNOWN;
+            default -> UNKNOWN_ACTION;
         };
     }
 
     /** Finds the lease by its token, so that a request from a stale page cannot revoke the lease of the next holder. */
     private String release(String nameAndToken, Operator operator) {
-        List<Resource> found = locks.locks().stream()
+        List<Resource> matches = locks.locks().stream()
                 .filter(lock -> lock.held() != null
                         && nameAndToken.equals(
                                 lock.resource().name() + " " + lock.held().token()))
                 .map(LockStatus::resource)
                 .toList();
-        if (found.size() != 1) {
-            return found.isEmpty()
+        if (matches.size() != 1) {
+            return matches.isEmpty()
                     ? "That lease has already ended."
                     : "Refused: several leases have this token. Use /actuator/lockrelease.";
         }
@@ -120,7 +120,7 @@ record Actions(
                         locks,
                         beans.getBeanProvider(Fence.class).orderedStream().toList(),
                         beans)
-                .release(found.get(0).name(), found.get(0).key(), operator)
+                .release(matches.get(0).name(), matches.get(0).key(), operator)
                 .outcome();
     }
 
@@ -131,17 +131,17 @@ record Actions(
 
     private String retryRollback(long number) {
         RollbackReport report = timeline.failedRollbacks.get(number);
-        Operation<?> again = report == null ? null : report.again();
-        if (again == null || !timeline.failedRollbacks.remove(number, report)) {
+        Operation<?> retry = report == null ? null : report.again();
+        if (retry == null || !timeline.failedRollbacks.remove(number, report)) {
             return "That rollback was already retried.";
         }
         try {
-            Object unused = beans.getBean(AtomicOperationExecutor.class).execute(again);
+            Object unused = beans.getBean(AtomicOperationExecutor.class).execute(retry);
             return "The rollback succeeded.";
         } catch (InterruptedException | RuntimeException failure) {
             timeline.failedRollbacks.put(number, report);
             log.warn("The retried rollback failed.", failure);
-            return "The rollback failed again: " + settings.shown(failure);
+            return "The rollback failed again: " + settings.display(failure);
         }
     }
 }

@@ -25,7 +25,7 @@ record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
      * The minimum interval over which a rate is computed. A shorter interval would show the first few acquisitions as a
      * spike.
      */
-    private static final long MIN_NANOS_FOR_A_RATE = Duration.ofSeconds(5).toNanos();
+    private static final long MIN_RATE_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
     /**
      * The gauge values at one point in time.
@@ -56,13 +56,13 @@ record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
         }
 
         Gauges max(Gauges other) {
-            boolean otherStoresMore =
+            boolean useOtherBacklog =
                     storedBacklog == null || (other.storedBacklog != null && other.storedBacklog > storedBacklog);
             return new Gauges(
                     Math.max(waiters, other.waiters),
                     Math.max(queued, other.queued),
                     Math.max(backlog, other.backlog),
-                    otherStoresMore ? other.storedBacklog : storedBacklog);
+                    useOtherBacklog ? other.storedBacklog : storedBacklog);
         }
 
         long totalBacklog() {
@@ -150,13 +150,13 @@ record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
         }
 
         /** Sums the entries of each lock, and returns those with the longest total wait. */
-        static List<Contention> top(List<Contention> all, int maximum) {
-            return all.stream()
-                    .collect(Collectors.toMap(it -> it.name + "\n" + it.key, it -> it, Contention::plus))
+        static List<Contention> top(List<Contention> entries, int limit) {
+            return entries.stream()
+                    .collect(Collectors.toMap(entry -> entry.name + "\n" + entry.key, entry -> entry, Contention::plus))
                     .values()
                     .stream()
                     .sorted(Comparator.comparingLong(Contention::totalMicros).reversed())
-                    .limit(maximum)
+                    .limit(limit)
                     .toList();
         }
     }
@@ -180,7 +180,7 @@ record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
 
     private static Step step(Sample from, Sample to, Gauges peak) {
         Counts counts = to.totals.minus(from.totals);
-        double seconds = Math.max(MIN_NANOS_FOR_A_RATE, to.nanos - from.nanos) / 1e9;
+        double seconds = Math.max(MIN_RATE_INTERVAL_NANOS, to.nanos - from.nanos) / 1e9;
         return new Step(counts.acquisitions / seconds, counts, peak);
     }
 }

@@ -43,7 +43,7 @@ public final class ActivitySampler implements SmartLifecycle {
     private final List<AtomicOperationExecutor> executors;
     private final List<CrossInstanceSynchronizer> synchronizers;
     private final @Nullable DurableListeners durable;
-    private final Executor threads = Workers.onDemand("coordination-page-sampler");
+    private final Executor executor = Workers.onDemand("coordination-page-sampler");
     private final AtomicBoolean isQuerying = new AtomicBoolean();
     private final RingBuffer<Sample> samples =
             new RingBuffer<>((int) Activity.STEP.multipliedBy(Activity.STEPS).dividedBy(INTERVAL) + 1, "sample");
@@ -52,7 +52,7 @@ public final class ActivitySampler implements SmartLifecycle {
     private volatile @Nullable Map<String, Long> storedBacklogs;
 
     /** Identifies the current start/stop cycle, so that a restart does not leave two timers running. */
-    private volatile @Nullable Object run;
+    private volatile @Nullable Object currentRun;
 
     /** @param beans provides the executors, synchronizers and durable listeners to sample */
     public ActivitySampler(ActivityCounters counters, BeanFactory beans, TimeSource time, Scheduler scheduler) {
@@ -69,27 +69,27 @@ public final class ActivitySampler implements SmartLifecycle {
 
     @Override
     public void start() {
-        Object started = new Object();
-        run = started;
-        schedule(started, 0, Duration.ZERO);
+        Object run = new Object();
+        currentRun = run;
+        schedule(run, 0, Duration.ZERO);
     }
 
     @Override
     public void stop() {
-        run = null;
+        currentRun = null;
     }
 
     @Override
     public boolean isRunning() {
-        return run != null;
+        return currentRun != null;
     }
 
     /** Returns the recent activity, reading only in-memory state. */
     Activity read(int maxContended) {
-        List<Sample> all = new ArrayList<>(samples.newestFirst());
+        List<Sample> recentSamples = new ArrayList<>(samples.newestFirst());
         Sample now = sample();
-        all.add(0, now);
-        return new Activity(Activity.steps(all), now.gauges(), counters.contended.top(maxContended));
+        recentSamples.add(0, now);
+        return new Activity(Activity.steps(recentSamples), now.gauges(), counters.contended.top(maxContended));
     }
 
     /** @param byTopic the number of pending durable messages for each topic, freshly read from the database */
@@ -101,26 +101,26 @@ public final class ActivitySampler implements SmartLifecycle {
      * Schedules the next sample. It is taken off the timer thread, which renews leases and must not block on another
      * component's lock.
      */
-    private void schedule(Object started, long number, Duration delay) {
+    private void schedule(Object run, long tickNumber, Duration delay) {
         Scheduler.Scheduled unused =
-                scheduler.at(time.nanos() + delay.toNanos(), () -> threads.execute(() -> tick(started, number)));
+                scheduler.at(time.nanos() + delay.toNanos(), () -> executor.execute(() -> tick(run, tickNumber)));
     }
 
-    private void tick(Object started, long number) {
-        if (!started.equals(run)) {
+    private void tick(Object run, long tickNumber) {
+        if (!run.equals(currentRun)) {
             return;
         }
-        if (number > 0 && number % SAMPLES_PER_MINUTE == 0) {
+        if (tickNumber > 0 && tickNumber % SAMPLES_PER_MINUTE == 0) {
             counters.contended.startNextMinute();
         }
         DurableListeners listeners = durable;
-        if (listeners != null && number % SAMPLES_PER_BACKLOG_QUERY == 0 && isQuerying.compareAndSet(false, true)) {
-            threads.execute(() -> queryStoredBacklogs(listeners));
+        if (listeners != null && tickNumber % SAMPLES_PER_BACKLOG_QUERY == 0 && isQuerying.compareAndSet(false, true)) {
+            executor.execute(() -> queryStoredBacklogs(listeners));
         }
         try {
             samples.add(sample());
         } finally {
-            schedule(started, number + 1, INTERVAL);
+            schedule(run, tickNumber + 1, INTERVAL);
         }
     }
 
@@ -158,7 +158,7 @@ public final class ActivitySampler implements SmartLifecycle {
     private static long backlog(MessagesStatus status, @Nullable Map<String, Long> stored) {
         return status.heldBackMessages()
                 + status.subscribers().stream()
-                        .filter(it -> stored == null || !stored.containsKey(it.topic()))
+                        .filter(subscriber -> stored == null || !stored.containsKey(subscriber.topic()))
                         .mapToLong(MessagesStatus.SubscriberProgress::waiting)
                         .sum();
     }

@@ -43,18 +43,18 @@ final class ActivitySection {
      * @param self the node id of this instance, whose activity is sorted first because it has just read the stored
      *     backlog
      */
-    ActivitySection(Collection<Snapshot> all, String self) {
-        activities = all.stream()
+    ActivitySection(Collection<Snapshot> snapshots, String self) {
+        activities = snapshots.stream()
                 .sorted(Comparator.comparing(snapshot -> !snapshot.node().equals(self)))
                 .flatMap(snapshot -> Stream.ofNullable(snapshot.activity()))
                 .toList();
-        ongoingWaits = all.stream()
+        ongoingWaits = snapshots.stream()
                 .flatMap(snapshot -> snapshot.locks().stream())
                 .filter(lock -> !LockReader.isInternal(lock.name()))
                 .flatMap(lock -> lock.waiters().stream()
                         .map(waiter -> Contention.of(lock.name(), lock.key(), waiter.millis() * 1_000, false)))
                 .toList();
-        withoutData = all.stream()
+        withoutData = snapshots.stream()
                 .filter(snapshot -> snapshot.activity() == null)
                 .map(Snapshot::node)
                 .toList();
@@ -96,12 +96,12 @@ final class ActivitySection {
                         activities.stream().flatMap(activity -> activity.contended().stream()), ongoingWaits.stream())
                 .toList();
         return Contention.top(waits, MAX_CONTENDED).stream()
-                .map(it -> new ContendedLock(
-                        (it.name() + " " + (it.key() == null ? "(other keys)" : settings.shown(it.key()))).strip(),
-                        it.waits(),
-                        it.failed(),
-                        millis(it.totalMicros()),
-                        millis(it.maxMicros())))
+                .map(lock -> new ContendedLock(
+                        (lock.name() + " " + (lock.key() == null ? "(other keys)" : settings.display(lock.key()))).strip(),
+                        lock.waits(),
+                        lock.failed(),
+                        millis(lock.totalMicros()),
+                        millis(lock.maxMicros())))
                 .toList();
     }
 

@@ -64,12 +64,12 @@ final class ContendedLocks {
         current = next;
     }
 
-    List<Contention> top(int maximum) {
+    List<Contention> top(int limit) {
         return Contention.top(
                 minutes.newestFirst().stream()
                         .flatMap(minute -> Stream.of(minute.byKey.values(), minute.otherKeysByName.values()))
                         .flatMap(Collection::stream)
                         .toList(),
-                maximum);
+                limit);
     }
 }

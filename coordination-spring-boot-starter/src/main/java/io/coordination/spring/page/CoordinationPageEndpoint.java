@@ -51,7 +51,7 @@ public final class CoordinationPageEndpoint {
 
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration ACTION_TIMEOUT = Duration.ofSeconds(10);
-    private static final int MAX_AWAITED = 16;
+    private static final int MAX_AWAITED_LOCKS = 16;
     private static final int MAX_ARGUMENT_LENGTH = 1_024;
 
     private final String node;
@@ -76,7 +76,7 @@ public final class CoordinationPageEndpoint {
         DistributedLockManager locks = beans.getBean(DistributedLockManager.class);
         LockHistory history = beans.getBeanProvider(LockHistory.class).getIfUnique(LockHistory::new);
         sampler = beans.getBean(ActivitySampler.class);
-        SnapshotReader own = new SnapshotReader(
+        SnapshotReader snapshotReader = new SnapshotReader(
                 node,
                 beans.getEnvironment().getProperty("spring.application.version", "unknown"),
                 beans,
@@ -104,7 +104,7 @@ public final class CoordinationPageEndpoint {
         instances = new InstanceRequests(
                 access == Access.NONE ? null : channel,
                 JsonLibrary.of(beans.getClassLoader()).internalCodec(),
-                own,
+                snapshotReader,
                 jobs == null ? null : new JobsView(jobs, beans.getBean(TimeSource.class), settings.hideData()),
                 new Actions(
                         beans,
@@ -116,7 +116,7 @@ public final class CoordinationPageEndpoint {
                         stuck,
                         jobs == null ? null : new RunJobEndpoint(jobs, beans)));
         if (channel != null) {
-            Channel.Subscription unused = channel.watch(timeline::changed);
+            Channel.Subscription unused = channel.watch(timeline::onMemberChange);
         }
     }
 
@@ -143,20 +143,20 @@ public final class CoordinationPageEndpoint {
     public Object overview(
             @org.springframework.lang.Nullable @Nullable String search,
             @org.springframework.lang.Nullable @Nullable String job) {
-        String part = bounded(Objects.toString(search, ""));
-        String withHistory = bounded(Objects.toString(job, ""));
+        String searchText = checkLength(Objects.toString(search, ""));
+        String jobWithHistory = checkLength(Objects.toString(job, ""));
         DurableSection listeners = durableSection();
         List<String> nodes = instances.nodes();
-        Map<String, Snapshot> snapshots = snapshots(nodes, Request.forSnapshot(part, Set.of()));
+        Map<String, Snapshot> snapshots = snapshots(nodes, Request.forSnapshot(searchText, Set.of()));
         WaitGraph graph = new WaitGraph(snapshots, settings);
-        Set<String> awaited = graph.withoutHolderDetails(MAX_AWAITED);
+        Set<String> awaited = graph.withoutHolderDetails(MAX_AWAITED_LOCKS);
         if (!awaited.isEmpty()) {
-            snapshots.putAll(snapshots(graph.likelyHolders(awaited), Request.forSnapshot(part, awaited)));
+            snapshots.putAll(snapshots(graph.likelyHolders(awaited), Request.forSnapshot(searchText, awaited)));
             graph = new WaitGraph(snapshots, settings);
         }
         JournalReport report = journal == null ? null : journal.report();
         JournalSection operations = report == null ? null : new JournalSection(report, node, token);
-        JobSection jobs = new JobSection(JobGroup.query(instances, snapshots.values(), node, withHistory));
+        JobSection jobs = new JobSection(JobGroup.query(instances, snapshots.values(), node, jobWithHistory));
         return Overview.of(node, nodes, snapshots, graph, listeners, operations, jobs, settings);
     }
 
@@ -187,7 +187,7 @@ public final class CoordinationPageEndpoint {
     /** {@return the HTML page, which loads the overview from its own URL} */
     @ReadOperation(produces = "text/html;charset=UTF-8")
     public String page() {
-        return PageHtml.forThisRequest();
+        return PageHtml.forCurrentRequest();
     }
 
     /**
@@ -200,7 +200,7 @@ public final class CoordinationPageEndpoint {
         if (this.token == null) {
             throw refused("Actions are off. " + Actions.HOW_TO_ENABLE);
         }
-        Action requested = new Action(bounded(action), bounded(node), bounded(target), bounded(token));
+        Action requested = new Action(checkLength(action), checkLength(node), checkLength(target), checkLength(token));
         Request request = Request.forAction(requested, Operator.of(security).name());
         Response response =
                 instances.send(List.of(node), request, ACTION_TIMEOUT).get(node);
@@ -212,7 +212,7 @@ public final class CoordinationPageEndpoint {
                         : String.valueOf(response.outcome()));
     }
 
-    private static String bounded(String argument) {
+    private static String checkLength(String argument) {
         if (argument.length() > MAX_ARGUMENT_LENGTH) {
             throw refused("An argument must have at most " + MAX_ARGUMENT_LENGTH + " characters.");
         }

@@ -29,9 +29,9 @@ record DurableSection(
     static final DurableSection EMPTY =
             new DurableSection(new DurableReport(List.of(), List.of(), null, null), "", null);
 
-    private static final int MAX_PROBLEMS_OF_A_KIND = 16;
-    private static final String USE_THE_ENDPOINT = "For that, " + PageText.callEndpoint("deadletters");
-    private static final Duration OLD_BACKLOG = Duration.ofMinutes(5);
+    private static final int MAX_PROBLEMS_PER_KIND = 16;
+    private static final String ENDPOINT_HINT = "For that, " + PageText.endpointHint("deadletters");
+    private static final Duration BACKLOG_AGE_THRESHOLD = Duration.ofMinutes(5);
 
     /**
      * @param listener the name of the listener; empty for the messages of a topic that has no listener
@@ -74,29 +74,29 @@ record DurableSection(
                         Action.offered(
                                 row.deadLetters() == 0 ? null : action(Action.REDELIVER_ALL, row.listener()),
                                 row.deadLetters() == 0 ? null : action(Action.DISCARD_ALL, row.listener()),
-                                retirement(row))));
+                                retireAction(row))));
     }
 
     Stream<StoredLetter> letters() {
         return report.deadLetters().stream()
-                .map(it -> new StoredLetter(
-                        it.node(),
-                        it.subscriber(),
-                        it.topic(),
-                        it.message(),
-                        it.failure(),
-                        it.at().toString(),
+                .map(letter -> new StoredLetter(
+                        letter.node(),
+                        letter.subscriber(),
+                        letter.topic(),
+                        letter.message(),
+                        letter.failure(),
+                        letter.at().toString(),
                         Action.offered(
-                                isRetired(it) ? null : action(Action.REDELIVER, it.id(), it.subscriber()),
-                                action(Action.DISCARD, it.id(), it.subscriber()))));
+                                isRetired(letter) ? null : action(Action.REDELIVER, letter.id(), letter.subscriber()),
+                                action(Action.DISCARD, letter.id(), letter.subscriber()))));
     }
 
     Stream<Problem> problems() {
-        return Stream.of(database(), backlogs(), deadLetters(), deadLettersOfRetired())
-                .flatMap(problems -> problems.limit(MAX_PROBLEMS_OF_A_KIND));
+        return Stream.of(databaseProblems(), backlogProblems(), deadLetters(), retiredListenerProblems())
+                .flatMap(problems -> problems.limit(MAX_PROBLEMS_PER_KIND));
     }
 
-    private Stream<Problem> database() {
+    private Stream<Problem> databaseProblems() {
         return Stream.ofNullable(report.problem())
                 .map(failure -> Problem.unreadable(
                         "durable",
@@ -107,15 +107,15 @@ record DurableSection(
                         report.readAt()));
     }
 
-    private Stream<Problem> backlogs() {
+    private Stream<Problem> backlogProblems() {
         return report.listeners().stream()
                 .filter(row -> row.messages() > 0)
-                .filter(row -> row.instances().isEmpty() || row.oldest().compareTo(OLD_BACKLOG) >= 0)
+                .filter(row -> row.instances().isEmpty() || row.oldest().compareTo(BACKLOG_AGE_THRESHOLD) >= 0)
                 .sorted(Comparator.comparing(ListenerRow::oldest).reversed())
-                .map(this::backlog);
+                .map(this::backlogProblem);
     }
 
-    private Problem backlog(ListenerRow row) {
+    private Problem backlogProblem(ListenerRow row) {
         String cause;
         String remedy;
         if (row.listener().isEmpty()) {
@@ -132,11 +132,11 @@ record DurableSection(
         return new Problem(
                 "backlog " + row.topic() + " " + row.listener(),
                 cause + "; " + row.messages() + (row.messages() == 1 ? " message is waiting" : " messages are waiting")
-                        + ", the oldest for " + PageText.time(row.oldest().toMillis()) + ".",
+                        + ", the oldest for " + PageText.duration(row.oldest().toMillis()) + ".",
                 remedy,
                 Map.of(),
-                retirement(row),
-                canRetire(row) ? "To retire it, " + PageText.callEndpoint("retirelistener") : null);
+                retireAction(row),
+                canRetire(row) ? "To retire it, " + PageText.endpointHint("retirelistener") : null);
     }
 
     private Stream<Problem> deadLetters() {
@@ -153,11 +153,11 @@ record DurableSection(
                     "Fix the cause, then redeliver or discard the messages.",
                     oldest.map(DurableSection::details).orElse(Map.of()),
                     action(Action.REDELIVER_ALL, row.listener()),
-                    USE_THE_ENDPOINT);
+                    ENDPOINT_HINT);
         });
     }
 
-    private Stream<Problem> deadLettersOfRetired() {
+    private Stream<Problem> retiredListenerProblems() {
         Map<String, StoredLetterRow> oldest = new LinkedHashMap<>();
         report.deadLetters().stream()
                 .filter(this::isRetired)
@@ -171,7 +171,7 @@ record DurableSection(
                     "Discard them. To redeliver them, first start an instance that has the listener.",
                     details(letter),
                     action(Action.DISCARD_ALL, letter.subscriber()),
-                    USE_THE_ENDPOINT);
+                    ENDPOINT_HINT);
         });
     }
 
@@ -191,7 +191,7 @@ record DurableSection(
         return letter.topic().equals(row.topic()) && letter.subscriber().equals(row.listener());
     }
 
-    private @Nullable Action retirement(ListenerRow row) {
+    private @Nullable Action retireAction(ListenerRow row) {
         return canRetire(row) ? action(Action.RETIRE, row.topic(), row.listener()) : null;
     }
 

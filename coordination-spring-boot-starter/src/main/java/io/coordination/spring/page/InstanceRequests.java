@@ -48,36 +48,36 @@ final class InstanceRequests {
 
     private final @Nullable Channel channel;
     private final PayloadCodec codec;
-    private final SnapshotReader own;
+    private final SnapshotReader snapshotReader;
     private final @Nullable JobsView jobs;
     private final Actions actions;
-    private final Executor snapshotThreads = Workers.atMost(2, 512, "coordination-page");
+    private final Executor snapshotExecutor = Workers.atMost(2, 512, "coordination-page");
 
     /** Actions have their own threads because they may block. */
-    private final Executor actionThreads = Workers.atMost(2, 8, "coordination-page-action");
+    private final Executor actionExecutor = Workers.atMost(2, 8, "coordination-page-action");
 
     /** Job reports have their own threads because they wait for the store and must not delay snapshots or actions. */
-    private final Executor jobThreads = Workers.atMost(2, 64, "coordination-page-jobs");
+    private final Executor jobExecutor = Workers.atMost(2, 64, "coordination-page-jobs");
 
-    private final AtomicLong numbers = new AtomicLong();
+    private final AtomicLong requestNumbers = new AtomicLong();
     private final Map<Long, CompletableFuture<Optional<Response>>> pending = new ConcurrentHashMap<>();
 
     InstanceRequests(
             @Nullable Channel channel,
             PayloadCodec codec,
-            SnapshotReader own,
+            SnapshotReader snapshotReader,
             @Nullable JobsView jobs,
             Actions actions) {
         this.channel = channel;
         this.codec = codec;
-        this.own = own;
+        this.snapshotReader = snapshotReader;
         this.jobs = jobs;
         this.actions = actions;
         if (channel != null) {
-            channel.receive(DESTINATION, this::received);
+            channel.receive(DESTINATION, this::onMessage);
         }
         // Warm up Jackson, because even the first page view must finish within a second
-        snapshotThreads.execute(() -> {
+        snapshotExecutor.execute(() -> {
             read(write(Request.forJobs("")), Request.class);
             read(write(new Response(null, null, null)), Response.class);
         });
@@ -91,7 +91,7 @@ final class InstanceRequests {
                                 : channel.members().stream()
                                         .filter(member -> !SnapshotReader.isNewInstance(member, channel))
                                         .map(Member::node),
-                        Stream.of(own.node()))
+                        Stream.of(snapshotReader.node()))
                 .toList();
     }
 
@@ -100,37 +100,37 @@ final class InstanceRequests {
         Map<String, CompletableFuture<Optional<Response>>> futures = new HashMap<>();
         byte[] bytes = write(request);
         for (String node : nodes) {
-            if (!node.equals(own.node())) {
-                long number = numbers.incrementAndGet();
+            if (!node.equals(snapshotReader.node())) {
+                long number = requestNumbers.incrementAndGet();
                 CompletableFuture<Optional<Response>> response = new CompletableFuture<>();
                 pending.put(number, response);
                 futures.put(
                         node,
                         response.completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS)
-                                .whenComplete((any, never) -> pending.remove(number)));
+                                .whenComplete((result, error) -> pending.remove(number)));
                 if (!transmit(node, number, 0, bytes)) {
                     response.complete(Optional.empty());
                 }
             }
         }
         Map<String, Response> responses = new TreeMap<>();
-        if (nodes.contains(own.node())) {
-            responses.put(own.node(), handle(request, MAX_ROWS));
+        if (nodes.contains(snapshotReader.node())) {
+            responses.put(snapshotReader.node(), handle(request, MAX_ROWS));
         }
-        futures.forEach((node, response) -> response.join().ifPresent(it -> responses.put(node, it)));
+        futures.forEach((node, response) -> response.join().ifPresent(value -> responses.put(node, value)));
         return responses;
     }
 
-    private Response handle(Request request, int rows) {
+    private Response handle(Request request, int maxRows) {
         Snapshot.Action action = request.action();
         String job = request.job();
         if (action != null) {
             return new Response(null, actions.run(action, request.user()), null);
         } else if (job != null) {
             return new Response(
-                    null, null, jobs == null ? null : jobs.summary(job, Request.MAX_JOBS * rows / MAX_ROWS));
+                    null, null, jobs == null ? null : jobs.summary(job, Request.MAX_JOBS * maxRows / MAX_ROWS));
         }
-        return new Response(own.read(request, rows), null, null);
+        return new Response(snapshotReader.read(request, maxRows), null, null);
     }
 
     private boolean transmit(String node, long number, int kind, byte[] bytes) {
@@ -141,50 +141,50 @@ final class InstanceRequests {
         return channel != null && channel.send(node, Lane.DATA, DESTINATION, to.body());
     }
 
-    private void received(ProcessId from, Body body) throws MalformedMessageException {
+    private void onMessage(ProcessId from, Body body) throws MalformedMessageException {
         WireReader reader = new WireReader(body) {};
         long number = reader.signed();
         boolean isResponse = reader.choice(1) == 1;
         byte[] bytes = reader.bytes(Body.LONGEST);
         CompletableFuture<Optional<Response>> waiting = pending.get(number);
         if (!isResponse) {
-            submit(snapshotThreads, () -> {
+            submit(snapshotExecutor, () -> {
                 Request request = read(bytes, Request.class);
-                submit(threadsFor(request), () -> reply(from, number, request));
+                submit(executorFor(request), () -> reply(from, number, request));
             });
         } else if (waiting != null) {
-            submit(snapshotThreads, () -> waiting.complete(Optional.of(read(bytes, Response.class))));
+            submit(snapshotExecutor, () -> waiting.complete(Optional.of(read(bytes, Response.class))));
         }
     }
 
-    private Executor threadsFor(Request request) {
+    private Executor executorFor(Request request) {
         if (request.action() != null) {
-            return actionThreads;
+            return actionExecutor;
         }
-        return request.job() == null ? Runnable::run : jobThreads;
+        return request.job() == null ? Runnable::run : jobExecutor;
     }
 
     private void reply(ProcessId to, long number, Request request) {
         byte[] bytes = write(handle(request, MAX_ROWS));
-        for (int rows = MAX_ROWS / 2; bytes.length > MAX_BYTES && rows > 0 && request.action() == null; rows /= 2) {
-            bytes = write(handle(request, rows));
+        for (int maxRows = MAX_ROWS / 2; bytes.length > MAX_BYTES && maxRows > 0 && request.action() == null; maxRows /= 2) {
+            bytes = write(handle(request, maxRows));
         }
         boolean unused = transmit(to.nodeId(), number, 1, bytes);
     }
 
-    private static void submit(Executor threads, Runnable task) {
+    private static void submit(Executor executor, Runnable task) {
         try {
-            threads.execute(() -> {
+            executor.execute(() -> {
                 try {
                     task.run();
                 } catch (RuntimeException failure) {
                     log.warn("A request from the page of another instance failed.", failure);
                 }
             });
-        } catch (RejectedExecutionException full) {
+        } catch (RejectedExecutionException rejected) {
             log.debug(
                     "Too many page requests are queued, so one is dropped. The page shows an instance as not responding.",
-                    full);
+                    rejected);
         }
     }
 

@@ -23,8 +23,8 @@ record JobGroup(List<Snapshot> snapshots, @Nullable JobsReport report) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** Queries one instance of each group, preferring {@code self}. Blocks for at most 3 s. */
-    static List<JobGroup> query(InstanceRequests instances, Collection<Snapshot> all, String self, String withHistory) {
-        Collection<List<Snapshot>> groups = all.stream()
+    static List<JobGroup> query(InstanceRequests instances, Collection<Snapshot> allSnapshots, String self, String jobWithHistory) {
+        Collection<List<Snapshot>> groups = allSnapshots.stream()
                 .filter(snapshot -> snapshot.jobGroup() != null)
                 .sorted(Comparator.comparing(snapshot -> !snapshot.node().equals(self)))
                 .collect(Collectors.groupingBy(
@@ -34,7 +34,7 @@ record JobGroup(List<Snapshot> snapshots, @Nullable JobsReport report) {
                 .values();
         Map<String, Request.Response> responses = instances.send(
                 groups.stream().map(snapshots -> snapshots.get(0).node()).toList(),
-                Request.forJobs(withHistory),
+                Request.forJobs(jobWithHistory),
                 TIMEOUT);
         return groups.stream()
                 .map(snapshots -> {

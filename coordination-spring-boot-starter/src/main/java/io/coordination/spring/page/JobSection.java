@@ -32,10 +32,10 @@ final class JobSection {
             @Nullable Action action) {}
 
     /** A job as reported by one group of instances. */
-    private record Reported(JobRow job, boolean isStale, List<Snapshot> snapshots) {
+    private record ReportedJob(JobRow job, boolean isStale, List<Snapshot> snapshots) {
 
-        static final Comparator<Reported> MOST_RELEVANT_FIRST =
-                Comparator.comparing(Reported::isStale).thenComparing(Reported::job, JobRow.PROBLEMS_FIRST);
+        static final Comparator<ReportedJob> MOST_RELEVANT_FIRST =
+                Comparator.comparing(ReportedJob::isStale).thenComparing(ReportedJob::job, JobRow.PROBLEMS_FIRST);
     }
 
     private final List<JobGroup> groups;
@@ -43,13 +43,13 @@ final class JobSection {
 
     JobSection(List<JobGroup> groups) {
         this.groups = groups;
-        Map<String, List<Reported>> byName = new HashMap<>();
+        Map<String, List<ReportedJob>> byName = new HashMap<>();
         for (JobGroup group : groups) {
             JobsReport report = group.report();
             if (report != null) {
                 report.jobs()
                         .forEach(job -> byName.computeIfAbsent(job.name(), name -> new ArrayList<>())
-                                .add(new Reported(job, report.problem() != null, group.snapshots())));
+                                .add(new ReportedJob(job, report.problem() != null, group.snapshots())));
             }
         }
         this.rows = byName.values().stream()
@@ -58,21 +58,21 @@ final class JobSection {
                 .toList();
     }
 
-    private static Row row(List<Reported> all) {
-        JobRow job = all.stream().min(Reported.MOST_RELEVANT_FIRST).orElseThrow().job();
+    private static Row row(List<ReportedJob> reports) {
+        JobRow job = reports.stream().min(ReportedJob.MOST_RELEVANT_FIRST).orElseThrow().job();
         List<Snapshot> owners =
-                all.stream().flatMap(each -> each.snapshots().stream()).toList();
+                reports.stream().flatMap(reported -> reported.snapshots().stream()).toList();
         return new Row(
                 job,
                 PageText.instances(owners.stream().map(Snapshot::node).sorted().toList()),
-                run(job, owners));
+                runAction(job, owners));
     }
 
     /**
      * Creates the action that runs the job. It prefers the instance of the last run, because a {@code @LeaderOnly} job
      * runs only on the leader.
      */
-    private static @Nullable Action run(JobRow job, List<Snapshot> owners) {
+    private static @Nullable Action runAction(JobRow job, List<Snapshot> owners) {
         RunRow last = job.running() == null ? job.lastRun() : job.running();
         return owners.stream()
                 .filter(owner -> owner.actionToken() != null)
@@ -98,14 +98,14 @@ final class JobSection {
                 .filter(row -> row.job.overdue() || row.job.keepsFailing())
                 .toList();
         return Stream.of(
-                        groups.stream().flatMap(JobSection::unreadable),
+                        groups.stream().flatMap(JobSection::readProblems),
                         warning(),
-                        total(failing.size()),
+                        summaryProblem(failing.size()),
                         failing.stream().limit(MAX_PROBLEMS).map(JobSection::problem))
                 .flatMap(problems -> problems);
     }
 
-    private static Stream<Problem> unreadable(JobGroup group) {
+    private static Stream<Problem> readProblems(JobGroup group) {
         String node = group.node();
         JobsReport report = group.report();
         if (report == null) {
@@ -137,7 +137,7 @@ final class JobSection {
     }
 
     /** Reports the total number of failing jobs when the list of problems is truncated. */
-    private static Stream<Problem> total(int failing) {
+    private static Stream<Problem> summaryProblem(int failing) {
         return failing <= MAX_PROBLEMS
                 ? Stream.empty()
                 : Stream.of(Problem.of(
@@ -174,14 +174,14 @@ final class JobSection {
                 String.join(" ", remedies),
                 details,
                 row.action,
-                job.keepsFailing() ? "To run it before its next tick, " + PageText.callEndpoint("runjob") : null);
+                job.keepsFailing() ? "To run it before its next tick, " + PageText.endpointHint("runjob") : null);
     }
 
     private static String describe(@Nullable RunRow row) {
         return row == null
                 ? "none"
                 : row.startedAt() + " on " + row.instance() + ", "
-                        + PageText.time(row.duration().toMillis()) + ", " + row.outcome()
+                        + PageText.duration(row.duration().toMillis()) + ", " + row.outcome()
                         + (row.failure() == null ? "" : ": " + row.failure());
     }
 }

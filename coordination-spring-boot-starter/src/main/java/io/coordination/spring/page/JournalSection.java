@@ -53,7 +53,7 @@ record JournalSection(
                                 row.tries(),
                                 nextTry(row),
                                 row.problem(),
-                                Action.offered(retry(row), Action.of(Action.RESOLVE, node, row.id(), token))))
+                                Action.offered(retryAction(row), Action.of(Action.RESOLVE, node, row.id(), token))))
                         .toList());
     }
 
@@ -63,13 +63,13 @@ record JournalSection(
                         "journal", node, "the journal of durable operations", "database", failure, report.readAt()));
         return Stream.of(
                         database,
-                        total(),
+                        summaryProblem(),
                         report.stuck().stream().limit(MAX_PROBLEMS).map(this::problem))
                 .flatMap(problems -> problems);
     }
 
     /** Reports the total number of stuck operations when the list of problems is truncated. */
-    private Stream<Problem> total() {
+    private Stream<Problem> summaryProblem() {
         int listed = report.stuck().size();
         if (listed <= MAX_PROBLEMS) {
             return Stream.empty();
@@ -98,22 +98,22 @@ record JournalSection(
                                 : "Fix the cause, then retry the rollback.")
                         + " Or undo the work by hand, and mark the operation as resolved.",
                 details,
-                retry(row),
-                "For that, " + PageText.callEndpoint("stuckoperations"));
+                retryAction(row),
+                "For that, " + PageText.endpointHint("stuckoperations"));
     }
 
     private static String nextTry(StuckRow row) {
-        Duration pause = row.nextTryIn();
+        Duration delay = row.nextTryIn();
         if (row.unknown()) {
             return "when an instance can read it";
-        } else if (pause == null) {
+        } else if (delay == null) {
             return "only on request";
         }
-        return pause.isZero() ? "now" : "in " + PageText.time(pause.toMillis());
+        return delay.isZero() ? "now" : "in " + PageText.duration(delay.toMillis());
     }
 
     /** Offers no retry for an unknown operation. All instances already poll it, so a retry would have no effect. */
-    private @Nullable Action retry(StuckRow row) {
+    private @Nullable Action retryAction(StuckRow row) {
         return row.unknown() ? null : Action.of(Action.RETRY_ROLLBACK, node, row.id(), token);
     }
 }

@@ -27,46 +27,46 @@ record LockReader(
     private static final int MAX_FORMER_HOLDERS = 5;
 
     /** Selects the locks that have waiters on any instance, followed by the locks that have been held longest. */
-    List<Lock> read(List<LockStatus> all, Request request, int maximum) {
+    List<Lock> read(List<LockStatus> candidates, Request request, int maxRows) {
         Predicate<LockStatus> isAwaited = lock -> lock.waiting() > 0
                 || !request.awaited().isEmpty()
                         && request.awaited()
                                 .contains(lock.resource().name() + "\n"
                                         + lock.resource().key());
-        Comparator<LockStatus> interest = Comparator.comparing(isAwaited::test)
+        Comparator<LockStatus> byRelevance = Comparator.comparing(isAwaited::test)
                 .thenComparingInt(LockStatus::waiting)
                 .thenComparing(lock ->
                         lock.held() == null ? Duration.ZERO : lock.held().heldFor());
-        PriorityQueue<LockStatus> best = new PriorityQueue<>(interest);
-        for (LockStatus lock : all) {
+        PriorityQueue<LockStatus> selected = new PriorityQueue<>(byRelevance);
+        for (LockStatus lock : candidates) {
             if (matches(lock.resource(), request.search())
-                    && (best.size() < maximum || interest.compare(lock, best.element()) > 0)) {
-                best.add(lock);
-                if (best.size() > maximum) {
-                    best.remove();
+                    && (selected.size() < maxRows || byRelevance.compare(lock, selected.element()) > 0)) {
+                selected.add(lock);
+                if (selected.size() > maxRows) {
+                    selected.remove();
                 }
             }
         }
-        return best.stream()
+        return selected.stream()
                 .map(lock ->
                         read(lock, isAwaited.test(lock) || !request.search().isEmpty()))
                 .toList();
     }
 
-    List<Permits> readPermits(List<PermitStatus> all, Request request, int maximum) {
-        return all.stream()
-                .filter(each -> matches(each.lock(), request.search()))
-                .map(each ->
-                        new Permits(each.lock().name(), each.lock().key(), each.limit(), each.held(), each.waiting()))
+    List<Permits> readPermits(List<PermitStatus> candidates, Request request, int maxRows) {
+        return candidates.stream()
+                .filter(status -> matches(status.lock(), request.search()))
+                .map(status ->
+                        new Permits(status.lock().name(), status.lock().key(), status.limit(), status.held(), status.waiting()))
                 .sorted(Permits.BUSIEST_FIRST)
-                .limit(maximum)
+                .limit(maxRows)
                 .toList();
     }
 
     private boolean matches(Resource resource, String search) {
         return search.isEmpty()
                 ? !isInternal(resource.name())
-                : settings.shown(resource).contains(search);
+                : settings.display(resource).contains(search);
     }
 
     /**
@@ -77,13 +77,13 @@ record LockReader(
         return name.equals("leader") || name.equals("election") || name.startsWith("coordination-");
     }
 
-    /** @param inDetail whether to read the holder's stack trace and the lock's history, which is expensive */
-    private Lock read(LockStatus lock, boolean inDetail) {
+    /** @param includeDetails whether to read the holder's stack trace and the lock's history, which is expensive */
+    private Lock read(LockStatus lock, boolean includeDetails) {
         Resource resource = lock.resource();
         List<Acquisition> acquisitions = locks.acquisitions(resource, MAX_PARTIES);
         Party holder = acquisitions.stream()
                 .filter(Acquisition::holds)
-                .map(acquisition -> party(acquisition, inDetail ? acquisition.thread() : null))
+                .map(acquisition -> party(acquisition, includeDetails ? acquisition.thread() : null))
                 .findFirst()
                 .orElse(null);
         return new Lock(
@@ -97,12 +97,12 @@ record LockReader(
                         .limit(lock.waiting())
                         .map(acquisition -> party(acquisition, null))
                         .toList(),
-                inDetail ? formerHolders(resource) : List.of());
+                includeDetails ? formerHolders(resource) : List.of());
     }
 
-    private Party party(Acquisition acquisition, @Nullable Thread toInspect) {
+    private Party party(Acquisition acquisition, @Nullable Thread inspectedThread) {
         Thread thread = acquisition.thread();
-        StackTraceElement[] frames = toInspect == null ? new StackTraceElement[0] : toInspect.getStackTrace();
+        StackTraceElement[] frames = inspectedThread == null ? new StackTraceElement[0] : inspectedThread.getStackTrace();
         return new Party(
                 node,
                 acquisition.holder().thread(),
@@ -118,7 +118,7 @@ record LockReader(
                 .filter(lease -> lease.resource().equals(resource))
                 .limit(MAX_FORMER_HOLDERS)
                 .map(lease -> lease.token() + ": " + node + " for "
-                        + PageText.time(lease.heldFor().toMillis()))
+                        + PageText.duration(lease.heldFor().toMillis()))
                 .toList();
     }
 }

@@ -18,14 +18,14 @@ record MergedEvent(SortedSet<String> nodes, long millis, String text) {
     private static final long MAX_MILLIS_APART = Duration.ofSeconds(10).toMillis();
 
     /** @param events the events of all instances, newest first */
-    static List<MergedEvent> merge(List<Event> events, int maximum) {
+    static List<MergedEvent> merge(List<Event> events, int limit) {
         List<MergedEvent> merged = new ArrayList<>();
         for (Event event : events) {
-            MergedEvent same =
-                    merged.stream().filter(it -> it.matches(event)).findFirst().orElse(null);
-            if (same != null) {
-                same.nodes.add(event.node());
-            } else if (merged.size() < maximum) {
+            MergedEvent existing =
+                    merged.stream().filter(candidate -> candidate.matches(event)).findFirst().orElse(null);
+            if (existing != null) {
+                existing.nodes.add(event.node());
+            } else if (merged.size() < limit) {
                 merged.add(new MergedEvent(new TreeSet<>(List.of(event.node())), event.millis(), event.text()));
             }
         }

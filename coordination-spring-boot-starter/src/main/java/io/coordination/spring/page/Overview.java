@@ -75,16 +75,16 @@ record Overview(
             @Nullable JournalSection journal,
             JobSection jobs,
             PageSettings settings) {
-        Collection<Snapshot> all = snapshots.values();
-        Set<String> known = new TreeSet<>(nodes);
-        flatten(all, Snapshot::links).forEach(link -> known.add(link.node()));
+        Collection<Snapshot> allSnapshots = snapshots.values();
+        Set<String> knownNodes = new TreeSet<>(nodes);
+        flatten(allSnapshots, Snapshot::links).forEach(link -> knownNodes.add(link.node()));
         List<Problem> unreachable =
-                known.stream().flatMap(node -> unreachable(node, snapshots)).toList();
-        Set<String> reported = unreachable.stream().map(Problem::id).collect(Collectors.toCollection(HashSet::new));
-        List<Event> events = flatten(all, Snapshot::timeline)
+                knownNodes.stream().flatMap(node -> unreachable(node, snapshots)).toList();
+        Set<String> reportedIds = unreachable.stream().map(Problem::id).collect(Collectors.toCollection(HashSet::new));
+        List<Event> events = flatten(allSnapshots, Snapshot::timeline)
                 .sorted(Comparator.comparingLong(Event::millis))
                 .toList();
-        ActivitySection activity = new ActivitySection(all, self);
+        ActivitySection activity = new ActivitySection(allSnapshots, self);
         return new Overview(
                 self,
                 Stream.of(
@@ -92,22 +92,22 @@ record Overview(
                                 graph.problems().stream(),
                                 Stream.ofNullable(journal).flatMap(JournalSection::problems),
                                 durable.problems(),
-                                flatten(all, Snapshot::problems).filter(problem -> reported.add(problem.id())),
+                                flatten(allSnapshots, Snapshot::problems).filter(problem -> reportedIds.add(problem.id())),
                                 jobs.problems())
                         .flatMap(problems -> problems)
                         .limit(MAX_ROWS)
                         .toList(),
-                known.stream().map(node -> instance(node, snapshots.get(node))).toList(),
+                knownNodes.stream().map(node -> instance(node, snapshots.get(node))).toList(),
                 graph.rows(MAX_ROWS),
-                permits(all, settings),
-                flatten(all, Snapshot::leaders).toList(),
-                flatten(all, Snapshot::operations)
+                permits(allSnapshots, settings),
+                flatten(allSnapshots, Snapshot::leaders).toList(),
+                flatten(allSnapshots, Snapshot::operations)
                         .sorted(Comparator.comparingLong(Snapshot.Operation::millis)
                                 .reversed())
                         .limit(MAX_ROWS)
                         .toList(),
-                flatten(all, Snapshot::states).limit(MAX_ROWS).toList(),
-                flatten(all, Snapshot::deadLetters).limit(MAX_ROWS).toList(),
+                flatten(allSnapshots, Snapshot::states).limit(MAX_ROWS).toList(),
+                flatten(allSnapshots, Snapshot::deadLetters).limit(MAX_ROWS).toList(),
                 events.stream().limit(MAX_ROWS).toList(),
                 MergedEvent.merge(events, MAX_ROWS),
                 activity.charts(),
@@ -118,21 +118,21 @@ record Overview(
                 jobs.rows());
     }
 
-    private static List<Snapshot.Permits> permits(Collection<Snapshot> all, PageSettings settings) {
-        return flatten(all, snapshot -> Objects.requireNonNullElse(snapshot.permits(), List.<Snapshot.Permits>of()))
+    private static List<Snapshot.Permits> permits(Collection<Snapshot> allSnapshots, PageSettings settings) {
+        return flatten(allSnapshots, snapshot -> Objects.requireNonNullElse(snapshot.permits(), List.<Snapshot.Permits>of()))
                 .collect(Collectors.toMap(
-                        each -> List.of(each.name(), each.key()), each -> each, Snapshot.Permits::plus))
+                        lock -> List.of(lock.name(), lock.key()), lock -> lock, Snapshot.Permits::plus))
                 .values()
                 .stream()
                 .sorted(Snapshot.Permits.BUSIEST_FIRST)
                 .limit(MAX_ROWS)
-                .map(each -> new Snapshot.Permits(
-                        each.name(), settings.shown(each.key()), each.permits(), each.held(), each.waiting()))
+                .map(lock -> new Snapshot.Permits(
+                        lock.name(), settings.display(lock.key()), lock.permits(), lock.held(), lock.waiting()))
                 .toList();
     }
 
-    private static <T> Stream<T> flatten(Collection<Snapshot> all, Function<Snapshot, List<T>> part) {
-        return all.stream().flatMap(snapshot -> part.apply(snapshot).stream());
+    private static <T> Stream<T> flatten(Collection<Snapshot> allSnapshots, Function<Snapshot, List<T>> part) {
+        return allSnapshots.stream().flatMap(snapshot -> part.apply(snapshot).stream());
     }
 
     private static Instance instance(String node, @Nullable Snapshot snapshot) {

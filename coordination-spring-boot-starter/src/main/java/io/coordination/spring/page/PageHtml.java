@@ -23,19 +23,19 @@ final class PageHtml {
     /** The scripts are concatenated into one module in this order. */
     private static final String[] SCRIPTS = {"dom.js", "actions.js", "charts.js", "sections.js", "js"};
 
-    private static final String TEXT = inline(inline(read("html"), "css", read("css")), "js", read(SCRIPTS));
+    private static final String TEMPLATE = inline(inline(read("html"), "css", read("css")), "js", read(SCRIPTS));
 
     private PageHtml() {}
 
     /** Returns the page, including Spring Security's CSRF token if the request has one. */
-    static String forThisRequest() {
+    static String forCurrentRequest() {
         RequestAttributes request = RequestContextHolder.getRequestAttributes();
         Object csrf = request == null
                 ? null
                 : request.getAttribute(
                         "org.springframework.security.web.csrf.CsrfToken", RequestAttributes.SCOPE_REQUEST);
         BeanWrapperImpl token = csrf == null ? null : new BeanWrapperImpl(csrf);
-        return TEXT.replace(
+        return TEMPLATE.replace(
                 "{{csrf}}",
                 token == null
                         ? ""

@@ -25,7 +25,7 @@ public record PageSettings(
     private static final int MAX_LENGTH = 512;
 
     /** Hides or truncates application data. */
-    String shown(@Nullable String data) {
+    String display(@Nullable String data) {
         if (data == null || data.isEmpty()) {
             return "";
         } else if (hideData) {
@@ -34,11 +34,11 @@ public record PageSettings(
         return data.length() > MAX_LENGTH ? data.substring(0, MAX_LENGTH) + "…" : data;
     }
 
-    String shown(Resource resource) {
-        return (resource.name() + " " + shown(resource.key())).strip();
+    String display(Resource resource) {
+        return (resource.name() + " " + display(resource.key())).strip();
     }
 
-    String shown(Throwable failure) {
-        return hideData ? failure.getClass().getName() : shown(failure.toString());
+    String display(Throwable failure) {
+        return hideData ? failure.getClass().getName() : display(failure.toString());
     }
 }

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 /** Formats text fragments for the page. */
 final class PageText {
     private static final int MAX_FRAMES = 40;
-    private static final Pattern LIBRARY = Pattern.compile(
+    private static final Pattern LIBRARY_CLASS = Pattern.compile(
             "(java|javax|jakarta|jdk|sun|com\\.(sun|zaxxer|mysql)|org\\.(springframework|apache|hibernate|postgresql|mariadb|h2)|reactor|okhttp3|okio"
                     + "|io\\.(netty|lettuce|micrometer|coordination\\.(lock|operation|runtime|spring|jdbc)))\\..*|.*\\$\\$.*");
 
     private PageText() {}
 
-    static String time(long millis) {
+    static String duration(long millis) {
         long seconds = millis / 1_000;
         if (seconds == 0) {
             return millis + " ms";
@@ -30,12 +30,12 @@ final class PageText {
     }
 
     /** Returns the end of a sentence that explains how to perform an action without the page. */
-    static String callEndpoint(String id) {
+    static String endpointHint(String id) {
         return "enable and call the Actuator endpoint " + id + ".";
     }
 
-    static String callEndpoint(String id, String node) {
-        return callEndpoint(id + " on " + node);
+    static String endpointHint(String id, String node) {
+        return endpointHint(id + " on " + node);
     }
 
     /**
@@ -51,11 +51,11 @@ final class PageText {
      * application's frames out of view.
      */
     static List<String> stack(StackTraceElement[] frames) {
-        long inJdk = Arrays.stream(frames)
+        long jdkFrames = Arrays.stream(frames)
                 .takeWhile(frame -> "java.base".equals(frame.getModuleName()))
                 .count();
         return Arrays.stream(frames)
-                .skip(Math.max(0, inJdk - 1))
+                .skip(Math.max(0, jdkFrames - 1))
                 .limit(MAX_FRAMES)
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName()
                         + (frame.getLineNumber() < 0 ? "" : ":" + frame.getLineNumber()))
@@ -65,7 +65,7 @@ final class PageText {
     /** Returns the innermost method that does not belong to a well-known library. */
     static @Nullable String method(StackTraceElement[] frames) {
         return Arrays.stream(frames)
-                .filter(frame -> !LIBRARY.matcher(frame.getClassName()).matches())
+                .filter(frame -> !LIBRARY_CLASS.matcher(frame.getClassName()).matches())
                 .map(frame -> frame.getClassName().replaceFirst(".*[.$](?=\\D)", "") + "." + frame.getMethodName())
                 .findFirst()
                 .orElse(null);

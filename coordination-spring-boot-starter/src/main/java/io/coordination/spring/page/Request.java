@@ -29,8 +29,8 @@ record Request(
         return new Request(search, awaited, null, "", null);
     }
 
-    static Request forJobs(String withHistory) {
-        return new Request("", Set.of(), null, "", withHistory);
+    static Request forJobs(String jobWithHistory) {
+        return new Request("", Set.of(), null, "", jobWithHistory);
     }
 
     static Request forAction(Action action, String user) {

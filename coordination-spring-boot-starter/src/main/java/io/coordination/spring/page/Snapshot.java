@@ -62,7 +62,7 @@ record Snapshot(
                 deadLetters,
                 timeline,
                 problems.stream()
-                        .map(it -> new Problem(it.id, it.sentence, it.remedy, it.details, null, it.alternative))
+                        .map(problem -> new Problem(problem.id, problem.sentence, problem.remedy, problem.details, null, problem.alternative))
                         .toList(),
                 recovered,
                 jobGroup,
@@ -176,8 +176,8 @@ record Snapshot(
     record Action(String action, String node, String target, String token) {
         static final String RELEASE = "release";
         static final String STEP_DOWN = "step-down";
-        static final String GIVE_AGAIN = "give-again";
-        static final String UNDO_AGAIN = "undo-again";
+        static final String REDELIVER_IN_MEMORY = "give-again";
+        static final String RETRY_IN_MEMORY_ROLLBACK = "undo-again";
         static final String REDELIVER = "redeliver";
         static final String REDELIVER_ALL = "redeliver-all";
         static final String DISCARD = "discard";

@@ -50,12 +50,12 @@ record SnapshotReader(
         ActivitySampler sampler,
         @Nullable String token) {
 
-    Snapshot read(Request request, int maximum) {
-        List<LockStatus> all = locks.locks().locks();
-        LockTotals totals = LockTotals.of(all);
+    Snapshot read(Request request, int maxRows) {
+        List<LockStatus> statuses = locks.locks().locks();
+        LockTotals totals = LockTotals.of(statuses);
         List<PermitStatus> permits = locks.locks().permits();
-        List<DeadLetter> letters = each(KeptDeadLetters.class)
-                .flatMap(kept -> kept.inMemory().stream())
+        List<DeadLetter> letters = beansOfType(KeptDeadLetters.class)
+                .flatMap(deadLetterStore -> deadLetterStore.inMemory().stream())
                 .toList();
         return new Snapshot(
                 node,
@@ -64,41 +64,41 @@ record SnapshotReader(
                 totals.held(),
                 totals.waiting(),
                 links(),
-                locks.read(withoutWaitersForPermits(all, permits), request, maximum),
-                locks.readPermits(permits, request, maximum),
+                locks.read(withoutPermitWaiters(statuses, permits), request, maxRows),
+                locks.readPermits(permits, request, maxRows),
                 leaders(),
-                each(AtomicOperationExecutor.class)
+                beansOfType(AtomicOperationExecutor.class)
                         .flatMap(executor -> executor.operations().stream())
-                        .limit(maximum)
-                        .map(it -> new Snapshot.Operation(
+                        .limit(maxRows)
+                        .map(operation -> new Snapshot.Operation(
                                 node,
-                                it.name(),
-                                settings.shown(it.key()),
-                                it.state().name().toLowerCase(Locale.ROOT),
-                                it.waited().plus(it.ran()).toMillis(),
-                                it.thread()))
+                                operation.name(),
+                                settings.display(operation.key()),
+                                operation.state().name().toLowerCase(Locale.ROOT),
+                                operation.waited().plus(operation.ran()).toMillis(),
+                                operation.thread()))
                         .toList(),
-                each(AtomicStateManager.class)
-                        .limit(maximum)
+                beansOfType(AtomicStateManager.class)
+                        .limit(maxRows)
                         .map(manager -> new Snapshot.State(node, manager.name(), String.valueOf(manager.state()), manager.version()))
                         .toList(),
                 letters.stream()
-                        .skip(Math.max(0, letters.size() - maximum))
+                        .skip(Math.max(0, letters.size() - maxRows))
                         .map(letter -> new Letter(
-                                node, letter.subscriber(), letter.topic(), letter.id().toString(), settings.shown(letter.cause())))
+                                node, letter.subscriber(), letter.topic(), letter.id().toString(), settings.display(letter.cause())))
                         .toList(),
-                timeline.latest(node, maximum),
-                Stream.of(diagnosis.findings(totals).stream().map(this::problem), deadLetters(letters), rollbacks())
+                timeline.latest(node, maxRows),
+                Stream.of(diagnosis.findings(totals).stream().map(this::problem), deadLetterProblems(letters), rollbackProblems())
                         .flatMap(problems -> problems)
-                        .limit(maximum)
+                        .limit(maxRows)
                         .toList(),
-                each(DurableOperations.class)
+                beansOfType(DurableOperations.class)
                         .filter(DurableOperations::isInUse)
                         .map(operations -> operations.status().recovered())
                         .findFirst()
                         .orElse(null),
-                each(ScheduledJobs.class).findFirst().map(this::jobGroup).orElse(null),
-                sampler.read(maximum));
+                beansOfType(ScheduledJobs.class).findFirst().map(this::jobGroup).orElse(null),
+                sampler.read(maxRows));
     }
 
     /**
@@ -113,17 +113,17 @@ record SnapshotReader(
         return UUID.nameUUIDFromBytes(joinedNames) + (jobs.warning().isPresent() ? " " + node : "");
     }
 
-    private <T> Stream<T> each(Class<T> type) {
+    private <T> Stream<T> beansOfType(Class<T> type) {
         return beans.getBeanProvider(type).stream();
     }
 
     /** Returns the links to show. A new instance is omitted until it has been linked or has become unreachable. */
     private List<Link> links() {
-        Set<String> unreachable = each(Discovery.class)
+        Set<String> unreachable = beansOfType(Discovery.class)
                 .flatMap(discovery -> discovery.unreachable().stream())
                 .map(Member::node)
                 .collect(Collectors.toSet());
-        return each(Channel.class)
+        return beansOfType(Channel.class)
                 .flatMap(channel -> channel.members().stream()
                         .filter(member -> !isNewInstance(member, channel) || unreachable.contains(member.node())))
                 .filter(member -> member.linked() == null || member.detour() != null)
@@ -137,7 +137,7 @@ record SnapshotReader(
     }
 
     private List<Snapshot.Leader> leaders() {
-        return each(InstanceCoordinator.class)
+        return beansOfType(InstanceCoordinator.class)
                 .flatMap(coordinator -> coordinator.groups().stream())
                 .filter(group -> group.phase() == Phase.LEADER && group.leader() != null)
                 .map(group -> new Snapshot.Leader(
@@ -151,23 +151,23 @@ record SnapshotReader(
 
     private Problem problem(Diagnosis.Finding finding) {
         Map<String, String> details =
-                finding.cause() == null ? Map.of() : Map.of("Cause", settings.shown(finding.cause()));
+                finding.cause() == null ? Map.of() : Map.of("Cause", settings.display(finding.cause()));
         return Problem.of(finding.id(), finding.sentence(), finding.remedy(), details);
     }
 
     /**
      * Removes the waiters for permits. They do not wait for a specific holder, so the wait graph must not show them.
      */
-    private static List<LockStatus> withoutWaitersForPermits(List<LockStatus> all, List<PermitStatus> permits) {
-        Set<Resource> shared = permits.stream().map(PermitStatus::lock).collect(Collectors.toSet());
-        return all.stream()
+    private static List<LockStatus> withoutPermitWaiters(List<LockStatus> statuses, List<PermitStatus> permits) {
+        Set<Resource> permitLocks = permits.stream().map(PermitStatus::lock).collect(Collectors.toSet());
+        return statuses.stream()
                 .map(lock ->
-                        shared.contains(lock.resource()) ? new LockStatus(lock.resource(), lock.held(), 0, null) : lock)
+                        permitLocks.contains(lock.resource()) ? new LockStatus(lock.resource(), lock.held(), 0, null) : lock)
                 .filter(lock -> lock.held() != null || lock.waiting() > 0)
                 .toList();
     }
 
-    private Stream<Problem> deadLetters(List<DeadLetter> allLetters) { return allLetters.stream()
+    private Stream<Problem> deadLetterProblems(List<DeadLetter> allLetters) { return allLetters.stream()
                 .collect(Collectors.groupingBy(DeadLetter::subscriber, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
@@ -176,7 +176,7 @@ record SnapshotReader(
                     Map<String, String> details = new LinkedHashMap<>();
                     details.put("Last message", last.id() + ", after " + last.attempts() + " attempts");
                     details.put(
-                            "Payload", settings.shown(new String(last.payload().bytes(), StandardCharsets.UTF_8)));
+                            "Payload", settings.display(new String(last.payload().bytes(), StandardCharsets.UTF_8)));
                     details.put(
                             "Stack",
                             String.join("\n", PageText.stack(last.cause().getStackTrace())));
@@ -185,26 +185,26 @@ record SnapshotReader(
                             last.subscriber() + " on " + node + " has " + letters.size()
                                     + (letters.size() == 1 ? " dead letter" : " dead letters") + " of " + last.topic()
                                     + ": "
-                                    + settings.shown(last.cause()),
+                                    + settings.display(last.cause()),
                             "Fix the cause, then redeliver the messages.",
                             details,
-                            Action.of(Action.GIVE_AGAIN, node, last.subscriber(), token),
-                            "For that, " + PageText.callEndpoint("deadletters", node));
+                            Action.of(Action.REDELIVER_IN_MEMORY, node, last.subscriber(), token),
+                            "For that, " + PageText.endpointHint("deadletters", node));
                 });
     }
 
-    private Stream<Problem> rollbacks() {
+    private Stream<Problem> rollbackProblems() {
         return timeline.failedRollbacks.descendingMap().entrySet().stream().map(entry -> {
             String number = entry.getKey().toString();
             RollbackReport report = entry.getValue();
             Throwable failure = Objects.requireNonNull(report.failure());
             return new Problem(
                     "rollback " + node + number,
-                    "The rollback of " + PageText.operation(report.name(), settings.shown(report.id())) + " failed on "
-                            + node + ": " + settings.shown(failure),
+                    "The rollback of " + PageText.operation(report.name(), settings.display(report.id())) + " failed on "
+                            + node + ": " + settings.display(failure),
                     "Fix the cause. The work of the operation still has to be undone.",
                     Map.of("Stack", String.join("\n", PageText.stack(failure.getStackTrace()))),
-                    report.again() == null ? null : Action.of(Action.UNDO_AGAIN, node, number, token),
+                    report.again() == null ? null : Action.of(Action.RETRY_IN_MEMORY_ROLLBACK, node, number, token),
                     "Undo it by hand.");
         });
     }

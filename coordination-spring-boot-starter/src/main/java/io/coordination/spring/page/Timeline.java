@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 /** Records recent notable events and failed rollbacks. Thread-safe. */
 public final class Timeline implements LockObserver, ElectionObserver, MessageObserver, OperationObserver {
     private static final int CAPACITY = 100;
-    private static final long MAX_AGE = Duration.ofMinutes(15).toNanos();
+    private static final long MAX_AGE_NANOS = Duration.ofMinutes(15).toNanos();
 
     private record Entry(long at, String text) {}
 
     /** Keyed by a sequence number, because operation ids may repeat and may be hidden. */
     final ConcurrentNavigableMap<Long, RollbackReport> failedRollbacks = new ConcurrentSkipListMap<>();
 
-    private final AtomicLong rollbacks = new AtomicLong();
+    private final AtomicLong rollbackSequence = new AtomicLong();
     private final RingBuffer<Entry> entries = new RingBuffer<>(CAPACITY, "event");
     private final PageSettings settings;
     private final TimeSource time;
@@ -48,37 +48,37 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
         entries.add(new Entry(time.nanos(), text));
     }
 
-    List<Event> latest(String node, int maximum) {
-        List<Entry> all = entries.newestFirst();
+    List<Event> latest(String node, int limit) {
+        List<Entry> recentEntries = entries.newestFirst();
         long now = time.nanos();
-        return all.stream()
-                .filter(entry -> now - entry.at < MAX_AGE)
-                .limit(maximum)
+        return recentEntries.stream()
+                .filter(entry -> now - entry.at < MAX_AGE_NANOS)
+                .limit(limit)
                 .map(entry -> new Event(node, (now - entry.at) / 1_000_000, entry.text))
                 .toList();
     }
 
-    void changed(MemberChange change) {
+    void onMemberChange(MemberChange change) {
         add(change.now().node() + " is " + change.now().state().name().toLowerCase(Locale.ROOT) + ".");
     }
 
     @Override
     public void ended(EndedLease lease) {
         if (lease.heldFor().compareTo(settings.slow()) >= 0) {
-            add(settings.shown(lease.resource()) + " was held for "
-                    + PageText.time(lease.heldFor().toMillis()) + ".");
+            add(settings.display(lease.resource()) + " was held for "
+                    + PageText.duration(lease.heldFor().toMillis()) + ".");
         }
     }
 
     @Override
     public void lost(LeaseLoss loss) {
-        add("The lease on " + settings.shown(loss.resource()) + " was lost: "
+        add("The lease on " + settings.display(loss.resource()) + " was lost: "
                 + loss.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ".");
     }
 
     @Override
-    public void deadlocked(Resource resource) {
-        add("A caller was refused " + settings.shown(resource) + " to break a deadlock.");
+    public void onDeadlock(Resource resource) {
+        add("A caller was refused " + settings.display(resource) + " to break a deadlock.");
     }
 
     @Override
@@ -101,7 +101,7 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
     public void rolledBack(RollbackReport report) {
         if (report.failure() == null) {
             if (report.recoveredFrom() != null) {
-                add(PageText.operation(report.name(), settings.shown(report.id()))
+                add(PageText.operation(report.name(), settings.display(report.id()))
                         + " was rolled back from the journal. It had started on " + report.recoveredFrom() + ".");
             }
             return;
@@ -109,7 +109,7 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
         add("A rollback of " + report.name() + " failed.");
         // Durable rollbacks are not kept here, because the journal retries them and lists them until they succeed
         if (!report.isDurable()) {
-            long number = rollbacks.incrementAndGet();
+            long number = rollbackSequence.incrementAndGet();
             failedRollbacks.put(number, report);
             failedRollbacks.headMap(number - CAPACITY, true).clear();
         }

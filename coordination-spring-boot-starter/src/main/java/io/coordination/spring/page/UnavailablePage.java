@@ -16,7 +16,7 @@ public final class UnavailablePage {
 
     private static final int NOT_IMPLEMENTED = 501;
     private static final String REASON = "The endpoint \"" + CoordinationPageEndpoint.ID
-            + "\" is exposed, but cannot show the page without Jackson. " + JsonLibrary.HOW_TO_ADD;
+            + "\" is exposed, but cannot show the page without Jackson. " + JsonLibrary.MISSING_DEPENDENCY_HINT;
 
     /** Creates the endpoint and logs why the page is unavailable. */
     public UnavailablePage() {

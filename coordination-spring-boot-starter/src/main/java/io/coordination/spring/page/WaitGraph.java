@@ -23,7 +23,7 @@ final class WaitGraph {
     private static final int MAX_WAITERS = 8;
 
     /** Identifies Spring Integration's leader threads, which hold their lock for as long as they are the leader. */
-    private static final String LEADER_THREAD = "lock-leadership-";
+    private static final String LEADER_THREAD_PREFIX = "lock-leadership-";
 
     /** One lock, with its holder and its waiters on all instances. */
     record Row(
@@ -41,14 +41,14 @@ final class WaitGraph {
     private final List<Lock> locks;
 
     /** The lock that each thread is waiting for. */
-    private final Map<String, Lock> awaited = new HashMap<>();
+    private final Map<String, Lock> awaitedByThread = new HashMap<>();
 
     WaitGraph(Map<String, Snapshot> instances, PageSettings settings) {
         this.instances = instances;
         this.settings = settings;
         locks = instances.values().stream()
                 .flatMap(snapshot -> snapshot.locks().stream())
-                .collect(Collectors.toMap(Lock::id, lock -> lock, WaitGraph::joined))
+                .collect(Collectors.toMap(Lock::id, lock -> lock, WaitGraph::merge))
                 .values()
                 .stream()
                 .sorted(Comparator.comparingInt(Lock::waiting)
@@ -57,20 +57,20 @@ final class WaitGraph {
                 .toList();
         locks.forEach(lock -> lock.waiters().stream()
                 .filter(waiter -> waiter.threadId() != 0)
-                .forEach(waiter -> awaited.put(waiter.id(), lock)));
+                .forEach(waiter -> awaitedByThread.put(waiter.id(), lock)));
     }
 
-    private static Lock joined(Lock one, Lock other) {
-        Lock held = other.token() != null || one.heldBy() == null ? other : one;
+    private static Lock merge(Lock first, Lock second) {
+        Lock held = second.token() != null || first.heldBy() == null ? second : first;
         return new Lock(
-                one.name(),
-                one.key(),
+                first.name(),
+                first.key(),
                 held.holder(),
                 held.token(),
                 held.heldBy(),
-                one.waiting() + other.waiting(),
-                Stream.concat(one.waiters().stream(), other.waiters().stream()).toList(),
-                Stream.concat(one.history().stream(), other.history().stream())
+                first.waiting() + second.waiting(),
+                Stream.concat(first.waiters().stream(), second.waiters().stream()).toList(),
+                Stream.concat(first.history().stream(), second.history().stream())
                         .sorted(Comparator.reverseOrder())
                         .toList());
     }
@@ -86,11 +86,11 @@ final class WaitGraph {
      * Returns the ids of contended locks that lack the holder's stack trace, because the holder's instance was unaware
      * of the waiters.
      */
-    Set<String> withoutHolderDetails(int maximum) {
+    Set<String> withoutHolderDetails(int limit) {
         return locks.stream()
                 .filter(lock -> lock.waiting() > 0
                         && (lock.holder() == null || lock.holder().stack().isEmpty()))
-                .limit(maximum)
+                .limit(limit)
                 .map(Lock::id)
                 .collect(Collectors.toSet());
     }
@@ -107,9 +107,9 @@ final class WaitGraph {
                 .collect(Collectors.toSet());
     }
 
-    List<Row> rows(int maximum) {
+    List<Row> rows(int limit) {
         return locks.stream()
-                .limit(maximum)
+                .limit(limit)
                 .map(lock -> new Row(
                         id(lock),
                         label(lock),
@@ -122,7 +122,7 @@ final class WaitGraph {
                                 .map(WaitGraph::label)
                                 .toList(),
                         details(lock),
-                        release(lock)))
+                        releaseAction(lock)))
                 .toList();
     }
 
@@ -134,11 +134,11 @@ final class WaitGraph {
                 continue;
             }
             List<Lock> cycle = cycle(lock);
-            cycle.forEach(each -> reported.add(each.id()));
+            cycle.forEach(member -> reported.add(member.id()));
             if (!cycle.isEmpty()) {
-                problems.add(0, deadlock(cycle));
-            } else if (lock.holder() == null || !lock.holder().thread().startsWith(LEADER_THREAD)) {
-                problems.add(slow(lock));
+                problems.add(0, deadlockProblem(cycle));
+            } else if (lock.holder() == null || !lock.holder().thread().startsWith(LEADER_THREAD_PREFIX)) {
+                problems.add(slowHolderProblem(lock));
             }
         }
         return problems;
@@ -149,12 +149,12 @@ final class WaitGraph {
         Lock next = first;
         while (next != null && !path.contains(next)) {
             path.add(next);
-            next = next.holder() == null ? null : awaited.get(next.holder().id());
+            next = next.holder() == null ? null : awaitedByThread.get(next.holder().id());
         }
         return first.equals(next) ? path : List.of();
     }
 
-    private Problem deadlock(List<Lock> cycle) {
+    private Problem deadlockProblem(List<Lock> cycle) {
         List<String> steps = new ArrayList<>();
         Map<String, String> details = new LinkedHashMap<>();
         for (int i = 0; i < cycle.size(); i++) {
@@ -170,44 +170,44 @@ final class WaitGraph {
                 "It ends when a wait times out, or when " + label(cycle.get(0))
                         + " is released. To prevent it, acquire these locks in the same order everywhere.",
                 details,
-                release(cycle.get(0)),
+                releaseAction(cycle.get(0)),
                 howToRelease(Objects.requireNonNull(cycle.get(0).holder())));
     }
 
-    private Problem slow(Lock lock) {
+    private Problem slowHolderProblem(Lock lock) {
         Party holder = lock.holder();
         String waiting =
                 ". " + lock.waiting() + (lock.waiting() == 1 ? " caller is waiting." : " callers are waiting.");
         if (holder == null) {
             return Problem.of(
                     id(lock),
-                    label(lock) + " has not been granted for " + PageText.time(millis(lock))
+                    label(lock) + " has not been granted for " + PageText.duration(millis(lock))
                             + (lock.heldBy() == null ? "" : ", and was last held by " + lock.heldBy()) + waiting,
                     "None of the responding instances holds it. It becomes free when its lease or minimum hold expires, if the store is available.",
                     details(lock));
         }
         return new Problem(
                 id(lock),
-                label(lock) + " has been held by " + holder.node() + " for " + PageText.time(holder.millis())
+                label(lock) + " has been held by " + holder.node() + " for " + PageText.duration(holder.millis())
                         + (holder.method() == null ? "" : ", in " + holder.method()) + waiting,
                 (holder.stack().isEmpty()
                                 ? "Check in the log of " + holder.node() + " what the holder is doing."
                                 : "The stack under Details shows what the holder is doing.")
                         + " If it hangs, the lock has to be released.",
                 details(lock),
-                release(lock),
+                releaseAction(lock),
                 howToRelease(holder));
     }
 
     private static String howToRelease(Party holder) {
         return "To release it, restart " + holder.node() + ", or "
-                + PageText.callEndpoint("lockrelease", holder.node());
+                + PageText.endpointHint("lockrelease", holder.node());
     }
 
     private Map<String, String> details(Lock lock) {
         Map<String, String> details = new LinkedHashMap<>();
         Party holder = lock.holder();
-        details.put("Key", settings.shown(lock.key()));
+        details.put("Key", settings.display(lock.key()));
         details.put("Fencing token", Objects.toString(lock.token(), ""));
         if (holder != null) {
             details.put("Thread", label(holder));
@@ -219,9 +219,9 @@ final class WaitGraph {
         return details;
     }
 
-    private @Nullable Action release(Lock lock) {
-        Snapshot at = lock.holder() == null ? null : instances.get(lock.holder().node());
-        return at == null ? null : Action.of(Action.RELEASE, at.node(), id(lock), at.actionToken());
+    private @Nullable Action releaseAction(Lock lock) {
+        Snapshot holderSnapshot = lock.holder() == null ? null : instances.get(lock.holder().node());
+        return holderSnapshot == null ? null : Action.of(Action.RELEASE, holderSnapshot.node(), id(lock), holderSnapshot.actionToken());
     }
 
     /** Returns an id for the lock, which does not contain the key if data is hidden. */
@@ -230,7 +230,7 @@ final class WaitGraph {
     }
 
     private String label(Lock lock) {
-        return settings.shown(Resource.of(lock.name(), lock.key()));
+        return settings.display(Resource.of(lock.name(), lock.key()));
     }
 
     private static String label(Party party) {

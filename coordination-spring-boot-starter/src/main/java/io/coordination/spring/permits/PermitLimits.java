@@ -45,10 +45,10 @@ public final class PermitLimits implements LockObserver, LockNameListener {
      */
     private static final int BODY_SIZE_THRESHOLD = Body.LONGEST - 4 * Resource.LONGEST;
 
-    private static final int VARIES = 0;
+    private static final int INCONSISTENT = 0;
 
     /** A lock name for which the instance {@code node} uses a different number of permits than this instance. */
-    public record Disagreement(String name, int ours, String node, int theirs) {}
+    public record Disagreement(String name, int localPermits, String node, int remotePermits) {}
 
     private final Map<String, Integer> localLimits = new ConcurrentHashMap<>();
     private final Map<ProcessId, Map<String, Integer>> remoteLimits = new ConcurrentHashMap<>();
@@ -59,17 +59,17 @@ public final class PermitLimits implements LockObserver, LockNameListener {
     /**
      * Starts comparing limits with the instances on the given channel, which must use the same store as this instance.
      */
-    public void compareOver(Channel links) {
+    public void compareWithPeers(Channel links) {
         channel = links;
-        links.receive(DESTINATION, this::received);
+        links.receive(DESTINATION, this::onLimitsReceived);
         Channel.Subscription unused = links.watch(change -> {
             ProcessId unlinked = change.unlinked();
             if (unlinked != null) {
                 remoteLimits.remove(unlinked);
-                warnOfNewDisagreements();
+                warnAboutNewDisagreements();
             }
             if (change.linked() != null) {
-                sendTo(change.now().node());
+                sendLimitsTo(change.now().node());
             }
         });
         onLimitsChanged();
@@ -82,36 +82,36 @@ public final class PermitLimits implements LockObserver, LockNameListener {
 
     @Override
     public void lockNamed(String name, int permits) {
-        Integer known = localLimits.get(name);
-        if (known == null ? localLimits.size() < MAXIMUM_NAMES : known != permits && known != VARIES) {
-            localLimits.merge(name, permits, (previous, requested) -> previous.equals(requested) ? previous : VARIES);
+        Integer knownPermits = localLimits.get(name);
+        if (knownPermits == null ? localLimits.size() < MAXIMUM_NAMES : knownPermits != permits && knownPermits != INCONSISTENT) {
+            localLimits.merge(name, permits, (previous, requested) -> previous.equals(requested) ? previous : INCONSISTENT);
             onLimitsChanged();
         }
     }
 
     @Override
-    public void permitsRequested(Resource lock, int permits) {
+    public void onPermitsRequested(Resource lock, int permits) {
         lockNamed(lock.name(), permits);
     }
 
     /** {@return the current disagreements, sorted by name and node id} */
     public List<Disagreement> disagreements() {
-        List<Disagreement> found = new ArrayList<>();
-        remoteLimits.forEach((process, limits) -> limits.forEach((name, theirs) -> {
-            int ours = localLimits.getOrDefault(name, VARIES);
-            if (ours != VARIES && ours != theirs) {
-                found.add(new Disagreement(name, ours, process.nodeId(), theirs));
+        List<Disagreement> disagreements = new ArrayList<>();
+        remoteLimits.forEach((process, limits) -> limits.forEach((name, remotePermits) -> {
+            int localPermits = localLimits.getOrDefault(name, INCONSISTENT);
+            if (localPermits != INCONSISTENT && localPermits != remotePermits) {
+                disagreements.add(new Disagreement(name, localPermits, process.nodeId(), remotePermits));
             }
         }));
-        found.sort(Comparator.comparing(Disagreement::name).thenComparing(Disagreement::node));
-        return found;
+        disagreements.sort(Comparator.comparing(Disagreement::name).thenComparing(Disagreement::node));
+        return disagreements;
     }
 
     private void onLimitsChanged() {
         Channel links = channel;
         if (links != null) {
-            links.members().forEach(member -> sendTo(member.node()));
-            warnOfNewDisagreements();
+            links.members().forEach(member -> sendLimitsTo(member.node()));
+            warnAboutNewDisagreements();
         }
     }
 
@@ -119,7 +119,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
      * Sends the local limits. Holds the update lock while sending, so that the last message on a link has the latest
      * limits.
      */
-    private void sendTo(String node) {
+    private void sendLimitsTo(String node) {
         Channel links = Objects.requireNonNull(channel);
         updateLock.lock();
         try {
@@ -138,18 +138,18 @@ public final class PermitLimits implements LockObserver, LockNameListener {
         }
     }
 
-    private void received(ProcessId from, Body body) throws MalformedMessageException {
+    private void onLimitsReceived(ProcessId from, Body body) throws MalformedMessageException {
         WireReader reader = new WireReader(body) {};
         Map<String, Integer> limits = new HashMap<>();
         while (reader.hasMore()) {
             limits.put(reader.text(Resource.LONGEST), (int) reader.number(LockOptions.MAXIMUM_PERMITS));
         }
-        limits.values().removeIf(permits -> permits == VARIES);
+        limits.values().removeIf(permits -> permits == INCONSISTENT);
         remoteLimits.put(from, limits);
-        warnOfNewDisagreements();
+        warnAboutNewDisagreements();
     }
 
-    private void warnOfNewDisagreements() {
+    private void warnAboutNewDisagreements() {
         updateLock.lock();
         try {
             List<Disagreement> current = disagreements();
@@ -161,10 +161,10 @@ public final class PermitLimits implements LockObserver, LockNameListener {
                                     + " This is expected during a rolling update."
                                     + " Otherwise, configure the same number on all instances.",
                             disagreement.name(),
-                            disagreement.ours(),
+                            disagreement.localPermits(),
                             disagreement.node(),
-                            disagreement.theirs(),
-                            Math.max(disagreement.ours(), disagreement.theirs()));
+                            disagreement.remotePermits(),
+                            Math.max(disagreement.localPermits(), disagreement.remotePermits()));
                 }
             }
             reported = Set.copyOf(current);

@@ -20,12 +20,12 @@ import org.springframework.util.unit.DataSize;
 public final class Quantities {
 
     /** Matches a number and its unit. Rejects values such as 1.500, which means 1500 in many countries. */
-    private static final Pattern PART =
+    private static final Pattern NUMBER_WITH_UNIT =
             Pattern.compile("\\G(?![1-9]\\d{0,2}\\.\\d{3}(?!\\d))(\\d+(?:\\.\\d+)?|\\.\\d+) *([a-zµ]+) *");
 
     private static final Pattern WHOLE_NUMBER = Pattern.compile("[+-]?\\d+(_\\d+)*");
 
-    private static final Map<String, Long> NANOSECONDS = bySpelling(Map.of(
+    private static final Map<String, Long> NANOS_PER_UNIT = bySpelling(Map.of(
             "ns nanos nanosecond nanoseconds", nanos(ChronoUnit.NANOS),
             "us µs micros microsecond microseconds", nanos(ChronoUnit.MICROS),
             "ms msec msecs millis millisecond milliseconds", nanos(ChronoUnit.MILLIS),
@@ -35,7 +35,7 @@ public final class Quantities {
             "d day days", nanos(ChronoUnit.DAYS),
             "w week weeks", nanos(ChronoUnit.WEEKS)));
 
-    private static final Map<String, Long> BYTES = bySpelling(
+    private static final Map<String, Long> BYTES_PER_UNIT = bySpelling(
             Map.of("b byte bytes", 1L, "k kb ki kib", 1L << 10, "m mb mi mib", 1L << 20, "g gb gi gib", 1L << 30));
 
     private Quantities() {}
@@ -44,18 +44,18 @@ public final class Quantities {
      * Parses Spring Boot's duration formats, and others such as {@code 30 s}, {@code 5 minutes}, {@code 1.5s} and
      * {@code 1m30s}.
      */
-    public static Duration duration(String text) {
-        String normalized = normalized(text);
-        if (isWithoutUnit(normalized)) {
-            throw invalid(
+    public static Duration parseDuration(String text) {
+        String normalized = normalize(text);
+        if (isMissingUnit(normalized)) {
+            throw invalidValue(
                     text, "has no unit. Write " + normalized + "s, or " + normalized + "ms if you mean milliseconds.");
         }
         try {
             return DurationStyle.detectAndParse(normalized);
         } catch (IllegalArgumentException notBootFormat) {
-            Long nanos = sum(normalized, NANOSECONDS);
+            Long nanos = sum(normalized, NANOS_PER_UNIT);
             if (nanos == null) {
-                throw invalid(text, "is not a duration. Write it as 30s, 500ms, 1m30s, 2h or 7d.");
+                throw invalidValue(text, "is not a duration. Write it as 30s, 500ms, 1m30s, 2h or 7d.");
             }
             return Duration.ofNanos(nanos);
         }
@@ -65,7 +65,7 @@ public final class Quantities {
      * Returns whether a duration lacks a unit. Spring Boot would read 10 as milliseconds, but a lease of 10 is usually
      * meant as seconds.
      */
-    public static boolean isWithoutUnit(String duration) {
+    public static boolean isMissingUnit(String duration) {
         return duration.matches("\\+?0*[1-9]\\d*");
     }
 
@@ -73,23 +73,23 @@ public final class Quantities {
      * Parses sizes such as {@code 16MB}, {@code 16 mb}, {@code 16Mi} and {@code 1.5M}. As in Spring, a kilobyte is 1024
      * bytes.
      */
-    public static DataSize size(String text) {
-        Long bytes = sum(normalized(text), BYTES);
+    public static DataSize parseSize(String text) {
+        Long bytes = sum(normalize(text), BYTES_PER_UNIT);
         if (bytes == null) {
-            throw invalid(text, "is not a size. Write it as 512B, 64KB or 16MB.");
+            throw invalidValue(text, "is not a size. Write it as 512B, 64KB or 16MB.");
         }
         return DataSize.ofBytes(bytes);
     }
 
     /** Parses an integer. Like YAML, it accepts underscores, as in {@code 10_000}. */
-    public static int number(String text) {
-        String normalized = normalized(text);
+    public static int parseNumber(String text) {
+        String normalized = normalize(text);
         if (!WHOLE_NUMBER.matcher(normalized).matches()) {
-            throw invalid(text, "is not a whole number. Write it with digits only, such as 5 or 10000.");
+            throw invalidValue(text, "is not a whole number. Write it with digits only, such as 5 or 10000.");
         }
         BigInteger number = new BigInteger(normalized.replace("_", ""));
         if (number.bitLength() >= Integer.SIZE) {
-            throw invalid(text, "is out of range. The maximum is " + Integer.MAX_VALUE + ".");
+            throw invalidValue(text, "is out of range. The maximum is " + Integer.MAX_VALUE + ".");
         }
         return number.intValue();
     }
@@ -99,15 +99,15 @@ public final class Quantities {
      * sum fits into a long.
      */
     private static @Nullable Long sum(String text, Map<String, Long> units) {
-        Matcher part = PART.matcher(text.toLowerCase(Locale.ROOT));
+        Matcher part = NUMBER_WITH_UNIT.matcher(text.toLowerCase(Locale.ROOT));
         BigDecimal sum = BigDecimal.ZERO;
-        long previous = Long.MAX_VALUE;
+        long previousUnit = Long.MAX_VALUE;
         while (part.find()) {
             Long unit = units.get(part.group(2));
-            if (unit == null || unit >= previous) {
+            if (unit == null || unit >= previousUnit) {
                 return null;
             }
-            previous = unit;
+            previousUnit = unit;
             sum = sum.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)));
             if (part.end() == text.length()) {
                 return sum.toBigInteger().bitLength() < Long.SIZE ? sum.longValue() : null;
@@ -117,11 +117,11 @@ public final class Quantities {
     }
 
     /** Strips the text and replaces non-breaking spaces, which text copied from a web page may contain. */
-    private static String normalized(String text) {
+    private static String normalize(String text) {
         return text.replaceAll("\\h", " ").strip();
     }
 
-    private static IllegalArgumentException invalid(String text, String reason) {
+    private static IllegalArgumentException invalidValue(String text, String reason) {
         return new IllegalArgumentException("\"" + text + "\" " + reason);
     }
 

@@ -24,7 +24,7 @@ public record VariableNames(Map<String, Variable> byLetters) {
     public record Variable(String name, String entry) {
 
         /** {@return the given names to which the entry applies, sorted} */
-        public List<String> matching(Collection<String> names) {
+        public List<String> findMatches(Collection<String> names) {
             return names.stream()
                     .filter(candidate -> letters(candidate).equals(letters(entry)))
                     .distinct()
@@ -54,11 +54,11 @@ public record VariableNames(Map<String, Variable> byLetters) {
     }
 
     /** {@return an error message for each variable that matches more than one of the names} */
-    public List<String> ambiguities(Collection<String> names) {
+    public List<String> findAmbiguities(Collection<String> names) {
         return byLetters.values().stream()
-                .filter(variable -> variable.matching(names).size() > 1)
+                .filter(variable -> variable.findMatches(names).size() > 1)
                 .map(variable -> "The environment variable " + variable.name() + " matches several names: "
-                        + variable.matching(names) + ". Add an entry for the intended name to a configuration file.")
+                        + variable.findMatches(names) + ". Add an entry for the intended name to a configuration file.")
                 .sorted()
                 .toList();
     }

@@ -49,17 +49,17 @@ public final class LayeredSurroundings implements OperationSurroundings {
 
         @Override
         public Scope enter() {
-            Scope[] entered = new Scope[outermostFirst.length];
-            for (int i = 0; i < entered.length; i++) {
+            Scope[] scopes = new Scope[outermostFirst.length];
+            for (int i = 0; i < scopes.length; i++) {
                 try {
-                    entered[i] = outermostFirst[i].enter();
+                    scopes[i] = outermostFirst[i].enter();
                 } catch (RuntimeException e) {
-                    RuntimeException failure = closeScopes(entered, i, e);
+                    RuntimeException failure = closeScopes(scopes, i, e);
                     throw failure == null ? e : failure;
                 }
             }
             return () -> {
-                RuntimeException failure = closeScopes(entered, entered.length, null);
+                RuntimeException failure = closeScopes(scopes, scopes.length, null);
                 if (failure != null) {
                     throw failure;
                 }
@@ -86,11 +86,11 @@ public final class LayeredSurroundings implements OperationSurroundings {
          * {@code earlierFailure}.
          */
         private static @Nullable RuntimeException closeScopes(
-                Scope[] entered, int count, @Nullable RuntimeException earlierFailure) {
+                Scope[] scopes, int count, @Nullable RuntimeException earlierFailure) {
             RuntimeException failure = earlierFailure;
             for (int i = count - 1; i >= 0; i--) {
                 try {
-                    entered[i].close();
+                    scopes[i].close();
                 } catch (RuntimeException e) {
                     failure = combine(failure, e);
                 }

@@ -16,22 +16,22 @@ public final class LogKeys implements OperationSurroundings {
     public Surrounding of(String id, Operation<?> operation) {
         String name = operation.name();
         return () -> {
-            String outerId = MDC.get(ID);
-            String outerName = MDC.get(NAME);
+            String previousId = MDC.get(ID);
+            String previousName = MDC.get(NAME);
             MDC.put(ID, id);
             MDC.put(NAME, name);
             return () -> {
-                restore(ID, outerId);
-                restore(NAME, outerName);
+                restore(ID, previousId);
+                restore(NAME, previousName);
             };
         };
     }
 
-    private static void restore(String key, @Nullable String outer) {
-        if (outer == null) {
+    private static void restore(String key, @Nullable String previousValue) {
+        if (previousValue == null) {
             MDC.remove(key);
         } else {
-            MDC.put(key, outer);
+            MDC.put(key, previousValue);
         }
     }
 }

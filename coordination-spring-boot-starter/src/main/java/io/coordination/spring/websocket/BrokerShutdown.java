@@ -34,16 +34,16 @@ public final class BrokerShutdown {
      * asynchronous tasks that this triggers, such as {@code @Async} disconnect listeners.
      */
     public void closeSessions() {
-        Map<String, Integer> baseline = unfinishedTasks();
+        Map<String, Integer> baseline = countUnfinishedTasks();
         beans.getBeansOfType(SubProtocolWebSocketHandler.class, false, false).values().stream()
                 .filter(SubProtocolWebSocketHandler::isRunning)
                 .forEach(SubProtocolWebSocketHandler::stop);
-        if (!Polling.until(deadline(), () -> busierThan(baseline).isEmpty())) {
+        if (!Polling.awaitCondition(newDeadline(), () -> findBusyExecutors(baseline).isEmpty())) {
             log.warn(
                     "The executors {} are still busy {} s after the browser sessions were closed."
                             + " Frames that their tasks send later may not reach other instances."
                             + " Keep listeners of SessionDisconnectEvent short.",
-                    busierThan(baseline),
+                    findBusyExecutors(baseline),
                     TIMEOUT.toSeconds());
         }
     }
@@ -53,9 +53,9 @@ public final class BrokerShutdown {
      * control window.
      */
     public void flush(Channel channel) {
-        if (!Polling.until(
-                deadline(),
-                () -> unfinishedTasks().getOrDefault(BROKER_EXECUTOR, 0) == 0 && !hasQueuedFrames(channel))) {
+        if (!Polling.awaitCondition(
+                newDeadline(),
+                () -> countUnfinishedTasks().getOrDefault(BROKER_EXECUTOR, 0) == 0 && !hasQueuedFrames(channel))) {
             log.warn(
                     "Frames for the browsers of other instances are still queued after {} s."
                             + " This instance is stopping anyway, so they may be lost."
@@ -68,22 +68,22 @@ public final class BrokerShutdown {
         return channel instanceof PeerChannel links && links.waiting(Lane.DATA) > 0;
     }
 
-    private List<String> busierThan(Map<String, Integer> baseline) {
-        return unfinishedTasks().entrySet().stream()
+    private List<String> findBusyExecutors(Map<String, Integer> baseline) {
+        return countUnfinishedTasks().entrySet().stream()
                 .filter(pool -> pool.getValue() > baseline.getOrDefault(pool.getKey(), 0))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
     /** Returns the number of unfinished tasks by executor bean name. */
-    private Map<String, Integer> unfinishedTasks() {
+    private Map<String, Integer> countUnfinishedTasks() {
         Map<String, Integer> tasks = new HashMap<>();
         beans.getBeansOfType(ThreadPoolTaskExecutor.class, false, false)
                 .forEach((name, pool) -> tasks.put(name, pool.getQueueSize() + pool.getActiveCount()));
         return tasks;
     }
 
-    private static long deadline() {
+    private static long newDeadline() {
         return System.nanoTime() + TIMEOUT.toNanos();
     }
 }

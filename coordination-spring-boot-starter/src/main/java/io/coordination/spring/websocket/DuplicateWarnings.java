@@ -22,8 +22,8 @@ import org.springframework.messaging.support.MessageBuilder;
  */
 final class DuplicateWarnings {
     private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
-    private static final String LISTENER = "coordinationListener";
-    private static final String MESSAGE = "coordinationMessage";
+    private static final String LISTENER_HEADER = "coordinationListener";
+    private static final String MESSAGE_HEADER = "coordinationMessage";
 
     /** The maximum number of tracked frames, and of listeners to warn about. */
     private static final int MAXIMUM_ENTRIES = 1_000;
@@ -36,7 +36,7 @@ final class DuplicateWarnings {
     /** The first sender of each recent frame, or empty if it was this instance. */
     private final Map<Cause, Optional<ProcessId>> senders = new LinkedHashMap<>();
 
-    private final Set<String> warned = new HashSet<>();
+    private final Set<String> warnedListeners = new HashSet<>();
 
     /**
      * Adds headers that identify the listener and its message, if the calling thread is running a listener. Browsers do
@@ -44,12 +44,12 @@ final class DuplicateWarnings {
      */
     static Message<?> withCause(Message<?> frame) {
         RunningListener listener = RunningListener.current();
-        if (listener == null || frame.getHeaders().containsKey(LISTENER)) {
+        if (listener == null || frame.getHeaders().containsKey(LISTENER_HEADER)) {
             return frame;
         }
         SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.wrap(frame);
-        headers.setHeader(LISTENER, listener.name());
-        headers.setHeader(MESSAGE, listener.message().toString());
+        headers.setHeader(LISTENER_HEADER, listener.name());
+        headers.setHeader(MESSAGE_HEADER, listener.message().toString());
         return MessageBuilder.createMessage(frame.getPayload(), headers.getMessageHeaders());
     }
 
@@ -59,8 +59,8 @@ final class DuplicateWarnings {
      * @param sender the sending process, or null for this instance
      */
     void check(MessageHeaders headers, @Nullable ProcessId sender) {
-        if (headers.get(LISTENER) instanceof String listener
-                && headers.get(MESSAGE) instanceof String message
+        if (headers.get(LISTENER_HEADER) instanceof String listener
+                && headers.get(MESSAGE_HEADER) instanceof String message
                 && headers.get(SimpMessageHeaderAccessor.DESTINATION_HEADER) instanceof String destination
                 && listener.length() + message.length() + destination.length() <= MAXIMUM_CHARACTERS
                 && isFirstDuplicate(new Cause(listener, message, destination), Optional.ofNullable(sender))) {
@@ -72,13 +72,13 @@ final class DuplicateWarnings {
     }
 
     private synchronized boolean isFirstDuplicate(Cause cause, Optional<ProcessId> sender) {
-        if (warned.contains(cause.listener) || warned.size() >= MAXIMUM_ENTRIES) {
+        if (warnedListeners.contains(cause.listener) || warnedListeners.size() >= MAXIMUM_ENTRIES) {
             return false;
         }
-        Optional<ProcessId> first = senders.computeIfAbsent(cause, key -> sender);
+        Optional<ProcessId> firstSender = senders.computeIfAbsent(cause, key -> sender);
         if (senders.size() > MAXIMUM_ENTRIES) {
             senders.remove(senders.keySet().iterator().next());
         }
-        return !first.equals(sender) && warned.add(cause.listener);
+        return !firstSender.equals(sender) && warnedListeners.add(cause.listener);
     }
 }

@@ -65,36 +65,36 @@ final class FrameForwarder {
                 channel.watch(change -> queue.execute(() -> partialFrames.remove(change.unlinked())));
     }
 
-    void forward(List<ProcessId> to, byte[] payload, MessageHeaders headers) {
+    void forward(List<ProcessId> targets, byte[] payload, MessageHeaders headers) {
         byte[] frame;
         try {
             frame = BrokerFrame.write(payload, headers);
         } catch (IllegalArgumentException tooLarge) {
-            to.forEach(target -> drop("it is larger than 1 MiB."));
+            targets.forEach(target -> drop("it is larger than 1 MiB."));
             return;
         }
         if (frame.length <= PART_SIZE) {
-            send(to, 0, frame);
+            send(targets, 0, frame);
             return;
         }
         multipartLock.lock();
         try {
-            send(to, ++largeFrameCount, frame);
+            send(targets, ++largeFrameCount, frame);
         } finally {
             multipartLock.unlock();
         }
     }
 
-    private void send(List<ProcessId> to, long number, byte[] frame) {
+    private void send(List<ProcessId> targets, long frameNumber, byte[] frame) {
         List<Body> parts = new ArrayList<>(1);
         for (int offset = 0; offset < frame.length; offset += PART_SIZE) {
             WireWriter part = new WireWriter();
-            part.number(number, Long.MAX_VALUE);
+            part.number(frameNumber, Long.MAX_VALUE);
             part.number(frame.length, BrokerFrame.MAX_LENGTH);
             part.bytes(Body.of(frame, offset, Math.min(PART_SIZE, frame.length - offset)));
             parts.add(part.body());
         }
-        for (ProcessId process : to) {
+        for (ProcessId process : targets) {
             if (parts.stream().allMatch(part -> channel.send(process.nodeId(), Lane.DATA, DESTINATION, part))) {
                 sent.increment();
             } else {
@@ -105,15 +105,15 @@ final class FrameForwarder {
 
     private void receivePart(ProcessId from, Body body) throws MalformedMessageException {
         WireReader part = new WireReader(body) {};
-        long number = part.number(Long.MAX_VALUE);
+        long frameNumber = part.number(Long.MAX_VALUE);
         long length = part.number(BrokerFrame.MAX_LENGTH);
         byte[] bytes = part.bytes(PART_SIZE);
-        if (number > 0) {
+        if (frameNumber > 0) {
             ByteArrayOutputStream buffer = partialFrames.compute(
                             from,
-                            (sender, existing) -> existing != null && existing.frame == number
+                            (sender, existing) -> existing != null && existing.frame == frameNumber
                                     ? existing
-                                    : new PartialFrame(number, new ByteArrayOutputStream()))
+                                    : new PartialFrame(frameNumber, new ByteArrayOutputStream()))
                     .bytes;
             buffer.writeBytes(bytes);
             if (buffer.size() < length) {

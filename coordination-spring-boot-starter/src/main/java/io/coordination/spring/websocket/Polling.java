@@ -15,7 +15,7 @@ final class Polling {
      *
      * @param deadline a {@link System#nanoTime} value
      */
-    static boolean until(long deadline, BooleanSupplier condition) {
+    static boolean awaitCondition(long deadline, BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
                 return false;

@@ -13,7 +13,7 @@ import org.springframework.util.PathMatcher;
  */
 final class RemoteDestinations {
     private final PathMatcher matcher;
-    private final Map<String, List<ProcessId>> exact = new ConcurrentHashMap<>();
+    private final Map<String, List<ProcessId>> exactDestinations = new ConcurrentHashMap<>();
     private final Map<String, List<ProcessId>> patterns = new ConcurrentHashMap<>();
 
     RemoteDestinations(PathMatcher matcher) {
@@ -21,12 +21,12 @@ final class RemoteDestinations {
     }
 
     void add(ProcessId process, String destination) {
-        (matcher.isPattern(destination) ? patterns : exact)
+        (matcher.isPattern(destination) ? patterns : exactDestinations)
                 .merge(destination, List.of(process), RemoteDestinations::union);
     }
 
     void remove(ProcessId process, String destination) {
-        (matcher.isPattern(destination) ? patterns : exact).computeIfPresent(destination, (key, subscribers) -> {
+        (matcher.isPattern(destination) ? patterns : exactDestinations).computeIfPresent(destination, (key, subscribers) -> {
             List<ProcessId> remaining = subscribers.stream()
                     .filter(subscriber -> !subscriber.equals(process))
                     .toList();
@@ -35,13 +35,13 @@ final class RemoteDestinations {
     }
 
     List<ProcessId> subscribersOf(String destination) {
-        List<ProcessId> found = exact.getOrDefault(destination, List.of());
+        List<ProcessId> matchingSubscribers = exactDestinations.getOrDefault(destination, List.of());
         for (var pattern : patterns.entrySet()) {
-            if (!found.containsAll(pattern.getValue()) && matches(pattern.getKey(), destination)) {
-                found = union(found, pattern.getValue());
+            if (!matchingSubscribers.containsAll(pattern.getValue()) && matches(pattern.getKey(), destination)) {
+                matchingSubscribers = union(matchingSubscribers, pattern.getValue());
             }
         }
-        return found;
+        return matchingSubscribers;
     }
 
     private boolean matches(String pattern, String destination) {

@@ -40,9 +40,9 @@ final class ReplicatedSet {
         /** Sends a batch or a resync request. Returns false if the channel currently has no capacity. */
         boolean send(ProcessId to, Body body);
 
-        void added(ProcessId owner, List<String> fact);
+        void onAdded(ProcessId owner, List<String> fact);
 
-        void removed(ProcessId owner, List<String> fact);
+        void onRemoved(ProcessId owner, List<String> fact);
     }
 
     private static final class Replica {
@@ -57,8 +57,8 @@ final class ReplicatedSet {
          */
         final Set<List<String>> unconfirmed = new HashSet<>();
 
-        long nextOut;
-        long nextIn;
+        long nextOutboundBatch;
+        long nextInboundBatch;
         boolean hasRequestedResync;
         boolean isSynchronized;
 
@@ -68,8 +68,8 @@ final class ReplicatedSet {
         /** Whether the next batch replaces all earlier ones. */
         boolean needsResync;
 
-        Replica(long first) {
-            nextOut = first;
+        Replica(long firstBatchNumber) {
+            nextOutboundBatch = firstBatchNumber;
         }
     }
 
@@ -89,14 +89,14 @@ final class ReplicatedSet {
         boolean fits = localFacts.size() < MAX_FACTS
                 && fact.stream().mapToInt(String::length).sum() <= MAX_FACT_LENGTH;
         if (fits && localFacts.add(fact)) {
-            toggle(fact);
+            toggleUnsent(fact);
         }
         return fits;
     }
 
     void remove(List<String> fact) {
         if (localFacts.remove(fact)) {
-            toggle(fact);
+            toggleUnsent(fact);
         }
     }
 
@@ -104,7 +104,7 @@ final class ReplicatedSet {
      * Queues a change of the fact for every replica. A change and its inverse cancel out, which bounds the backlog for
      * a slow process.
      */
-    private void toggle(List<String> fact) {
+    private void toggleUnsent(List<String> fact) {
         for (Replica replica : replicas.values()) {
             if (!replica.unsent.remove(fact)) {
                 replica.unsent.add(fact);
@@ -112,14 +112,14 @@ final class ReplicatedSet {
         }
     }
 
-    void linked(ProcessId process) {
+    void onLinked(ProcessId process) {
         resync(replicas.computeIfAbsent(process, key -> new Replica(batchCounter + 1)));
     }
 
-    void departed(ProcessId process) {
+    void onDeparted(ProcessId process) {
         Replica replica = replicas.remove(process);
         if (replica != null) {
-            replica.facts.forEach(fact -> callbacks.removed(process, fact));
+            replica.facts.forEach(fact -> callbacks.onRemoved(process, fact));
         }
     }
 
@@ -139,7 +139,7 @@ final class ReplicatedSet {
     }
 
     /** Sends a batch even if nothing has changed, so that the receiver can detect the loss of the previous one. */
-    void heartbeat() {
+    void sendHeartbeat() {
         replicas.forEach((process, replica) -> {
             replica.hasRequestedResync = false;
             boolean unused = send(process, replica);
@@ -149,7 +149,7 @@ final class ReplicatedSet {
 
     private boolean send(ProcessId process, Replica replica) {
         WireWriter to = new WireWriter();
-        to.signed(replica.nextOut);
+        to.signed(replica.nextOutboundBatch);
         to.octet(replica.needsResync ? 1 : 0);
         List<List<String>> batch = new ArrayList<>();
         for (List<String> fact : replica.unsent) {
@@ -164,7 +164,7 @@ final class ReplicatedSet {
         Body body = to.body();
         boolean isAccepted = callbacks.send(process, body);
         if (isAccepted) {
-            batchCounter = Math.max(batchCounter, ++replica.nextOut);
+            batchCounter = Math.max(batchCounter, ++replica.nextOutboundBatch);
             replica.needsResync = false;
             replica.expectsMore = body.length() > BATCH_BYTES;
             batch.forEach(replica.unsent::remove);
@@ -172,7 +172,7 @@ final class ReplicatedSet {
         return isAccepted;
     }
 
-    void received(ProcessId from, Body body) throws MalformedMessageException {
+    void onReceived(ProcessId from, Body body) throws MalformedMessageException {
         Replica replica = replicas.get(from);
         if (replica == null) {
             return;
@@ -184,19 +184,19 @@ final class ReplicatedSet {
             return;
         }
         boolean isResync = batch.choice(1) == 1;
-        if (isResync || number == replica.nextIn) {
+        if (isResync || number == replica.nextInboundBatch) {
             if (isResync) {
                 replica.unconfirmed.addAll(replica.facts);
             }
-            read(from, replica, batch);
+            applyBatch(from, replica, batch);
             if (body.length() <= BATCH_BYTES) {
                 replica.unconfirmed.forEach(fact -> removeFact(from, replica, fact));
                 replica.unconfirmed.clear();
                 replica.isSynchronized = true;
             }
-            replica.nextIn = number + 1;
+            replica.nextInboundBatch = number + 1;
         } else {
-            replica.nextIn = 0;
+            replica.nextInboundBatch = 0;
             requestResync(from, replica);
         }
     }
@@ -210,7 +210,7 @@ final class ReplicatedSet {
     /** Requests all facts from a process, unless its batches are already arriving. */
     void requestResyncIfNothingReceived(ProcessId process) {
         Replica replica = replicas.get(process);
-        if (replica != null && replica.nextIn == 0) {
+        if (replica != null && replica.nextInboundBatch == 0) {
             requestResync(process, replica);
         }
     }
@@ -225,11 +225,11 @@ final class ReplicatedSet {
 
     private void removeFact(ProcessId owner, Replica replica, List<String> fact) {
         if (replica.facts.remove(fact)) {
-            callbacks.removed(owner, fact);
+            callbacks.onRemoved(owner, fact);
         }
     }
 
-    private void read(ProcessId from, Replica replica, WireReader batch) throws MalformedMessageException {
+    private void applyBatch(ProcessId from, Replica replica, WireReader batch) throws MalformedMessageException {
         while (batch.hasMore()) {
             boolean isAdded = batch.choice(1) == 1;
             String[] words = new String[batch.choice(MAX_WORDS)];
@@ -241,7 +241,7 @@ final class ReplicatedSet {
             if (!isAdded) {
                 removeFact(from, replica, fact);
             } else if (replica.facts.add(fact)) {
-                callbacks.added(from, fact);
+                callbacks.onAdded(from, fact);
             }
         }
     }

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 final class SerialQueue {
     private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
     private static final int MAX_QUEUED_BYTES = 16 << 20;
-    private static final int OVERHEAD = 128;
+    private static final int MESSAGE_OVERHEAD_BYTES = 128;
 
     private final Executor executor;
     private final Semaphore capacity = new Semaphore(MAX_QUEUED_BYTES);
@@ -29,7 +29,7 @@ final class SerialQueue {
 
     /** Queues a message. Returns false and drops the message if the queue is full. */
     boolean offer(ProcessId from, Body body, Channel.Receiver receiver) {
-        if (!capacity.tryAcquire(body.length() + OVERHEAD)) {
+        if (!capacity.tryAcquire(body.length() + MESSAGE_OVERHEAD_BYTES)) {
             return false;
         }
         // Copy the body, because a slice would retain the whole array
@@ -40,7 +40,7 @@ final class SerialQueue {
             } catch (MalformedMessageException | RuntimeException failure) {
                 log.warn("Dropping a broker message from {}.", from, failure);
             } finally {
-                capacity.release(copy.length() + OVERHEAD);
+                capacity.release(copy.length() + MESSAGE_OVERHEAD_BYTES);
             }
         });
         return true;

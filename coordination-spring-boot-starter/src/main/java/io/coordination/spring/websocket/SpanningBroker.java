@@ -36,8 +36,8 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
 
     private final SimpleBrokerMessageHandler broker;
     private final Subscriptions subscriptions;
-    private final FrameForwarder frames;
-    private final SubscriptionWait subscriptionWait;
+    private final FrameForwarder forwarder;
+    private final SubscriptionBarrier subscriptionWait;
 
     /**
      * Counts since startup: the frames exchanged with other instances, and the subscriptions that could not be
@@ -54,14 +54,14 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
                 broker.getSubscriptionRegistry() instanceof DefaultSubscriptionRegistry registry
                         ? registry.getPathMatcher()
                         : new AntPathMatcher());
-        this.frames = new FrameForwarder(channel, broker);
-        this.subscriptionWait = new SubscriptionWait(channel, subscriptions::isSynchronizedWith, START_TIMEOUT);
+        this.forwarder = new FrameForwarder(channel, broker);
+        this.subscriptionWait = new SubscriptionBarrier(channel, subscriptions::isSynchronizedWith, START_TIMEOUT);
     }
 
     /** Starts forwarding. Must be called before the channel starts. */
     public void start(TimeSource time, Scheduler scheduler) {
         subscriptions.start(time, scheduler);
-        frames.start();
+        forwarder.start();
         ((InterceptableChannel) broker.getClientInboundChannel()).addInterceptor(this);
         ((InterceptableChannel) broker.getBrokerChannel()).addInterceptor(this);
     }
@@ -84,7 +84,7 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
 
     /** {@return the counts since startup} */
     public Counts counts() {
-        return new Counts(frames.sent.sum(), frames.received.sum(), frames.dropped.sum(), subscriptions.refused.sum());
+        return new Counts(forwarder.sent.sum(), forwarder.received.sum(), forwarder.dropped.sum(), subscriptions.refusedCount.sum());
     }
 
     @Override
@@ -115,11 +115,11 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
         if (type == SimpMessageType.MESSAGE && destination != null && message.getPayload() instanceof byte[] payload) {
             forward(destination, payload, headers);
         } else if (type == SimpMessageType.SUBSCRIBE && session != null && id != null && destination != null) {
-            subscriptions.subscribed(session, id, destination);
+            subscriptions.onSubscribed(session, id, destination);
         } else if (type == SimpMessageType.UNSUBSCRIBE && session != null && id != null) {
-            subscriptions.unsubscribed(session, id);
+            subscriptions.onUnsubscribed(session, id);
         } else if (type == SimpMessageType.DISCONNECT && session != null) {
-            subscriptions.disconnected(session);
+            subscriptions.onDisconnected(session);
         }
     }
 
@@ -127,10 +127,10 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
         if (LocalBrowsers.isMarked(headers)) {
             return;
         }
-        frames.duplicates.check(headers, null);
-        List<ProcessId> targets = subscriptions.remote.subscribersOf(destination);
+        forwarder.duplicates.check(headers, null);
+        List<ProcessId> targets = subscriptions.remoteDestinations.subscribersOf(destination);
         if (!targets.isEmpty()) {
-            frames.forward(targets, payload, headers);
+            forwarder.forward(targets, payload, headers);
         }
     }
 

@@ -29,39 +29,39 @@ public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplic
     private record Fact(ProcessId owner, List<String> words) {}
 
     private final SimpUserRegistry local;
-    private final SmartApplicationListener localEvents;
-    private final Map<String, Set<Fact>> remote = new ConcurrentHashMap<>();
+    private final SmartApplicationListener localListener;
+    private final Map<String, Set<Fact>> remoteFactsByUser = new ConcurrentHashMap<>();
 
     /** Called with the user name and the session id when a local session changes. */
     volatile BiConsumer<String, String> onChange = (user, session) -> {};
 
     /** Creates a registry. Both arguments must refer to the local registry of this instance. */
-    public SpanningUserRegistry(SimpUserRegistry local, SmartApplicationListener localEvents) {
+    public SpanningUserRegistry(SimpUserRegistry local, SmartApplicationListener localListener) {
         this.local = local;
-        this.localEvents = localEvents;
+        this.localListener = localListener;
     }
 
     @Override
     public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
-        return localEvents.supportsEventType(type);
+        return localListener.supportsEventType(type);
     }
 
     @Override
     public int getOrder() {
-        return localEvents.getOrder();
+        return localListener.getOrder();
     }
 
     @Override
     public void onApplicationEvent(ApplicationEvent event) {
-        localEvents.onApplicationEvent(event);
+        localListener.onApplicationEvent(event);
         if (event instanceof AbstractSubProtocolEvent sessionEvent) {
             Principal user = sessionEvent.getUser();
             String session = SimpMessageHeaderAccessor.getSessionId(
                     sessionEvent.getMessage().getHeaders());
             if (user != null && session != null) {
                 onChange.accept(
-                        user instanceof DestinationUserNameProvider named
-                                ? named.getDestinationUserName()
+                        user instanceof DestinationUserNameProvider nameProvider
+                                ? nameProvider.getDestinationUserName()
                                 : user.getName(),
                         session);
             }
@@ -72,7 +72,7 @@ public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplic
      * Returns the facts ({@link ReplicatedSet} entries) from which other instances build a {@link SpanningUser}, or an
      * empty set if the session has ended.
      */
-    Set<List<String>> factsOf(String name, String id) {
+    Set<List<String>> describeSession(String name, String id) {
         SimpUser user = local.getUser(name);
         SimpSession session = user == null ? null : user.getSession(id);
         return session == null
@@ -86,18 +86,18 @@ public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplic
     }
 
     void add(ProcessId owner, List<String> fact) {
-        remote.computeIfAbsent(fact.get(0), name -> ConcurrentHashMap.newKeySet(2))
+        remoteFactsByUser.computeIfAbsent(fact.get(0), name -> ConcurrentHashMap.newKeySet(2))
                 .add(new Fact(owner, fact));
     }
 
     void remove(ProcessId owner, List<String> fact) {
-        remote.computeIfPresent(
+        remoteFactsByUser.computeIfPresent(
                 fact.get(0), (name, facts) -> facts.remove(new Fact(owner, fact)) && facts.isEmpty() ? null : facts);
     }
 
     @Override
     public @Nullable SimpUser getUser(String name) {
-        Set<Fact> facts = remote.get(name);
+        Set<Fact> facts = remoteFactsByUser.get(name);
         return facts == null
                 ? local.getUser(name)
                 : new SpanningUser(name, local.getUser(name), facts.stream().map(Fact::words));
@@ -105,7 +105,7 @@ public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplic
 
     @Override
     public Set<SimpUser> getUsers() {
-        return Stream.concat(remote.keySet().stream(), local.getUsers().stream().map(SimpUser::getName))
+        return Stream.concat(remoteFactsByUser.keySet().stream(), local.getUsers().stream().map(SimpUser::getName))
                 .map(this::getUser)
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
@@ -114,7 +114,7 @@ public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplic
     @Override
     public int getUserCount() {
         return local.getUserCount()
-                + (int) remote.keySet().stream()
+                + (int) remoteFactsByUser.keySet().stream()
                         .filter(name -> local.getUser(name) == null)
                         .count();
     }

@@ -36,8 +36,8 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
      */
     private static final long FIRST_BATCH_TIMEOUT = Duration.ofMillis(500).toNanos();
 
-    final RemoteDestinations remote;
-    final LongAdder refused = new LongAdder();
+    final RemoteDestinations remoteDestinations;
+    final LongAdder refusedCount = new LongAdder();
     private final Channel channel;
     private final SpanningUserRegistry users;
     private final SerialQueue queue = new SerialQueue("coordination-subscriptions");
@@ -46,14 +46,14 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
     // Accessed only from the queue's thread
     private final ReplicatedSet facts = new ReplicatedSet(this);
     private final Map<String, Map<String, Set<String>>> destinationsBySession = new HashMap<>();
-    private final Map<String, Integer> subscribers = new HashMap<>();
+    private final Map<String, Integer> subscriberCounts = new HashMap<>();
     private final Map<String, Set<List<String>>> factsBySession = new HashMap<>();
     private boolean isFlushScheduled;
 
     Subscriptions(Channel channel, SpanningUserRegistry users, PathMatcher matcher) {
         this.channel = channel;
         this.users = users;
-        this.remote = new RemoteDestinations(matcher);
+        this.remoteDestinations = new RemoteDestinations(matcher);
     }
 
     /** Starts the exchange of subscriptions, which runs until the scheduler is closed. */
@@ -63,7 +63,7 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
         channel.receive(
                 DESTINATION,
                 (from, body) -> queue.offer(from, body, (sender, batch) -> {
-                    facts.received(sender, batch);
+                    facts.onReceived(sender, batch);
                     if (facts.isSynchronizedWith(sender)) {
                         synchronizedProcesses.add(sender);
                     }
@@ -79,7 +79,7 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
             }
         });
         new Alarm(scheduler, () -> {
-                    queue.execute(facts::heartbeat);
+                    queue.execute(facts::sendHeartbeat);
                     return time.nanos() + HEARTBEAT_INTERVAL_NANOS;
                 })
                 .ringNoLaterThan(time.nanos() + HEARTBEAT_INTERVAL_NANOS);
@@ -94,19 +94,19 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
      * Records a subscription. A subscription id may have two destinations: a user destination and Spring's translation
      * of it. Which one the broker keeps depends on its prefixes and on thread timing, so both are announced.
      */
-    void subscribed(String session, String id, String destination) {
+    void onSubscribed(String session, String id, String destination) {
         change(() -> {
             if (destinationsBySession
                             .computeIfAbsent(session, key -> new HashMap<>(4))
                             .computeIfAbsent(id, key -> new HashSet<>(2))
                             .add(destination)
-                    && subscribers.merge(destination, 1, Integer::sum) == 1) {
+                    && subscriberCounts.merge(destination, 1, Integer::sum) == 1) {
                 add(List.of(destination));
             }
         });
     }
 
-    void unsubscribed(String session, String id) {
+    void onUnsubscribed(String session, String id) {
         change(() -> {
             Map<String, Set<String>> byId = destinationsBySession.get(session);
             Set<String> destinations = byId == null ? null : byId.remove(id);
@@ -116,7 +116,7 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
         });
     }
 
-    void disconnected(String session) {
+    void onDisconnected(String session) {
         change(() -> {
             Map<String, Set<String>> byId = destinationsBySession.remove(session);
             if (byId != null) {
@@ -126,19 +126,19 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
     }
 
     private void release(String destination) {
-        if (subscribers.computeIfPresent(destination, (key, count) -> count == 1 ? null : count - 1) == null) {
+        if (subscriberCounts.computeIfPresent(destination, (key, count) -> count == 1 ? null : count - 1) == null) {
             facts.remove(List.of(destination));
         }
     }
 
     private void add(List<String> fact) {
         if (!facts.add(fact)) {
-            refused.increment();
+            refusedCount.increment();
         }
     }
 
     private void update(String user, String session) {
-        Set<List<String>> current = users.factsOf(user, session);
+        Set<List<String>> current = users.describeSession(user, session);
         Set<List<String>> previous = Objects.requireNonNullElse(
                 current.isEmpty() ? factsBySession.remove(session) : factsBySession.put(session, current), Set.of());
         previous.stream().filter(fact -> !current.contains(fact)).forEach(facts::remove);
@@ -151,11 +151,11 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
                 && (change.now().state() == MemberState.GONE
                         || !previous.equals(change.now().process()))) {
             synchronizedProcesses.remove(previous);
-            facts.departed(previous);
+            facts.onDeparted(previous);
         }
         ProcessId linked = change.linked();
         if (linked != null) {
-            facts.linked(linked);
+            facts.onLinked(linked);
         }
     }
 
@@ -179,18 +179,18 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
     }
 
     @Override
-    public void added(ProcessId owner, List<String> fact) {
+    public void onAdded(ProcessId owner, List<String> fact) {
         if (fact.size() == 1) {
-            remote.add(owner, fact.get(0));
+            remoteDestinations.add(owner, fact.get(0));
         } else {
             users.add(owner, fact);
         }
     }
 
     @Override
-    public void removed(ProcessId owner, List<String> fact) {
+    public void onRemoved(ProcessId owner, List<String> fact) {
         if (fact.size() == 1) {
-            remote.remove(owner, fact.get(0));
+            remoteDestinations.remove(owner, fact.get(0));
         } else {
             users.remove(owner, fact);
         }

@@ -37,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
         })
 class ActuatorOverHttpTests {
 
-    private static final LockOptions WAIT = LockOptions.defaults();
+    private static final LockOptions DEFAULT_OPTIONS = LockOptions.defaults();
 
     private final HttpClient http = HttpClient.newHttpClient();
 
@@ -48,11 +48,11 @@ class ActuatorOverHttpTests {
     private DistributedLockManager locks;
 
     @Test
-    void theEndpointListsHoldersAndWaiters() throws Exception {
+    void endpointListsHoldersAndWaiters() throws Exception {
         Resource seat = Resource.of("held", "row 1/seat:2");
         CompletableFuture<Lease> waiter;
         try (Lease lease = locks.acquire(seat)) {
-            waiter = locks.acquireAsync(seat, WAIT);
+            waiter = locks.acquireAsync(seat, DEFAULT_OPTIONS);
 
             JsonNode report = get("/actuator/coordination?name=held");
 
@@ -94,19 +94,19 @@ class ActuatorOverHttpTests {
             assertThat(Duration.parse(row.path("heldFor").asString())).isPositive();
             assertThat(Duration.parse(row.path("remaining").asString()))
                     .isPositive()
-                    .isLessThanOrEqualTo(WAIT.lease());
+                    .isLessThanOrEqualTo(DEFAULT_OPTIONS.lease());
             assertThat(row.path("waiting").asInt()).isEqualTo(1);
         }
         waiter.join().close();
     }
 
     @Test
-    void theHistoryListsEndedLeasesLatestFirst() throws Exception {
+    void historyListsEndedLeasesNewestFirst() throws Exception {
         locks.acquire(Resource.of("past", "released")).close();
         CompletableFuture<Object> lost = new CompletableFuture<>();
         try (Lease lease = locks.acquire(
                 Resource.of("past", "lost"),
-                WAIT.withLease(Duration.ofMillis(20)).withRenew(false))) {
+                DEFAULT_OPTIONS.withLease(Duration.ofMillis(20)).withRenew(false))) {
             lease.onLost(lost::complete);
             lost.join();
         }
@@ -123,14 +123,14 @@ class ActuatorOverHttpTests {
     }
 
     @Test
-    void theLimitBoundsEveryList() throws Exception {
+    void limitAppliesToEveryList() throws Exception {
         for (int i = 0; i < 3; i++) {
             locks.acquire(Resource.of("limited", "past-" + i)).close();
         }
-        try (Lease one = locks.acquire(Resource.of("limited", "1"));
-                Lease two = locks.acquire(Resource.of("limited", "2"))) {
-            one.ensureHeld();
-            two.ensureHeld();
+        try (Lease first = locks.acquire(Resource.of("limited", "1"));
+                Lease second = locks.acquire(Resource.of("limited", "2"))) {
+            first.ensureHeld();
+            second.ensureHeld();
             JsonNode report = get("/actuator/coordination?name=limited&limit=1");
 
             assertThat(report.path("held").size()).isEqualTo(1);
@@ -141,7 +141,7 @@ class ActuatorOverHttpTests {
     }
 
     @Test
-    void withoutALimitThereAreAHundredRows() throws Exception {
+    void defaultLimitIsOneHundredRows() throws Exception {
         for (int i = 0; i < 101; i++) {
             locks.acquire(Resource.of("many", Integer.toString(i))).close();
         }
@@ -151,21 +151,21 @@ class ActuatorOverHttpTests {
     }
 
     @Test
-    void aLimitOutOfBoundsIsABadRequest() throws Exception {
+    void invalidLimitIsBadRequest() throws Exception {
         assertThat(send("/actuator/coordination?limit=0").statusCode()).isEqualTo(400);
         assertThat(send("/actuator/coordination?limit=1001").statusCode()).isEqualTo(400);
         assertThat(send("/actuator/coordination?limit=many").statusCode()).isEqualTo(400);
     }
 
     @Test
-    void releaseByForceIsOffByDefault() throws Exception {
+    void forcedReleaseIsDisabledByDefault() throws Exception {
         assertThat(get("/actuator").path("_links").propertyNames())
                 .contains("coordination")
                 .doesNotContain("lockrelease");
     }
 
     @Test
-    void healthReportsTheScopeAndTheNumberOfLocks() throws Exception {
+    void healthReportsScopeAndLockCounts() throws Exception {
         try (Lease lease = locks.acquire(Resource.named("health"))) {
             lease.ensureHeld();
             JsonNode component = get("/actuator/health").path("components").path("coordination");
@@ -190,12 +190,12 @@ class ActuatorOverHttpTests {
     }
 
     @Test
-    void aLockThatIsOnlyConfiguredHasItsMetersAtZero() throws Exception {
+    void metersOfConfiguredLockStartAtZero() throws Exception {
         assertThat(acquisitions("report")).isZero();
     }
 
     @Test
-    void aLockOfAnAnnotatedMethodHasItsMetersAtZeroBeforeTheFirstCall() throws Exception {
+    void metersOfAnnotatedMethodStartAtZero() throws Exception {
         assertThat(acquisitions("annotated")).isZero();
     }
 

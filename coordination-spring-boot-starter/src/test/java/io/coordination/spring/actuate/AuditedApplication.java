@@ -13,14 +13,14 @@ import org.springframework.context.event.EventListener;
 @EnableAutoConfiguration
 class AuditedApplication {
 
-    final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
+    final List<AuditEvent> auditEvents = new CopyOnWriteArrayList<>();
 
     @EventListener
     void audit(AuditApplicationEvent event) {
-        audited.add(event.getAuditEvent());
+        auditEvents.add(event.getAuditEvent());
     }
 
     List<String> auditedTypes() {
-        return audited.stream().map(AuditEvent::getType).toList();
+        return auditEvents.stream().map(AuditEvent::getType).toList();
     }
 }

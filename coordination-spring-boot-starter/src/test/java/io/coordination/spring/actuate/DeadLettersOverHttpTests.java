@@ -60,7 +60,7 @@ class DeadLettersOverHttpTests {
                 {"subscriber": "books"}""").path("given").asInt()).isEqualTo(2);
         await("both messages become dead letters again").until(() -> letters.letters().size() == 2);
 
-        application.isOpen = true;
+        application.booksOpen = true;
         String id = letters.letters().get(1).id().toString();
         assertThat(id).isNotEqualTo(second.toString());
         assertThat(redeliver("""
@@ -72,29 +72,29 @@ class DeadLettersOverHttpTests {
 
         assertThat(letters.letters()).isEmpty();
         assertThat(application.seen).containsExactly("A-1", "A-2");
-        assertThat(application.audited)
+        assertThat(application.auditEvents)
                 .hasSize(3)
                 .allSatisfy(event -> assertThat(event.getType()).isEqualTo(DeadLettersEndpoint.AUDIT_TYPE));
         assertThat(redeliver("""
                 {"subscriber": "books"}""").path("outcome").asString()).contains("has no such dead letter");
     }
 
-    private JsonNode redeliver(String what) throws Exception {
-        return EndpointRequest.post(port, "deadletters", what);
+    private JsonNode redeliver(String body) throws Exception {
+        return EndpointRequest.post(port, "deadletters", body);
     }
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     static class Application {
 
-        private final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
+        private final List<AuditEvent> auditEvents = new CopyOnWriteArrayList<>();
         private final List<String> booked = new CopyOnWriteArrayList<>();
         private final List<String> seen = new CopyOnWriteArrayList<>();
-        private volatile boolean isOpen;
+        private volatile boolean booksOpen;
 
         @CausalListener(topic = "sales", name = "books", exactlyOnce = true)
         void book(String sale) {
-            if (!isOpen) {
+            if (!booksOpen) {
                 throw new IllegalStateException("the books are closed");
             }
             booked.add(sale);
@@ -107,7 +107,7 @@ class DeadLettersOverHttpTests {
 
         @EventListener
         void audit(AuditApplicationEvent event) {
-            audited.add(event.getAuditEvent());
+            auditEvents.add(event.getAuditEvent());
         }
     }
 }

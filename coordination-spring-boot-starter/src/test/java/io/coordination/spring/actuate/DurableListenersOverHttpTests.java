@@ -33,12 +33,12 @@ import tools.jackson.databind.JsonNode;
 @Timeout(180)
 class DurableListenersOverHttpTests {
 
-    private static final String[] ALLOW_ORDERS = {
+    private static final String[] ENABLE_ACTIONS = {
         "--coordination.page.actions=true",
         "--management.endpoint.deadletters.access=unrestricted",
         "--management.endpoint.retirelistener.access=unrestricted"
     };
-    private static final String ALL_OF_SHIPPING = "{\"subscriber\": \"shipping\"}";
+    private static final String ALL_SHIPPING_DEAD_LETTERS = "{\"subscriber\": \"shipping\"}";
     private static final String RETIRE_SHIPPING = "{\"topic\": \"sales\", \"listener\": \"shipping\"}";
 
     private final String database = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
@@ -51,11 +51,11 @@ class DurableListenersOverHttpTests {
     }
 
     @Test
-    void aLaterInstanceListsRedeliversAndDiscardsDeadLetters() throws Exception {
+    void newInstanceListsRedeliversAndDiscardsDeadLetters() throws Exception {
         ConfigurableApplicationContext first = startWorker();
         failToShip(first, 3);
         first.close();
-        startWeb(ALLOW_ORDERS);
+        startWeb(ENABLE_ACTIONS);
         Shipping shipping = startWorker().getBean(Shipping.class);
         shipping.isDown = false;
 
@@ -65,13 +65,13 @@ class DurableListenersOverHttpTests {
         assertThat(get("deadletters?limit=2").path("deadLetters")).hasSize(2);
         eventually(() -> {
             JsonNode reported = get("coordination?name=sales").path("durable").path("deadLetters");
-            assertThat(reported.findValuesAsString("failure")).hasSize(3).allMatch(it -> it.contains("No carrier"));
+            assertThat(reported.findValuesAsString("failure")).hasSize(3).allMatch(text -> text.contains("No carrier"));
             assertThat(reported.findValues("payload")).isEmpty();
             assertThat(gauge("dead.letters.stored")).isEqualTo(3);
             assertThat(gauge("dead.letters.kept")).isEqualTo(3);
             assertThat(page().path("storedDeadLetters")).hasSize(3);
             assertThat(page().path("deadLetters")).isEmpty();
-            assertThat(sentences())
+            assertThat(problemMessages())
                     .singleElement()
                     .asString()
                     .startsWith("shipping has 3 stored dead letters of sales");
@@ -84,16 +84,16 @@ class DurableListenersOverHttpTests {
         String id = letters.get(0).path("id").asString();
         assertThat(discard("subscriber=mail&id=" + id)).isZero();
         assertThat(discard("subscriber=shipping&id=" + id)).isOne();
-        String one =
+        String singleMessageRequest =
                 "{\"subscriber\": \"shipping\", \"message\": " + letters.get(1).path("message") + "}";
-        assertThat(post("deadletters", one).path("given").asInt()).isOne();
+        assertThat(post("deadletters", singleMessageRequest).path("given").asInt()).isOne();
         eventually(() -> assertThat(shipping.shipped).hasSize(1));
         eventually(() -> assertThat(page().path("storedDeadLetters")).hasSize(1));
-        assertThat(act(page().at("/storedDeadLetters/0/actions/0"))).isEqualTo("1 dead letter was redelivered.");
+        assertThat(runAction(page().at("/storedDeadLetters/0/actions/0"))).isEqualTo("1 dead letter was redelivered.");
 
         eventually(() -> assertThat(shipping.shipped).hasSize(2));
         assertThat(letters.get(0).path("payload").asString()).doesNotContain(shipping.shipped);
-        assertThat(audited())
+        assertThat(auditedTypes())
                 .containsExactly(
                         "DEAD_LETTERS_DISCARDED",
                         "DEAD_LETTERS_GIVEN_AGAIN",
@@ -102,9 +102,9 @@ class DurableListenersOverHttpTests {
     }
 
     @Test
-    void thePageDiscardsOnlyTheLetterOfOneInstance() throws Exception {
-        web = start("web", ALLOW_ORDERS, AuditedApplication.class, Board.class);
-        start("other", ALLOW_ORDERS, AuditedApplication.class, Board.class);
+    void pageDiscardsDeadLetterOfOneInstanceOnly() throws Exception {
+        web = start("web", ENABLE_ACTIONS, AuditedApplication.class, Board.class);
+        start("other", ENABLE_ACTIONS, AuditedApplication.class, Board.class);
         publish(web, "returns", 1);
         eventually(() -> {
             JsonNode page = page();
@@ -113,19 +113,19 @@ class DurableListenersOverHttpTests {
             assertThat(page.path("problems")).hasSize(1);
         });
 
-        assertThat(act(page().at("/storedDeadLetters/0/actions/1"))).isEqualTo("1 dead letter was discarded.");
+        assertThat(runAction(page().at("/storedDeadLetters/0/actions/1"))).isEqualTo("1 dead letter was discarded.");
 
         assertThat(get("deadletters").path("deadLetters")).hasSize(1);
     }
 
     @Test
-    void redeliverAllTakesEachOfOverAThousandLettersOnceEvenIfTheyFailAgain() throws Exception {
-        startWeb(ALLOW_ORDERS);
+    void redeliverAllRetriesEachDeadLetterOnceAcrossBatches() throws Exception {
+        startWeb(ENABLE_ACTIONS);
         Shipping shipping = startWorker("--logging.level.io.coordination=off").getBean(Shipping.class);
         failToShip(web, 1_050);
 
-        post("deadletters", ALL_OF_SHIPPING);
-        eventually(() -> assertThat(audited()).containsExactly("DEAD_LETTERS_GIVEN_AGAIN"));
+        post("deadletters", ALL_SHIPPING_DEAD_LETTERS);
+        eventually(() -> assertThat(auditedTypes()).containsExactly("DEAD_LETTERS_GIVEN_AGAIN"));
         awaitDeadLetters(web, 1_050);
         assertThat(shipping.calls).hasValue(2_100);
 
@@ -134,8 +134,8 @@ class DurableListenersOverHttpTests {
     }
 
     @Test
-    void aBacklogWithoutAnInstanceIsAProblemUntilItsListenerIsRetired() throws Exception {
-        startWeb(ALLOW_ORDERS);
+    void orphanedBacklogIsReportedUntilListenerIsRetired() throws Exception {
+        startWeb(ENABLE_ACTIONS);
         ConfigurableApplicationContext worker = startWorker();
         failToShip(web, 1);
         assertThat(post("retirelistener", RETIRE_SHIPPING).path("outcome").asString())
@@ -149,9 +149,9 @@ class DurableListenersOverHttpTests {
             assertThat(row.path("messages").asInt()).isEqualTo(2);
             assertThat(row.path("oncePerApplication").asBoolean()).isTrue();
             assertThat(row.path("instances")).isEmpty();
-            assertThat(sentences())
-                    .anyMatch(it -> it.startsWith("No running instance has the listener shipping of sales; 2 messages"))
-                    .anyMatch(it -> it.startsWith("returns has no registered listener; 1 message is waiting"));
+            assertThat(problemMessages())
+                    .anyMatch(text -> text.startsWith("No running instance has the listener shipping of sales; 2 messages"))
+                    .anyMatch(text -> text.startsWith("returns has no registered listener; 1 message is waiting"));
             assertThat(meters().find("coordination.messages.backlog")
                             .tags("topic", "sales", "listener", "shipping")
                             .gauges())
@@ -168,17 +168,17 @@ class DurableListenersOverHttpTests {
                             .tag("listener", "shipping")
                             .gauges())
                     .isEmpty();
-            assertThat(sentences())
-                    .anyMatch(it -> it.startsWith("The retired listener shipping has stored dead letters"));
+            assertThat(problemMessages())
+                    .anyMatch(text -> text.startsWith("The retired listener shipping has stored dead letters"));
         });
-        assertThat(audited()).containsExactly("LISTENER_RETIRED");
-        assertThat(post("deadletters", ALL_OF_SHIPPING).path("outcome").asString())
+        assertThat(auditedTypes()).containsExactly("LISTENER_RETIRED");
+        assertThat(post("deadletters", ALL_SHIPPING_DEAD_LETTERS).path("outcome").asString())
                 .contains("The others are kept", "has no listener");
         assertThat(discard("subscriber=shipping&all=true")).isOne();
     }
 
     @Test
-    void hiddenDataAppearsNowhereAndActionsAreOffByDefault() throws Exception {
+    void dataIsHiddenAndActionsAreDisabledByDefault() throws Exception {
         startWeb("--coordination.page.hide-data=true", "--management.endpoint.deadletters.access=read-only");
         startWorker("--coordination.page.hide-data=true");
         failToShip(web, 1);
@@ -195,8 +195,8 @@ class DurableListenersOverHttpTests {
     }
 
     @Test
-    void thePreviousFiguresAreShownWhileTheDatabaseHangs() throws Exception {
-        startWeb(ALLOW_ORDERS);
+    void previousValuesAreShownWhileDatabaseHangs() throws Exception {
+        startWeb(ENABLE_ACTIONS);
         publish(web, "returns", 1);
         eventually(() -> {
             assertThat(get("coordination").at("/durable/listeners")).isNotEmpty();
@@ -209,7 +209,7 @@ class DurableListenersOverHttpTests {
             JsonNode durable = get("coordination").path("durable");
             assertThat(durable.path("problem").asString()).startsWith("The database");
             assertThat(durable.path("listeners")).isNotEmpty();
-            assertThat(sentences()).contains("web cannot read the backlogs and dead letters of durable listeners.");
+            assertThat(problemMessages()).contains("web cannot read the backlogs and dead letters of durable listeners.");
             assertThat(gauge("dead.letters.kept")).isZero();
             statement.execute("set exclusive 0");
         }
@@ -219,7 +219,7 @@ class DurableListenersOverHttpTests {
     }
 
     @Test
-    void aFailureOfTheDatabaseIsReportedWithoutItsMessageIfDataIsHidden() throws Exception {
+    void databaseErrorMessageIsOmittedWhenDataIsHidden() throws Exception {
         startWeb("--coordination.page.hide-data=true", "--management.endpoint.deadletters.access=unrestricted");
         web.getBean(JdbcTemplate.class).execute("alter table coordination_outbox_dead_letter drop column payload");
         String failure = "The database call failed: io.coordination.jdbc.FeatureTables$BadTableException";
@@ -229,7 +229,7 @@ class DurableListenersOverHttpTests {
             assertThat(page().path("problems").findValuesAsString("Failure")).containsExactly(failure);
         });
         assertThat(get("deadletters").toString()).isEqualTo("{\"problem\":\"" + failure + "\"}");
-        assertThat(post("deadletters", ALL_OF_SHIPPING).path("outcome").asString())
+        assertThat(post("deadletters", ALL_SHIPPING_DEAD_LETTERS).path("outcome").asString())
                 .endsWith(failure);
     }
 
@@ -280,11 +280,11 @@ class DurableListenersOverHttpTests {
         return get("coordinationpage");
     }
 
-    private List<String> sentences() throws Exception {
+    private List<String> problemMessages() throws Exception {
         return page().path("problems").findValuesAsString("sentence");
     }
 
-    private String act(JsonNode action) throws Exception {
+    private String runAction(JsonNode action) throws Exception {
         return post("coordinationpage", action.toString()).path("outcome").asString();
     }
 
@@ -320,7 +320,7 @@ class DurableListenersOverHttpTests {
                 .sum();
     }
 
-    private List<String> audited() {
+    private List<String> auditedTypes() {
         return web.getBean(AuditedApplication.class).auditedTypes();
     }
 

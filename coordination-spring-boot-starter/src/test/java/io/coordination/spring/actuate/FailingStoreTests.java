@@ -42,23 +42,23 @@ import tools.jackson.databind.json.JsonMapper;
         })
 class FailingStoreTests {
 
-    private static final LockOptions ONCE = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
+    private static final LockOptions NO_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
 
     @BeforeEach
-    void dropTheTables(@Autowired JdbcTemplate jdbc, @Autowired DistributedLockManager locks) {
+    void dropTables(@Autowired JdbcTemplate jdbc, @Autowired DistributedLockManager locks) {
         jdbc.execute("drop all objects");
         assertThatExceptionOfType(LockNotAcquiredException.class)
-                .isThrownBy(() -> locks.acquire(Resource.named("any"), ONCE));
+                .isThrownBy(() -> locks.acquire(Resource.named("any"), NO_WAIT));
     }
 
     @Test
-    void healthIsDownAlsoWhileOperationsAreBlocked(
+    void healthStaysDownWhileOperationsAreBlocked(
             @Autowired AtomicOperationExecutor operations, @Autowired HealthIndicator coordinationHealthIndicator) {
         CompletableFuture<String> entered = new CompletableFuture<>();
-        CompletableFuture<String> go = new CompletableFuture<>();
+        CompletableFuture<String> proceed = new CompletableFuture<>();
         OperationHandle<String> stuck = operations.submit(Operation.of("stuck", context -> {
             entered.complete("entered");
-            return go.join();
+            return proceed.join();
         }));
         try {
             entered.join();
@@ -69,12 +69,12 @@ class FailingStoreTests {
 
             assertThat(coordinationHealthIndicator.health().getStatus()).isEqualTo(Status.DOWN);
         } finally {
-            go.complete("done");
+            proceed.complete("done");
         }
     }
 
     @Test
-    void aPageThatHidesDataShowsNoMessageOfTheDatabase(@Autowired CoordinationPageEndpoint page) {
+    void pageOmitsDatabaseErrorMessageWhenDataIsHidden(@Autowired CoordinationPageEndpoint page) {
         String overview = await().atMost(Duration.ofMinutes(1))
                 .until(
                         () -> JsonMapper.shared().writeValueAsString(page.overview(null)),
@@ -84,7 +84,7 @@ class FailingStoreTests {
     }
 
     @Test
-    void healthAndThePageReportTheSameProblem(
+    void healthAndPageReportSameProblem(
             @Autowired CoordinationPageEndpoint page, @Autowired HealthIndicator coordinationHealthIndicator) {
         JsonNode problem = JsonMapper.shared().valueToTree(page.overview(null)).at("/problems/0");
 

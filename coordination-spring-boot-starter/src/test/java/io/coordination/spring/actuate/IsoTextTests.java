@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class IsoTextTests {
 
     @Test
-    void jackson2WritesIsoTextWithoutItsModuleForTimes() throws Exception {
+    void jackson2WritesIsoTextWithoutJavaTimeModule() throws Exception {
         ConnectionRow row = new ConnectionRow("a", "printer", "up", 1, Duration.ofMillis(1_500), false);
 
         assertThat(new ObjectMapper().writeValueAsString(row)).contains("\"age\":\"PT1.5S\"");

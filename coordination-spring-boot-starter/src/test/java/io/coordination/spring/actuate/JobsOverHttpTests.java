@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Timeout(180)
 class JobsOverHttpTests {
 
-    private static final String ODD_NAME = "billing [<b>north</b> & süd]";
+    private static final String NAME_WITH_MARKUP = "billing [<b>north</b> & süd]";
 
     private final String application = "shop-" + UUID.randomUUID();
     private final Deque<ConfigurableApplicationContext> running = new ArrayDeque<>();
@@ -47,7 +47,7 @@ class JobsOverHttpTests {
     }
 
     @Test
-    void thePageShowsAndRunsAJobThatOnlyAnotherInstanceHas() throws Exception {
+    void pageShowsAndRunsJobOfAnotherInstance() throws Exception {
         ConfigurableApplicationContext web = start("web", List.of(Invoices.class), "--coordination.page.actions=true");
         ConfigurableApplicationContext worker = start(
                 "worker",
@@ -56,17 +56,17 @@ class JobsOverHttpTests {
                 "--management.endpoint.runjob.access=unrestricted");
         JsonNode listed = awaitPage(web, page -> {
             assertThat(page.at("/scheduledJobs/jobs").findValuesAsString("name"))
-                    .containsExactly(ODD_NAME, "invoices");
+                    .containsExactly(NAME_WITH_MARKUP, "invoices");
             assertThat(page.at("/scheduledJobs/jobs").findValuesAsString("instances"))
                     .containsExactly("worker", "web, worker");
-            assertThat(sentences(page)).isEmpty();
+            assertThat(problemMessages(page)).isEmpty();
         });
         JsonNode action = listed.at("/scheduledJobs/jobs/0/action");
-        assertThat(act(web, ((ObjectNode) action.deepCopy()).put("token", "forged")))
+        assertThat(runAction(web, ((ObjectNode) action.deepCopy()).put("token", "forged")))
                 .startsWith("Refused");
 
         for (int failures = 1; failures <= 3; failures++) {
-            assertThat(act(web, action)).startsWith("The run is requested.");
+            assertThat(runAction(web, action)).startsWith("The run is requested.");
             int expected = failures;
             awaitPage(
                     web,
@@ -76,8 +76,8 @@ class JobsOverHttpTests {
 
         JsonNode failing = awaitPage(
                 web,
-                page -> assertThat(sentences(page))
-                        .containsExactly("The job " + ODD_NAME + " has failed 3 times in a row."));
+                page -> assertThat(problemMessages(page))
+                        .containsExactly("The job " + NAME_WITH_MARKUP + " has failed 3 times in a row."));
         assertThat(failing.at("/problems/0/action")).isEqualTo(action);
         assertThat(failing.at("/scheduledJobs/jobs/0/history").findValuesAsString("failure"))
                 .containsExactlyElementsOf(Collections.nCopies(3, IllegalStateException.class.getName()));
@@ -87,9 +87,9 @@ class JobsOverHttpTests {
 
         worker.getBean(Billing.class).repair();
         assertThat(run(worker, "billing").path("requested").asBoolean()).isFalse();
-        assertThat(run(worker, ODD_NAME).path("requested").asBoolean()).isTrue();
+        assertThat(run(worker, NAME_WITH_MARKUP).path("requested").asBoolean()).isTrue();
 
-        awaitPage(web, page -> assertThat(sentences(page)).isEmpty());
+        awaitPage(web, page -> assertThat(problemMessages(page)).isEmpty());
         eventually(() -> assertThat(get(worker, "coordination?name=billing").at("/scheduledJobs/jobs"))
                 .singleElement()
                 .satisfies(job -> {
@@ -109,7 +109,7 @@ class JobsOverHttpTests {
     }
 
     @Test
-    void aPageWithoutJobsAndActionsListsFiveHundredJobsOfAnotherInstance() throws Exception {
+    void instanceWithoutJobsListsManyJobsOfAnotherInstance() throws Exception {
         ConfigurableApplicationContext web = start("web", List.of());
         assertThat(get(web, "coordinationpage").has("scheduledJobs")).isFalse();
         assertThat(get(web, "coordination").has("scheduledJobs")).isFalse();
@@ -135,12 +135,12 @@ class JobsOverHttpTests {
     }
 
     @Test
-    void aMissingTableIsReported() throws Exception {
+    void missingTableIsReported() throws Exception {
         start("old", List.of());
         ConfigurableApplicationContext web =
                 start("web", List.of(Invoices.class), "--coordination.jdbc.initialize-schema=never");
 
-        awaitPage(web, page -> assertThat(sentences(page)).containsExactly("The ticks of jobs are not shared by web."));
+        awaitPage(web, page -> assertThat(problemMessages(page)).containsExactly("The ticks of jobs are not shared by web."));
         JsonNode section = get(web, "coordination").path("scheduledJobs");
         assertThat(section.path("warning").asString()).contains("R__coordination_tables.sql");
         assertThat(section.path("jobs")).hasSize(1);
@@ -165,17 +165,17 @@ class JobsOverHttpTests {
     private static JsonNode awaitPage(ConfigurableApplicationContext instance, Consumer<JsonNode> condition) {
         AtomicReference<JsonNode> page = new AtomicReference<>();
         eventually(() -> {
-            page.set(get(instance, "coordinationpage?job=" + URLEncoder.encode(ODD_NAME, StandardCharsets.UTF_8)));
+            page.set(get(instance, "coordinationpage?job=" + URLEncoder.encode(NAME_WITH_MARKUP, StandardCharsets.UTF_8)));
             condition.accept(page.get());
         });
         return Objects.requireNonNull(page.get());
     }
 
-    private static List<String> sentences(JsonNode page) {
+    private static List<String> problemMessages(JsonNode page) {
         return page.path("problems").findValuesAsString("sentence");
     }
 
-    private static String act(ConfigurableApplicationContext instance, JsonNode action) throws Exception {
+    private static String runAction(ConfigurableApplicationContext instance, JsonNode action) throws Exception {
         return EndpointRequest.post(port(instance), "coordinationpage", action.toString())
                 .path("outcome")
                 .asString();
@@ -196,7 +196,7 @@ class JobsOverHttpTests {
     private static double gauge(ConfigurableApplicationContext instance, String name) {
         return instance.getBean(MeterRegistry.class)
                 .get("coordination.job." + name)
-                .tag("name", ODD_NAME)
+                .tag("name", NAME_WITH_MARKUP)
                 .gauge()
                 .value();
     }

@@ -3,7 +3,7 @@ package io.coordination.spring.actuate;
 import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.job.Ending;
+import io.coordination.job.JobCallResult;
 import io.coordination.spring.actuate.JobsReport.JobRow;
 import io.coordination.spring.actuate.JobsReport.RunRow;
 import java.time.Duration;
@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 
 class JobsViewTests {
 
-    private static final Ending SUCCESS = new Ending.Ran(null);
+    private static final JobCallResult SUCCESS = new JobCallResult.Ran(null);
 
-    private final JobsInVirtualTime instance = new JobsInVirtualTime();
+    private final VirtualTimeJobs instance = new VirtualTimeJobs();
     private final JobsView view = new JobsView(instance.jobs, instance.time, true);
 
     @Test
-    void onlyChangedHistoriesAndAFewOthersAreReadAgain() {
+    void onlyChangedHistoriesAndSmallBatchAreReread() {
         IntStream.range(100, 200).forEach(number -> instance.add("job-" + number, SUCCESS));
         instance.time.advance(Duration.ofSeconds(1));
         JobsQuery query = new JobsQuery(instance.jobs);
@@ -34,7 +34,7 @@ class JobsViewTests {
     }
 
     @Test
-    void unchangedHistoriesAreReadAgainInTurn() {
+    void unchangedHistoriesAreRefreshedInRotation() {
         IntStream.range(100, 140).forEach(number -> instance.add("job-" + number, SUCCESS));
         instance.time.advance(Duration.ofSeconds(1));
         JobsQuery query = new JobsQuery(instance.jobs);
@@ -47,21 +47,21 @@ class JobsViewTests {
     }
 
     @Test
-    void theLimitDoesNotHideAJobThatKeepsFailing() {
+    void limitDoesNotHideFailingJob() {
         instance.add("archive", SUCCESS);
-        instance.add("reminders", new Ending.Ran(new IllegalStateException()));
+        instance.add("reminders", new JobCallResult.Ran(new IllegalStateException()));
         instance.time.advance(Duration.ofSeconds(150));
 
         assertThat(report(1).jobs()).extracting(JobRow::name).containsExactly("reminders");
     }
 
     @Test
-    void aJobBecomesOverdueAndKeepsItsHistoryWhileTheStoreIsUnavailable() {
+    void jobBecomesOverdueButKeepsHistoryDuringStoreOutage() {
         instance.add("archive", SUCCESS);
         instance.time.advance(Duration.ofSeconds(1));
         eventually(() -> assertThat(report(1).problem()).isNull());
 
-        instance.setStoreAway(true);
+        instance.setStoreUnavailable(true);
         instance.time.advance(Duration.ofMinutes(3));
 
         eventually(() ->
@@ -71,7 +71,7 @@ class JobsViewTests {
         assertThat(job.history()).extracting(RunRow::outcome).containsExactly("succeeded");
     }
 
-    private JobsReport report(int maximum) {
-        return Objects.requireNonNull(view.report(null, maximum));
+    private JobsReport report(int maxRows) {
+        return Objects.requireNonNull(view.report(null, maxRows));
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class LockHistoryTests {
 
     @Test
-    void theLatestComesFirst() {
+    void newestLeaseComesFirst() {
         LockHistory history = new LockHistory(3);
         history.ended(lease(1, null));
         history.ended(lease(2, null));
@@ -31,7 +31,7 @@ class LockHistoryTests {
     }
 
     @Test
-    void theOldestIsDroppedWhenTheHistoryIsFull() {
+    void oldestLeaseIsDroppedWhenFull() {
         LockHistory history = new LockHistory(3);
         for (int token = 1; token <= 7; token++) {
             history.ended(lease(token, null));
@@ -52,24 +52,24 @@ class LockHistoryTests {
     }
 
     @Test
-    void manyThreadsMayEndLeasesAtOnce() throws Exception {
+    void leasesCanBeRecordedConcurrently() throws Exception {
         LockHistory history = new LockHistory(100);
-        ExecutorService threads = Executors.newFixedThreadPool(4);
+        ExecutorService executor = Executors.newFixedThreadPool(4);
         try {
-            List<Future<?>> done = new ArrayList<>();
+            List<Future<?>> futures = new ArrayList<>();
             for (int thread = 0; thread < 4; thread++) {
-                done.add(threads.submit(() -> {
+                futures.add(executor.submit(() -> {
                     for (int token = 1; token <= 1000; token++) {
                         history.ended(lease(token, null));
                         assertThat(history.newestFirst()).hasSizeLessThanOrEqualTo(100);
                     }
                 }));
             }
-            for (Future<?> each : done) {
-                each.get();
+            for (Future<?> future : futures) {
+                future.get();
             }
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
 
         assertThat(history.ended()).isEqualTo(4000);
@@ -77,7 +77,7 @@ class LockHistoryTests {
     }
 
     @Test
-    void aCapacityOfZeroIsRejected() {
+    void zeroCapacityIsRejected() {
         assertThatIllegalArgumentException().isThrownBy(() -> new LockHistory(0));
     }
 

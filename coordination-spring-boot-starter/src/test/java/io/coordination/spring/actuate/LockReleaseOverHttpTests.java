@@ -54,22 +54,22 @@ class LockReleaseOverHttpTests {
     private Application application;
 
     @Test
-    void releaseNotifiesTheHolderServesWaitersAndRejectsStaleWrites() throws Exception {
+    void forcedReleaseRevokesLeaseAndRejectsStaleWrites() throws Exception {
         Lease hung = locks.acquire(SEAT);
 
-        JsonNode answer = release("""
+        JsonNode response = release("""
                 {"name": "seat", "key": "12"}""");
 
-        assertThat(answer.path("released").asBoolean()).isTrue();
-        assertThat(answer.path("token").asString()).isEqualTo(hung.token().toString());
-        assertThat(answer.path("outcome").asString())
+        assertThat(response.path("released").asBoolean()).isTrue();
+        assertThat(response.path("token").asString()).isEqualTo(hung.token().toString());
+        assertThat(response.path("outcome").asString())
                 .contains("keeps running", "rejected only where its fencing token is checked");
         assertThat(hung.state()).isEqualTo(LeaseState.LOST);
         assertThatThrownBy(() -> write(hung)).isInstanceOf(StaleTokenException.class);
         try (Lease next = locks.acquire(SEAT, LockOptions.defaults().withWaitAtMost(Duration.ZERO))) {
             write(next);
         }
-        assertThat(application.audited)
+        assertThat(application.auditEvents)
                 .singleElement()
                 .satisfies(event -> assertThat(event.getType()).isEqualTo(LockReleaseEndpoint.AUDIT_TYPE))
                 .satisfies(event -> assertThat(event.getData())
@@ -79,30 +79,30 @@ class LockReleaseOverHttpTests {
 
     @Test
     void releasingALockThatIsNotHeldChangesNothing() throws Exception {
-        JsonNode answer = release("""
+        JsonNode response = release("""
                 {"name": "unheld"}""");
 
-        assertThat(answer.path("released").asBoolean()).isFalse();
-        assertThat(answer.path("outcome").asString()).isEqualTo("The lock is not held.");
+        assertThat(response.path("released").asBoolean()).isFalse();
+        assertThat(response.path("outcome").asString()).isEqualTo("The lock is not held.");
     }
 
     private void write(Lease lease) {
         new TransactionTemplate(transactions).executeWithoutResult(transaction -> guard.check(lease));
     }
 
-    private JsonNode release(String what) throws Exception {
-        return EndpointRequest.post(port, "lockrelease", what);
+    private JsonNode release(String body) throws Exception {
+        return EndpointRequest.post(port, "lockrelease", body);
     }
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     static class Application {
 
-        private final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
+        private final List<AuditEvent> auditEvents = new CopyOnWriteArrayList<>();
 
         @EventListener
         void audit(AuditApplicationEvent event) {
-            audited.add(event.getAuditEvent());
+            auditEvents.add(event.getAuditEvent());
         }
     }
 }

@@ -17,7 +17,7 @@ class MessageHistoryTests {
     private static final ProcessId SENDER = new ProcessId("box-b", 17);
 
     @Test
-    void keepsTheLastEntriesLatestFirst() {
+    void keepsMostRecentEntriesNewestFirst() {
         MessageHistory history = new MessageHistory(() -> new Moment(0, 1_000_001), 2);
         for (int number = 1; number <= 5; number++) {
             history.deadLetter(letter(number, "x"));
@@ -34,7 +34,7 @@ class MessageHistoryTests {
     }
 
     @Test
-    void aFailureIsKeptAsAShortenedText() {
+    void failureTextIsTruncated() {
         MessageHistory history = new MessageHistory(() -> new Moment(0, 0));
 
         history.deadLetter(letter(1, "x".repeat(10_000)));
@@ -43,7 +43,7 @@ class MessageHistoryTests {
     }
 
     @Test
-    void aCapacityOfZeroIsRejected() {
+    void zeroCapacityIsRejected() {
         assertThatIllegalArgumentException().isThrownBy(() -> new MessageHistory(() -> new Moment(0, 0), 0));
     }
 

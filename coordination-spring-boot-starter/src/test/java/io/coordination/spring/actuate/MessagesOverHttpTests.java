@@ -60,12 +60,12 @@ class MessagesOverHttpTests {
     private MessageHistory history;
 
     @BeforeEach
-    void joinTheCluster() {
+    void joinCluster() {
         synchronizer.setStatus(status(State.JOINED, new MemberProgress(BOX_B, true, true, 1, 2)));
     }
 
     @Test
-    void theEndpointReportsProgressAndHeldBackMessages() throws Exception {
+    void endpointReportsProgressAndHeldBackMessages() throws Exception {
         JsonNode section = messages("");
 
         assertThat(section.propertyNames())
@@ -94,7 +94,7 @@ class MessagesOverHttpTests {
     }
 
     @Test
-    void theEndpointReportsDeadLettersAndSkippedMessages() throws Exception {
+    void endpointReportsDeadLettersAndSkippedMessages() throws Exception {
         Exception cause = new IllegalStateException("no such seat");
         Body payload = Body.of(new byte[] {1, 2, 3});
         history.deadLetter(new DeadLetter("board", "seats", new MessageId(BOX_B, 4), payload, 5, cause));
@@ -116,14 +116,14 @@ class MessagesOverHttpTests {
     }
 
     @Test
-    void aNameOrALimitFiltersTheRows() throws Exception {
+    void nameAndLimitFilterRows() throws Exception {
         assertThat(messages("?name=mailer").path("subscribers").size()).isEqualTo(1);
         assertThat(messages("?name=seats").path("subscribers").size()).isEqualTo(2);
         assertThat(messages("?limit=1").path("subscribers").size()).isEqualTo(1);
     }
 
     @Test
-    void healthDescribesTheStateOfMessagesAndStaysUp() throws Exception {
+    void healthDescribesMessagingStateAndStaysUp() throws Exception {
         assertThat(health()).isEqualTo("joined");
 
         synchronizer.setStatus(FakeSynchronizer.status(State.JOINING));
@@ -164,12 +164,12 @@ class MessagesOverHttpTests {
     }
 
     private JsonNode get(String path) throws Exception {
-        HttpResponse<String> answer = http.send(
+        HttpResponse<String> response = http.send(
                 HttpRequest.newBuilder(URI.create("http://localhost:" + port + path))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return JsonMapper.shared().readTree(answer.body());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return JsonMapper.shared().readTree(response.body());
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -23,7 +23,7 @@ class OperationHistoryTests {
     private final OperationHistory history = new OperationHistory(3);
 
     @Test
-    void theLatestComesFirstAndTheOldestIsForgotten() {
+    void keepsMostRecentOperationsNewestFirst() {
         for (int i = 1; i <= 5; i++) {
             history.settled(succeeded("ship", "" + i, i));
         }
@@ -32,14 +32,14 @@ class OperationHistoryTests {
     }
 
     @Test
-    void aCapacityOfZeroIsRejected() {
+    void zeroCapacityIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new OperationHistory(0))
                 .withMessage("A history must keep at least one operation, but its capacity was 0.");
     }
 
     @Test
-    void aFailureIsKeptAsATextOfBoundedLength() {
+    void failureTextIsTruncated() {
         history.settled(failed(new IllegalStateException("x".repeat(10_000)), List.of()));
 
         assertThat(history.newestFirst().get(0).failure())
@@ -56,21 +56,21 @@ class OperationHistoryTests {
 
         EndedRow row = history.newestFirst().get(0);
         assertThat(row.failure()).isEqualTo("java.lang.IllegalStateException");
-        assertThat(row.rollbacks()).hasSize(EndedRow.MAX_ROLLBACKS).allSatisfy(each -> {
-            assertThat(each.name()).isEqualTo("pack");
-            assertThat(each.failure()).isEqualTo("java.lang.IllegalStateException: no box");
+        assertThat(row.rollbacks()).hasSize(EndedRow.MAX_ROLLBACKS).allSatisfy(rollbackRow -> {
+            assertThat(rollbackRow.name()).isEqualTo("pack");
+            assertThat(rollbackRow.failure()).isEqualTo("java.lang.IllegalStateException: no box");
         });
     }
 
     @Test
     void timesAreGroupedByNameAndCountOnlyStartedOperations() {
-        OperationHistory all = new OperationHistory();
-        IntStream.rangeClosed(1, 100).forEach(i -> all.settled(succeeded("ship", "" + i, i)));
-        all.settled(succeeded("pack", "p", 4));
-        all.settled(
+        OperationHistory largeHistory = new OperationHistory();
+        IntStream.rangeClosed(1, 100).forEach(i -> largeHistory.settled(succeeded("ship", "" + i, i)));
+        largeHistory.settled(succeeded("pack", "p", 4));
+        largeHistory.settled(
                 report("ship", "skipped", OperationOutcome.SKIPPED, BodyOutcome.NOT_STARTED, 0, 0, null, List.of()));
 
-        assertThat(OperationsReport.TimesRow.of(all.newestFirst()))
+        assertThat(OperationsReport.TimesRow.of(largeHistory.newestFirst()))
                 .containsExactly(
                         new TimesRow("pack", 1, millis(2), millis(4), millis(4), millis(4), millis(4)),
                         new TimesRow(
@@ -87,8 +87,8 @@ class OperationHistoryTests {
         return Duration.ofMillis(value);
     }
 
-    private static OperationReport succeeded(String name, String id, int ran) {
-        return report(name, id, OperationOutcome.SUCCEEDED, BodyOutcome.SUCCEEDED, 1, ran, null, List.of());
+    private static OperationReport succeeded(String name, String id, int ranMillis) {
+        return report(name, id, OperationOutcome.SUCCEEDED, BodyOutcome.SUCCEEDED, 1, ranMillis, null, List.of());
     }
 
     private static OperationReport failed(Throwable failure, List<RollbackReport> rollbacks) {
@@ -101,7 +101,7 @@ class OperationHistoryTests {
             OperationOutcome outcome,
             BodyOutcome body,
             int attempts,
-            int ran,
+            int ranMillis,
             @Nullable Throwable failure,
             List<RollbackReport> rollbacks) {
         return new OperationReport(
@@ -112,7 +112,7 @@ class OperationHistoryTests {
                 body,
                 attempts,
                 millis(2),
-                millis(ran),
+                millis(ranMillis),
                 failure,
                 rollbacks,
                 null,

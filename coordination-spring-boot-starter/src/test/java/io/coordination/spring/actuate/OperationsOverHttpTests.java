@@ -47,17 +47,17 @@ class OperationsOverHttpTests {
     private AtomicOperationExecutor operations;
 
     @Test
-    void theEndpointListsRunningAndQueuedOperations() throws Exception {
-        CountDownLatch inside = new CountDownLatch(1);
-        CountDownLatch go = new CountDownLatch(1);
-        OperationHandle<String> running = operations.submit(blocking("print", inside, go)
+    void endpointListsRunningAndQueuedOperations() throws Exception {
+        CountDownLatch started = new CountDownLatch(1);
+        CountDownLatch proceed = new CountDownLatch(1);
+        OperationHandle<String> running = operations.submit(blocking("print", started, proceed)
                 .withId("print-1")
                 .withKey("printer")
                 .withPriority(Priority.HIGH));
         OperationHandle<String> dependent =
                 operations.submit(Operation.of("mail", context -> "mailed").dependsOn("print-1"));
         try {
-            inside.await();
+            started.await();
 
             JsonNode section = operations("?name=print");
 
@@ -98,14 +98,14 @@ class OperationsOverHttpTests {
             assertThat(waiting.path("state").asString()).isEqualTo("waiting");
             assertThat(waiting.path("waitsFor").path(0).asString()).isEqualTo("print-1");
         } finally {
-            go.countDown();
+            proceed.countDown();
         }
         running.settled().join();
         dependent.settled().join();
     }
 
     @Test
-    void theHistoryReportsOutcomesAndDurations() throws Exception {
+    void historyReportsOutcomesAndDurations() throws Exception {
         operations.execute(Operation.of("haul", context -> "shipped").withId("haul-1"));
         Operation<String> failing = Operation.<String>of("haul", context -> {
                     throw new IllegalStateException("no truck");
@@ -149,7 +149,7 @@ class OperationsOverHttpTests {
     }
 
     @Test
-    void theLimitBoundsEveryList() throws Exception {
+    void limitAppliesToEveryList() throws Exception {
         for (int i = 0; i < 3; i++) {
             operations.execute(Operation.of("limited", context -> "done"));
         }
@@ -166,10 +166,10 @@ class OperationsOverHttpTests {
 
     @Test
     void healthIsOutOfServiceOnlyWhileAbandonedOperationsBlockOthers() throws Exception {
-        CountDownLatch inside = new CountDownLatch(1);
-        CountDownLatch go = new CountDownLatch(1);
-        OperationHandle<String> stuck = operations.submit(deaf("stuck", inside, go));
-        inside.await();
+        CountDownLatch started = new CountDownLatch(1);
+        CountDownLatch proceed = new CountDownLatch(1);
+        OperationHandle<String> stuck = operations.submit(uninterruptible("stuck", started, proceed));
+        started.await();
         stuck.cancel("takes too long");
         await().until(() -> operations.counts().abandoned() == 1);
 
@@ -179,7 +179,7 @@ class OperationsOverHttpTests {
         assertThat(health().path("status").asString()).isEqualTo("OUT_OF_SERVICE");
         assertThat(health().path("details").path("problems").toString()).contains("Operations wait");
 
-        go.countDown();
+        proceed.countDown();
         stuck.settled().join();
         next.settled().join();
         assertThat(health().path("status").asString()).isEqualTo("UP");
@@ -205,7 +205,7 @@ class OperationsOverHttpTests {
     }
 
     @Test
-    void anObservedOperationIsTimedOnce() throws Exception {
+    void observedOperationIsTimedOnce() throws Exception {
         operations.execute(Operation.of("observed", context -> "done"));
 
         await().until(() -> operations("?name=observed").path("history").size() == 1);
@@ -225,21 +225,21 @@ class OperationsOverHttpTests {
                 .isEqualTo(1024);
     }
 
-    private static Operation<String> blocking(String name, CountDownLatch inside, CountDownLatch go) {
+    private static Operation<String> blocking(String name, CountDownLatch started, CountDownLatch proceed) {
         return Operation.of(name, context -> {
-            inside.countDown();
-            go.await();
+            started.countDown();
+            proceed.await();
             return "done";
         });
     }
 
     /** Creates a blocking operation that ignores interrupts. */
-    private static Operation<String> deaf(String name, CountDownLatch inside, CountDownLatch go) {
+    private static Operation<String> uninterruptible(String name, CountDownLatch started, CountDownLatch proceed) {
         return Operation.of(name, context -> {
-            inside.countDown();
+            started.countDown();
             while (true) {
                 try {
-                    go.await();
+                    proceed.await();
                     return "done";
                 } catch (InterruptedException e) {
                     continue;

@@ -37,11 +37,11 @@ import tools.jackson.databind.JsonNode;
 @Timeout(180)
 class StuckOperationsOverHttpTests {
 
-    private static final String[] ALLOW_ORDERS = {
+    private static final String[] ENABLE_ACTIONS = {
         "--coordination.page.actions=true", "--management.endpoint.stuckoperations.access=unrestricted"
     };
     private static final String CARD = "card 4111";
-    private static final String METERS = "coordination.operation.durable.";
+    private static final String METER_PREFIX = "coordination.operation.durable.";
 
     private static EmbeddedPostgres database;
 
@@ -74,14 +74,14 @@ class StuckOperationsOverHttpTests {
         try (ConfigurableApplicationContext worker = start("worker")) {
             register(worker, "charge").fail("order-7");
         }
-        web = start("web", ALLOW_ORDERS);
+        web = start("web", ENABLE_ACTIONS);
         register(web, "charge");
 
         eventually(() -> {
             assertThat(gauges()).containsExactly(1.0, 1.0, 0.0);
             assertThat(get("coordination").at("/durableOperations/now/stuck").asInt())
                     .isOne();
-            assertThat(sentences())
+            assertThat(problemMessages())
                     .containsExactly("charge order-7 is stuck. The rollback of \"charge\" has failed:" + " java.lang.IllegalStateException: Bank error with secret details");
         });
         JsonNode row = get("coordination?name=charge").at("/durableOperations/stuck/0");
@@ -96,30 +96,30 @@ class StuckOperationsOverHttpTests {
 
         assertThat(retry(row.path("id").asString()).path("done").asBoolean()).isTrue();
         eventually(() -> {
-            JsonNode again = page().at("/durableOperations/stuck/0");
-            assertThat(again.path("tries").asInt()).isEqualTo(2);
-            assertThat(again.path("nextTry").asString()).startsWith("in ");
+            JsonNode retried = page().at("/durableOperations/stuck/0");
+            assertThat(retried.path("tries").asInt()).isEqualTo(2);
+            assertThat(retried.path("nextTry").asString()).startsWith("in ");
         });
         assertThat(get("health/coordination").path("status").asString()).isEqualTo("UP");
         isBankDown = false;
-        assertThat(act(page().at("/durableOperations/stuck/0/actions/0"))).startsWith("The rollback is due now.");
+        assertThat(runAction(page().at("/durableOperations/stuck/0/actions/0"))).startsWith("The rollback is due now.");
 
         eventually(() -> {
             assertThat(gauges()).containsExactly(0.0, 0.0, 0.0);
             assertThat(count("recovered")).isOne();
-            assertThat(sentences()).isEmpty();
+            assertThat(problemMessages()).isEmpty();
             assertThat(page().path("instances").findValuesAsString("recovered")).containsExactly("1");
         });
         assertThat(refunded).containsExactly(CARD);
         assertThat(page().path("timeline").findValuesAsString("text"))
                 .contains("charge order-7 was rolled back from the journal. It had started on worker.");
-        assertThat(audited())
+        assertThat(auditedTypes())
                 .containsExactly("STUCK_OPERATION_RETRIED", "COORDINATION_ACTION", "STUCK_OPERATION_RETRIED");
     }
 
     @Test
-    void aResolvedOperationFreesItsIdWithoutItsRollback() throws Exception {
-        web = start("web", ALLOW_ORDERS);
+    void resolvingOperationFreesItsIdWithoutRollback() throws Exception {
+        web = start("web", ENABLE_ACTIONS);
         Payments payments = register(web, "charge");
         payments.fail("order-7");
         isBankDown = false;
@@ -134,25 +134,25 @@ class StuckOperationsOverHttpTests {
         assertThat(send("DELETE", "stuckoperations").statusCode()).isEqualTo(400);
         assertThat(send("GET", "stuckoperations?limit=0").statusCode()).isEqualTo(400);
         assertThat(resolve("order-7").path("outcome").asString()).startsWith("No stuck operation has this id");
-        assertThat(act(page().at("/durableOperations/stuck/0/actions/1"))).endsWith("Its rollback will not run.");
+        assertThat(runAction(page().at("/durableOperations/stuck/0/actions/1"))).endsWith("Its rollback will not run.");
         assertThat(resolve(id).path("done").asBoolean()).isFalse();
         assertThat(retry(id).path("done").asBoolean()).isFalse();
 
         assertThat(payments.run("order-7", context -> "paid")).isEqualTo("paid");
         assertThat(payments.run("order-7", context -> "paid twice")).isEqualTo("paid");
-        eventually(() -> assertThat(sentences()).isEmpty());
+        eventually(() -> assertThat(problemMessages()).isEmpty());
         assertThat(refunded).isEmpty();
         assertThat(List.of(count("recovered"), count("stored.results"), count("refused")))
                 .containsExactly(0.0, 1.0, 1.0);
-        assertThat(audited()).containsExactly("COORDINATION_ACTION", "STUCK_OPERATION_RESOLVED");
+        assertThat(auditedTypes()).containsExactly("COORDINATION_ACTION", "STUCK_OPERATION_RESOLVED");
     }
 
     @Test
-    void anUnknownOperationCanOnlyBeResolved() throws Exception {
+    void unknownOperationCanOnlyBeResolved() throws Exception {
         try (ConfigurableApplicationContext old = start("old")) {
             register(old, "pay").fail("order-7");
         }
-        web = start("web", ALLOW_ORDERS);
+        web = start("web", ENABLE_ACTIONS);
         register(web, "charge");
         String id = get("stuckoperations").at("/stuck/0/id").asString();
 
@@ -160,7 +160,7 @@ class StuckOperationsOverHttpTests {
 
         eventually(() -> {
             assertThat(gauges()).containsExactly(1.0, 1.0, 1.0);
-            assertThat(sentences()).singleElement().asString().contains("no rollback for the operation \"pay\"");
+            assertThat(problemMessages()).singleElement().asString().contains("no rollback for the operation \"pay\"");
             assertThat(page().at("/durableOperations/stuck/0/actions").findValuesAsString("action"))
                     .containsExactly("resolve");
         });
@@ -170,10 +170,10 @@ class StuckOperationsOverHttpTests {
 
     @Test
     void nothingAppearsUntilAnOperationIsRegistered() throws Exception {
-        web = start("web", ALLOW_ORDERS);
+        web = start("web", ENABLE_ACTIONS);
 
         assertThat(meters().getMeters())
-                .noneMatch(meter -> meter.getId().getName().startsWith(METERS));
+                .noneMatch(meter -> meter.getId().getName().startsWith(METER_PREFIX));
         assertThat(get("coordination").has("durableOperations")).isFalse();
         assertThat(page().toString()).doesNotContain("durableOperations", "recovered");
         assertThat(get("stuckoperations").path("problem").asString())
@@ -190,32 +190,32 @@ class StuckOperationsOverHttpTests {
     }
 
     @Test
-    void manyStuckOperationsAreCountedWithoutTheirDataAndActionsAreOffByDefault() throws Exception {
+    void manyStuckOperationsAreSummarizedWithDataHidden() throws Exception {
         web = start("web", "--coordination.page.hide-data=true", "--logging.level.io.coordination=off");
         Payments payments = register(web, "charge");
 
         IntStream.range(0, 52).forEach(number -> payments.fail("secret-" + number));
 
-        eventually(() -> assertThat(sentences())
+        eventually(() -> assertThat(problemMessages())
                 .hasSize(17)
                 .startsWith("52 durable operations are stuck. The oldest 16 follow."));
         assertThat(page().at("/durableOperations/stuck")).hasSize(50);
         eventually(() -> assertThat(get("coordination?limit=3").at("/durableOperations/stuck"))
                 .hasSize(3));
-        for (JsonNode shown : List.of(page(), get("coordination").path("durableOperations"))) {
-            assertThat(shown.toString()).contains("IllegalStateException").doesNotContain("secret");
+        for (JsonNode report : List.of(page(), get("coordination").path("durableOperations"))) {
+            assertThat(report.toString()).contains("IllegalStateException").doesNotContain("secret");
         }
         assertThat(page().findValues("actions")).isNotEmpty().allMatch(JsonNode::isEmpty);
         assertThat(send("GET", "stuckoperations").statusCode()).isEqualTo(404);
     }
 
     @Test
-    void thePreviousListIsShownWhileTheDatabaseIsUnreachable() throws Exception {
+    void previousListIsShownWhileDatabaseIsUnreachable() throws Exception {
         web = start("web", "--management.endpoint.stuckoperations.access=read-only");
         register(web, "charge").fail("order-7");
         eventually(() -> {
             assertThat(get("coordination").at("/durableOperations/stuck")).hasSize(1);
-            assertThat(sentences()).singleElement().asString().startsWith("charge order-7 is stuck.");
+            assertThat(problemMessages()).singleElement().asString().startsWith("charge order-7 is stuck.");
             assertThat(gauges()).containsExactly(1.0, 1.0, 0.0);
         });
         assertThat(send("DELETE", "stuckoperations?id=1").statusCode()).isEqualTo(405);
@@ -225,11 +225,11 @@ class StuckOperationsOverHttpTests {
         JsonNode section = get("coordination").path("durableOperations");
         assertThat(section.path("problem").asString()).startsWith("The database");
         assertThat(section.path("stuck")).hasSize(1);
-        assertThat(sentences()).hasSize(2).contains("web cannot read the journal of durable operations.");
+        assertThat(problemMessages()).hasSize(2).contains("web cannot read the journal of durable operations.");
         assertThat(gauges()).containsExactly(1.0, 1.0, 0.0);
 
         wire.heal();
-        eventually(() -> assertThat(sentences()).hasSize(1));
+        eventually(() -> assertThat(problemMessages()).hasSize(1));
     }
 
     private ConfigurableApplicationContext start(String node, String... arguments) {
@@ -280,11 +280,11 @@ class StuckOperationsOverHttpTests {
         return get("coordinationpage");
     }
 
-    private List<String> sentences() throws Exception {
+    private List<String> problemMessages() throws Exception {
         return page().path("problems").findValuesAsString("sentence");
     }
 
-    private String act(JsonNode action) throws Exception {
+    private String runAction(JsonNode action) throws Exception {
         return EndpointRequest.post(port(), "coordinationpage", action.toString())
                 .path("outcome")
                 .asString();
@@ -317,15 +317,15 @@ class StuckOperationsOverHttpTests {
     /** Returns the values of the open, stuck and unknown gauges, in that order. */
     private List<Double> gauges() {
         return Stream.of("open", "stuck", "unknown")
-                .map(name -> meters().get(METERS + name).gauge().value())
+                .map(name -> meters().get(METER_PREFIX + name).gauge().value())
                 .toList();
     }
 
     private double count(String name) {
-        return meters().get(METERS + name).functionCounter().count();
+        return meters().get(METER_PREFIX + name).functionCounter().count();
     }
 
-    private List<String> audited() {
+    private List<String> auditedTypes() {
         return web.getBean(AuditedApplication.class).auditedTypes();
     }
 }

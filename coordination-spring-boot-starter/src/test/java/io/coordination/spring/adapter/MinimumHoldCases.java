@@ -31,20 +31,20 @@ import org.junit.jupiter.api.Timeout;
 public abstract class MinimumHoldCases {
 
     private static final Duration LEASE = Duration.ofMillis(300);
-    private static final Duration HOLD = Duration.ofMillis(1_200);
+    private static final Duration MINIMUM_HOLD = Duration.ofMillis(1_200);
     private static final LockOptions NO_WAIT =
             LockOptions.defaults().withLease(LEASE).withWaitAtMost(Duration.ZERO);
-    private static final LockOptions WITH_MINIMUM_HOLD = NO_WAIT.withMinimumHold(HOLD);
+    private static final LockOptions WITH_MINIMUM_HOLD = NO_WAIT.withMinimumHold(MINIMUM_HOLD);
     private static final Resource NEWSLETTER = Resource.named("newsletter");
-    private static final Resource KEYED = Resource.of("billing", "7");
-    private static final List<Resource> SEVERAL = List.of(Resource.of("account", "a"), Resource.of("account", "b"));
+    private static final Resource KEYED_LOCK = Resource.of("billing", "7");
+    private static final List<Resource> ACCOUNT_LOCKS = List.of(Resource.of("account", "a"), Resource.of("account", "b"));
     private static final Resource EXPORTS = Resource.named("exports");
-    private static final Resource CHANGED = Resource.named("changed");
-    private static final Resource IN_PROGRESS = Resource.named("in-progress");
+    private static final Resource HOLD_CHANGED_LOCK = Resource.named("changed");
+    private static final Resource STILL_HELD_LOCK = Resource.named("in-progress");
     private static final Resource SHEDLOCK = Resource.named("shedlock");
 
     private StoreUnderTest fixture;
-    private FaultyStore connection;
+    private FaultyStore holderStore;
     private DistributedLockManager holderManager;
     private DistributedLockManager otherManager;
 
@@ -61,9 +61,9 @@ public abstract class MinimumHoldCases {
     @BeforeEach
     final void createManagers() {
         fixture = newStore();
-        connection = new FaultyStore(fixture.store());
-        holderManager = manager("box-a", connection);
-        otherManager = manager("box-b", fixture.store());
+        holderStore = new FaultyStore(fixture.store());
+        holderManager = createManager("box-a", holderStore);
+        otherManager = createManager("box-b", fixture.store());
     }
 
     @AfterEach
@@ -75,20 +75,20 @@ public abstract class MinimumHoldCases {
     @Test
     void minimumHoldOutlivesItsHolderForEveryKindOfLock() throws InterruptedException {
         holderManager.run(NEWSLETTER, WITH_MINIMUM_HOLD, lease -> {});
-        holderManager.run(KEYED, WITH_MINIMUM_HOLD, lease -> {});
-        holderManager.acquireAll(LockSet.of(SEVERAL, WITH_MINIMUM_HOLD)).closeAndWait();
+        holderManager.run(KEYED_LOCK, WITH_MINIMUM_HOLD, lease -> {});
+        holderManager.acquireAll(LockSet.of(ACCOUNT_LOCKS, WITH_MINIMUM_HOLD)).closeAndWait();
         holderManager.run(EXPORTS, WITH_MINIMUM_HOLD.withPermits(2), lease -> {});
-        holderManager.run(CHANGED, NO_WAIT, lease -> lease.holdFor(HOLD, HOLD));
-        holderManager.acquire(IN_PROGRESS, WITH_MINIMUM_HOLD);
+        holderManager.run(HOLD_CHANGED_LOCK, NO_WAIT, lease -> lease.holdFor(MINIMUM_HOLD, MINIMUM_HOLD));
+        holderManager.acquire(STILL_HELD_LOCK, WITH_MINIMUM_HOLD);
         new CoordinationLockProvider(holderManager)
-                .lock(new LockConfiguration(Instant.now(), SHEDLOCK.name(), Duration.ofMinutes(10), HOLD))
+                .lock(new LockConfiguration(Instant.now(), SHEDLOCK.name(), Duration.ofMinutes(10), MINIMUM_HOLD))
                 .orElseThrow()
                 .unlock();
         List<Resource> locks =
-                List.of(NEWSLETTER, KEYED, SEVERAL.get(0), SEVERAL.get(1), CHANGED, IN_PROGRESS, SHEDLOCK);
+                List.of(NEWSLETTER, KEYED_LOCK, ACCOUNT_LOCKS.get(0), ACCOUNT_LOCKS.get(1), HOLD_CHANGED_LOCK, STILL_HELD_LOCK, SHEDLOCK);
         disconnectHolder();
 
-        fixture.pass(HOLD.minusMillis(20));
+        fixture.pass(MINIMUM_HOLD.minusMillis(20));
         for (Resource lock : locks) {
             assertThat(otherManager.tryAcquire(lock, NO_WAIT)).as("%s", lock).isEmpty();
         }
@@ -106,8 +106,8 @@ public abstract class MinimumHoldCases {
 
     @Test
     void operatorCanEndTheHoldOfADeadInstance() throws Exception {
-        Lease deadLease = holderManager.acquire(NEWSLETTER, NO_WAIT.withMinimumHold(LockOptions.LONGEST));
-        deadLease.closeAndWait();
+        Lease deadInstanceLease = holderManager.acquire(NEWSLETTER, NO_WAIT.withMinimumHold(LockOptions.LONGEST));
+        deadInstanceLease.closeAndWait();
         disconnectHolder();
         fixture.pass(LEASE.multipliedBy(2));
         assertNewsletterIsNotRemoved(fixture.time().now());
@@ -116,16 +116,16 @@ public abstract class MinimumHoldCases {
         endNewsletterHold();
 
         Optional<Lease> next = otherManager.tryAcquire(NEWSLETTER, NO_WAIT);
-        assertThat(next.orElseThrow().token()).isGreaterThan(deadLease.token());
+        assertThat(next.orElseThrow().token()).isGreaterThan(deadInstanceLease.token());
     }
 
     private void disconnectHolder() {
-        connection.onAcquire(Fault.SILENT);
-        connection.onRenew(Fault.SILENT);
-        connection.onRelease(Fault.SILENT);
+        holderStore.onAcquire(Fault.SILENT);
+        holderStore.onRenew(Fault.SILENT);
+        holderStore.onRelease(Fault.SILENT);
     }
 
-    private DistributedLockManager manager(String nodeId, LeaseStore store) {
+    private DistributedLockManager createManager(String nodeId, LeaseStore store) {
         return new LockManagerBuilder()
                 .nodeId(nodeId)
                 .store(store)

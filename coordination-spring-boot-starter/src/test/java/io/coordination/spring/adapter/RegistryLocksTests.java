@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class RegistryLocksTests {
 
-    private final DistributedLockManager locks = DistributedLockManager.inThisJvm();
-    private final CoordinationLockRegistry registry = new CoordinationLockRegistry(locks, "accounts");
+    private final DistributedLockManager lockManager = DistributedLockManager.inThisJvm();
+    private final CoordinationLockRegistry registry = new CoordinationLockRegistry(lockManager, "accounts");
 
     @AfterEach
     void close() {
-        locks.close();
+        lockManager.close();
     }
 
     @Test

@@ -69,22 +69,22 @@ class ShedLockTests {
         }
     }
 
-    private Invoices start(String store, Class<?> bean, String... arguments) {
-        return instances.start(store, List.of(Invoices.class, bean), arguments).getBean(Invoices.class);
+    private Invoices start(String store, Class<?> configuration, String... arguments) {
+        return instances.start(store, List.of(Invoices.class, configuration), arguments).getBean(Invoices.class);
     }
 
     private static void assertMutuallyExclusive(Invoices first, Invoices second) {
         for (List<Invoices> pair : List.of(List.of(first, second), List.of(second, first))) {
-            List<String> ran = new ArrayList<>();
+            List<String> executedJobs = new ArrayList<>();
             eventually(() -> {
                 pair.get(0).send(() -> {
-                    ran.add("first");
-                    CompletableFuture.runAsync(() -> pair.get(1).send(() -> ran.add("second")))
+                    executedJobs.add("first");
+                    CompletableFuture.runAsync(() -> pair.get(1).send(() -> executedJobs.add("second")))
                             .join();
                 });
-                assertThat(ran).isNotEmpty();
+                assertThat(executedJobs).isNotEmpty();
             });
-            assertThat(ran).containsExactly("first");
+            assertThat(executedJobs).containsExactly("first");
         }
     }
 
@@ -95,7 +95,7 @@ class ShedLockTests {
     }
 
     @Test
-    void sideBySideModeExcludesOldAndNewReleases() {
+    void sideBySideModeIsExclusiveWithOldAndNewLocks() {
         Invoices sideBySide = start("POSTGRESQL", BeforeMigration.class, "--coordination.side-by-side=true");
         assertMutuallyExclusive(start("POSTGRESQL", BeforeMigration.class), sideBySide);
         assertMutuallyExclusive(sideBySide, start("POSTGRESQL", AfterMigration.class));
@@ -103,11 +103,11 @@ class ShedLockTests {
 
     @Test
     void nestedProviderBeansAcquireOnlyOneLease() {
-        SideBySide beans = new SideBySide(() -> locks);
+        SideBySide postProcessor = new SideBySide(() -> locks);
         LockProvider inner = configuration -> Optional.of(() -> {});
-        LockProvider wrapped = (LockProvider) beans.postProcessAfterInitialization(inner, "inner");
+        LockProvider wrapped = (LockProvider) postProcessor.postProcessAfterInitialization(inner, "inner");
         LockProvider outer = configuration -> wrapped.lock(configuration);
-        assertThat(((LockProvider) beans.postProcessAfterInitialization(outer, "outer")).lock(minutes(0, 1)))
+        assertThat(((LockProvider) postProcessor.postProcessAfterInitialization(outer, "outer")).lock(minutes(0, 1)))
                 .isPresent();
         assertThat(provider.lock(minutes(0, 1))).isEmpty();
     }
@@ -140,11 +140,11 @@ class ShedLockTests {
 
     @Test
     void expiredLockCannotBeExtendedWhenTheTimerIsLate() {
-        LockProvider withoutTimer = new CoordinationLockProvider(new LockManagerBuilder()
+        LockProvider providerWithStoppedTimer = new CoordinationLockProvider(new LockManagerBuilder()
                 .timeSource(time)
                 .scheduler(new VirtualTime())
                 .build());
-        SimpleLock expired = withoutTimer
+        SimpleLock expired = providerWithStoppedTimer
                 .lock(new LockConfiguration(Instant.now(), "job", Duration.ofSeconds(2), Duration.ZERO))
                 .orElseThrow();
         time.advance(Duration.ofSeconds(3));

@@ -61,16 +61,16 @@ class SpringIntegrationTests {
     @EnableAutoConfiguration
     @EnableIntegration
     static class Orders {
-        static final SimpleMessageStore PARTS = new SimpleMessageStore();
-        static final SimpleMessageStore SORTED = new SimpleMessageStore();
+        static final SimpleMessageStore AGGREGATOR_STORE = new SimpleMessageStore();
+        static final SimpleMessageStore RESEQUENCER_STORE = new SimpleMessageStore();
         static final QueueChannel AGGREGATED = new QueueChannel();
         final List<String> events = new CopyOnWriteArrayList<>();
 
         @Bean
         IntegrationFlow parts(LockRegistry<?> locks) {
             return flow -> flow.resequence(spec ->
-                            spec.lockRegistry(locks).messageStore(SORTED).releasePartialSequences(true))
-                    .aggregate(spec -> spec.lockRegistry(locks).messageStore(PARTS))
+                            spec.lockRegistry(locks).messageStore(RESEQUENCER_STORE).releasePartialSequences(true))
+                    .aggregate(spec -> spec.lockRegistry(locks).messageStore(AGGREGATOR_STORE))
                     .handle(message -> AGGREGATED.send(message));
         }
 
@@ -118,8 +118,8 @@ class SpringIntegrationTests {
         }
     }
 
-    private ConfigurableApplicationContext start(String store, Class<?> bean, String... arguments) {
-        return instances.start(store, List.of(Orders.class, bean), arguments);
+    private ConfigurableApplicationContext start(String store, Class<?> configuration, String... arguments) {
+        return instances.start(store, List.of(Orders.class, configuration), arguments);
     }
 
     @ParameterizedTest
@@ -174,12 +174,12 @@ class SpringIntegrationTests {
     }
 
     @Test
-    void sideBySideModeExcludesOldAndNewReleases() throws InterruptedException {
+    void sideBySideModeIsExclusiveWithOldAndNewLocks() throws InterruptedException {
         LockRegistry<?> sideBySide = start("POSTGRESQL", BeforeMigration.class, "--coordination.side-by-side=true")
                 .getBean(LockRegistry.class);
         assertThat(sideBySide.obtain("7")).isSameAs(sideBySide.obtain("7"));
-        for (Class<?> release : List.of(BeforeMigration.class, AfterMigration.class)) {
-            LockRegistry<?> other = start("POSTGRESQL", release).getBean(LockRegistry.class);
+        for (Class<?> migrationStage : List.of(BeforeMigration.class, AfterMigration.class)) {
+            LockRegistry<?> other = start("POSTGRESQL", migrationStage).getBean(LockRegistry.class);
             assertThat((boolean) sideBySide.executeLocked("7", () -> {
                         return isFree(other.obtain("7"));
                     }))
@@ -193,11 +193,11 @@ class SpringIntegrationTests {
 
     static boolean isFree(Lock lock) {
         return CompletableFuture.supplyAsync(() -> {
-                    boolean taken = lock.tryLock();
-                    if (taken) {
+                    boolean acquired = lock.tryLock();
+                    if (acquired) {
                         lock.unlock();
                     }
-                    return taken;
+                    return acquired;
                 })
                 .join();
     }
@@ -231,18 +231,18 @@ class SpringIntegrationTests {
 
     @Test
     void lockExpiresAtItsMaximumHoldUnlessRenewed() {
-        Duration maximum = locks.optionsFor(Resource.of("orders", "7")).maximumHold();
+        Duration maximumHold = locks.optionsFor(Resource.of("orders", "7")).maximumHold();
         lock.lock();
-        time.advance(maximum.minusSeconds(1));
+        time.advance(maximumHold.minusSeconds(1));
         registry.renewLock("7");
-        time.advance(maximum.minusSeconds(1));
+        time.advance(maximumHold.minusSeconds(1));
         assertThat(isFree(lock)).isFalse();
         time.advance(Duration.ofSeconds(2));
         assertThat(isFree(lock)).isTrue();
     }
 
     @Test
-    void version6RegistrySharesTheSameLocks() {
+    void springIntegration6RegistrySharesTheSameLocks() {
         Lock version6Lock = new LeaseLockRegistry(locks, "orders").obtain("7");
         lock.lock();
         assertThat(isFree(version6Lock)).isFalse();

@@ -50,13 +50,13 @@ class AheadOfTimeTests {
     private static final RuntimeHints hints = new RuntimeHints();
 
     @TempDir
-    static Path generated;
+    static Path generatedDirectory;
 
     @BeforeAll
-    static void process() {
+    static void generateAotCode() {
         var context = new DefaultGenerationContext(
                 new ClassNameGenerator(ClassName.get(TicketOffice.class)),
-                new FileSystemGeneratedFiles(kind -> generated),
+                new FileSystemGeneratedFiles(kind -> generatedDirectory),
                 hints);
         new ApplicationContextAotGenerator().processAheadOfTime(unrefreshedContext(), context);
         context.writeGeneratedContent();
@@ -66,14 +66,14 @@ class AheadOfTimeTests {
     void applicationRunsFromGeneratedCode() throws Exception {
         compile();
         List<Path> classPath = new ArrayList<>(IsolatedClassPath.testClassPath());
-        classPath.add(generated);
+        classPath.add(generatedDirectory);
         assertThat(IsolatedClassPath.call(classPath, TicketOffice.class, "useGenerated"))
                 .containsExactly("reserved A12", "refunded 12", "no money for 12", "sold 12", "1 lease in jdbc", "UP");
     }
 
     @Test
     void propertiesHaveReflectionHints() {
-        assertThat(records(
+        assertThat(recordTypes(
                         CoordinationProperties.class,
                         OperationProperties.class,
                         MessageProperties.class,
@@ -85,7 +85,7 @@ class AheadOfTimeTests {
 
     @Test
     void endpointResponsesHaveReflectionHints() {
-        assertThat(records(
+        assertThat(recordTypes(
                         CoordinationReport.class,
                         PeerReport.class,
                         OperationsReport.class,
@@ -116,7 +116,7 @@ class AheadOfTimeTests {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java")).filter(Files::isRegularFile)) {
             List<String> names = new ArrayList<>();
             for (Path file : files.toList()) {
-                presenceCheck.matcher(Files.readString(file)).results().forEach(found -> names.add(found.group(1)));
+                presenceCheck.matcher(Files.readString(file)).results().forEach(match -> names.add(match.group(1)));
             }
             // Use only the starter's own hints, not those derived from this application's beans, which other
             // applications may lack
@@ -145,25 +145,25 @@ class AheadOfTimeTests {
                 throw new AbandonedRunException(context);
             }
         };
-        AbandonedRunException stopped = catchThrowableOfType(
+        AbandonedRunException abandoned = catchThrowableOfType(
                 AbandonedRunException.class,
                 () -> SpringApplication.withHook(application -> abandoningListener, (Runnable) TicketOffice::start));
-        return (GenericApplicationContext) stopped.getApplicationContext();
+        return (GenericApplicationContext) abandoned.getApplicationContext();
     }
 
     private static void compile() throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", "-d", generated.toString(), "-cp"));
-        arguments.add(Stream.concat(Stream.of(generated), IsolatedClassPath.testClassPath().stream())
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", "-d", generatedDirectory.toString(), "-cp"));
+        arguments.add(Stream.concat(Stream.of(generatedDirectory), IsolatedClassPath.testClassPath().stream())
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator)));
-        try (Stream<Path> files = Files.walk(generated)) {
+        try (Stream<Path> files = Files.walk(generatedDirectory)) {
             files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(arguments::add);
         }
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
                 .isZero();
     }
 
-    private static List<Class<?>> records(Class<?>... types) {
+    private static List<Class<?>> recordTypes(Class<?>... types) {
         return Stream.of(types)
                 .flatMap(type -> Stream.concat(Stream.of(type), Stream.of(type.getDeclaredClasses())))
                 .filter(Class::isRecord)

@@ -73,23 +73,23 @@ class ApplicationEventsTests {
 
     @Test
     void timedOutRollbackIsPublishedEvenWithoutFailure() {
-        events.rolledBack(rollback(false));
+        events.rolledBack(rollbackReport(false));
         assertThat(tasks).isEmpty();
-        events.rolledBack(rollback(true));
+        events.rolledBack(rollbackReport(true));
         tasks.forEach(Runnable::run);
-        assertThat(received).containsExactly(new RollbackFailed(rollback(true)));
+        assertThat(received).containsExactly(new RollbackFailed(rollbackReport(true)));
     }
 
     @Test
     void abandonedRollbackIsPublishedImmediatelyAndOnce() {
-        events.rollbackAbandoned(rollback(true));
+        events.rollbackAbandoned(rollbackReport(true));
         assertThat(tasks).hasSize(1);
-        events.rolledBack(rollback(true));
+        events.rolledBack(rollbackReport(true));
         tasks.forEach(Runnable::run);
-        assertThat(received).containsExactly(new RollbackFailed(rollback(true)));
+        assertThat(received).containsExactly(new RollbackFailed(rollbackReport(true)));
     }
 
-    private static RollbackReport rollback(boolean timedOut) {
+    private static RollbackReport rollbackReport(boolean timedOut) {
         return new RollbackReport("ship#1", "ship", 1, Duration.ofSeconds(30), timedOut, null);
     }
 

@@ -39,22 +39,22 @@ class BlockedRequestsTests {
             WebApplicationType.SERVLET,
             "--server.tomcat.threads.max=4",
             "--spring.lifecycle.timeout-per-shutdown-phase=5s");
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final HttpClient httpClient = HttpClient.newHttpClient();
 
     @AfterEach
     void stopAll() {
-        Application.released.countDown();
+        Application.releaseLatch.countDown();
         instances.close();
     }
 
     @Test
     void leasesAreAcquiredAndRenewedWhileBlocked() throws Exception {
-        Application.released = new CountDownLatch(1);
+        Application.releaseLatch = new CountDownLatch(1);
         instances.startAll();
         List<CompletableFuture<HttpResponse<String>>> requests = new ArrayList<>();
         for (String node : Instances.VOTERS) {
             for (int i = 0; i < REQUESTS; i++) {
-                requests.add(http.sendAsync(
+                requests.add(httpClient.sendAsync(
                         HttpRequest.newBuilder(URI.create("http://localhost:" + webPort(node) + "/block"))
                                 .build(),
                         HttpResponse.BodyHandlers.ofString()));
@@ -62,14 +62,14 @@ class BlockedRequestsTests {
         }
         Awaitility.await("all request threads are blocked")
                 .atMost(Duration.ofSeconds(60))
-                .until(() -> Application.blocked.get() == 3 * 4);
-        AtomicInteger lost = new AtomicInteger();
+                .until(() -> Application.blockedRequests.get() == 3 * 4);
+        AtomicInteger lostLeases = new AtomicInteger();
 
         try (Lease held = instances.locks("box-a").acquire(Resource.named("held"))) {
-            held.onLost(loss -> lost.incrementAndGet());
-            Duration before;
+            held.onLost(loss -> lostLeases.incrementAndGet());
+            Duration remainingBefore;
             do {
-                before = held.remaining();
+                remainingBefore = held.remaining();
                 for (String node : Instances.VOTERS) {
                     try (Lease lease = instances.locks(node).acquire(Resource.named("busy"))) {
                         lease.ensureHeld();
@@ -77,27 +77,27 @@ class BlockedRequestsTests {
                 }
                 held.ensureHeld();
                 // Only a renewal increases the remaining time
-            } while (held.remaining().compareTo(before) <= 0);
+            } while (held.remaining().compareTo(remainingBefore) <= 0);
             assertThat(held.state()).isEqualTo(LeaseState.HELD);
         }
-        assertThat(lost).hasValue(0);
-        assertThat(Application.blocked).as("requests are still blocked").hasValue(3 * 4);
+        assertThat(lostLeases).hasValue(0);
+        assertThat(Application.blockedRequests).as("requests are still blocked").hasValue(3 * 4);
         assertThat(requests).noneMatch(CompletableFuture::isDone);
     }
 
     @Test
-    void hubAndApplicationUseSeparatePorts() throws Exception {
-        Application.released = new CountDownLatch(0);
+    void linksAndWebServerUseSeparatePorts() throws Exception {
+        Application.releaseLatch = new CountDownLatch(0);
         instances.start("box-a");
 
-        assertThat(status(webPort("box-a"), "/coordination")).isEqualTo(404);
-        assertThat(status(webPort("box-a"), "/block")).isEqualTo(200);
-        assertThat(status(instances.port("box-a"), "/block")).isEqualTo(404);
-        assertThat(status(instances.port("box-a"), "/")).isEqualTo(404);
+        assertThat(fetchStatus(webPort("box-a"), "/coordination")).isEqualTo(404);
+        assertThat(fetchStatus(webPort("box-a"), "/block")).isEqualTo(200);
+        assertThat(fetchStatus(instances.port("box-a"), "/block")).isEqualTo(404);
+        assertThat(fetchStatus(instances.port("box-a"), "/")).isEqualTo(404);
     }
 
-    private int status(int port, String path) throws Exception {
-        return http.send(
+    private int fetchStatus(int port, String path) throws Exception {
+        return httpClient.send(
                         HttpRequest.newBuilder(URI.create("http://localhost:" + port + path))
                                 .build(),
                         HttpResponse.BodyHandlers.discarding())
@@ -114,8 +114,8 @@ class BlockedRequestsTests {
     @EnableAutoConfiguration(excludeName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
     static class Application {
 
-        static volatile CountDownLatch released = new CountDownLatch(0);
-        static final AtomicInteger blocked = new AtomicInteger();
+        static volatile CountDownLatch releaseLatch = new CountDownLatch(0);
+        static final AtomicInteger blockedRequests = new AtomicInteger();
 
         @Bean
         BlockingController blocking() {
@@ -128,9 +128,9 @@ class BlockedRequestsTests {
 
         @GetMapping("/block")
         String block() throws InterruptedException {
-            Application.blocked.incrementAndGet();
-            Application.released.await();
-            Application.blocked.decrementAndGet();
+            Application.blockedRequests.incrementAndGet();
+            Application.releaseLatch.await();
+            Application.blockedRequests.decrementAndGet();
             return "done";
         }
     }

@@ -18,13 +18,13 @@ class BootVersionCheckTests {
 
     @ParameterizedTest
     @CsvSource({"2.7.18, Spring Boot", "2.1.0.RELEASE, Spring Boot", "3.4.13, Spring Boot", "5.0.0-M1, the starter"})
-    void unsupportedVersionIsRejectedInOneSentence(String version, String outdated) {
+    void unsupportedVersionIsRejectedInOneSentence(String version, String componentToUpdate) {
         Throwable failure = catchThrowable(() -> BootVersionCheck.check(version));
 
         assertThat(new CoordinationFailureAnalyzer().analyze(failure).getDescription())
                 .isEqualTo(
                         "coordination-spring-boot-starter needs Spring Boot 3.5 to 4.2, but this application runs on %s, so update %s.",
-                        version, outdated);
+                        version, componentToUpdate);
     }
 
     @ParameterizedTest

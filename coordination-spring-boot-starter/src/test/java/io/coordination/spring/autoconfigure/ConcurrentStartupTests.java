@@ -22,23 +22,23 @@ class ConcurrentStartupTests {
 
     @Test
     void concurrentTableCreationSucceedsOnAllInstances() throws Exception {
-        ExecutorService threads = Executors.newFixedThreadPool(INSTANCES);
+        ExecutorService executor = Executors.newFixedThreadPool(INSTANCES);
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start()) {
             DataSource database = postgres.getPostgresDatabase();
             CyclicBarrier barrier = new CyclicBarrier(INSTANCES);
-            List<CompletableFuture<Void>> starts = IntStream.range(0, INSTANCES)
-                    .mapToObj(instance -> CompletableFuture.runAsync(() -> create(database, barrier), threads))
+            List<CompletableFuture<Void>> startups = IntStream.range(0, INSTANCES)
+                    .mapToObj(instance -> CompletableFuture.runAsync(() -> createTables(database, barrier), executor))
                     .toList();
-            starts.forEach(CompletableFuture::join);
+            startups.forEach(CompletableFuture::join);
 
             assertThat(new JdbcTemplate(database).queryForList("select id from coordination_lock"))
                     .isEmpty();
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
     }
 
-    private static void create(DataSource database, CyclicBarrier barrier) {
+    private static void createTables(DataSource database, CyclicBarrier barrier) {
         Jdbc jdbc = new Jdbc(
                 null,
                 "coordination_lock",
@@ -46,12 +46,12 @@ class ConcurrentStartupTests {
                 "coordination_inbox",
                 "coordination_state",
                 SchemaInitialization.ALWAYS);
-        TableInitializer table = new TableInitializer(TableInitializer.Table.LOCK, jdbc, database, () -> {});
+        TableInitializer initializer = new TableInitializer(TableInitializer.Table.LOCK, jdbc, database, () -> {});
         try {
             barrier.await();
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
-        boolean unused = table.initializeDatabase();
+        boolean unused = initializer.initializeDatabase();
     }
 }

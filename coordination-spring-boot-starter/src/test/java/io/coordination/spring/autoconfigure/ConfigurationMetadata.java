@@ -14,13 +14,13 @@ import tools.jackson.databind.json.JsonMapper;
 /** The property metadata that Spring Boot's annotation processor generated from the Javadoc. */
 final class ConfigurationMetadata {
 
-    private static final Pattern MAP = Pattern.compile("java\\.util\\.Map<java\\.lang\\.String,(.+)>");
+    private static final Pattern MAP_TYPE_PATTERN = Pattern.compile("java\\.util\\.Map<java\\.lang\\.String,(.+)>");
 
-    private final JsonNode main = read(file("META-INF/spring-configuration-metadata.json"));
+    private final JsonNode rootMetadata = read(file("META-INF/spring-configuration-metadata.json"));
 
     /** Returns the properties by name. A map with user-defined keys counts as a single property. */
     Map<String, JsonNode> properties() {
-        return byName(main);
+        return byName(rootMetadata);
     }
 
     /** Returns the properties by name, with maps expanded and {@code <name>} in place of each user-defined key. */
@@ -42,16 +42,16 @@ final class ConfigurationMetadata {
      * scalars.
      */
     Map<String, JsonNode> mapValueProperties(JsonNode property) {
-        Matcher map = MAP.matcher(property.path("type").asString(""));
-        if (!map.matches()) {
+        Matcher matcher = MAP_TYPE_PATTERN.matcher(property.path("type").asString(""));
+        if (!matcher.matches()) {
             return Map.of();
         }
-        Path file = file("META-INF/spring/configuration-metadata/" + map.group(1) + ".json");
+        Path file = file("META-INF/spring/configuration-metadata/" + matcher.group(1) + ".json");
         return Files.exists(file) ? byName(read(file)) : Map.of();
     }
 
     List<String> hints() {
-        return main.path("hints")
+        return rootMetadata.path("hints")
                 .valueStream()
                 .map(hint -> hint.path("name").asString(""))
                 .toList();

@@ -51,16 +51,16 @@ final class ConfiguredApplications {
 
     static CoordinationProperties boundProperties(ApplicationContextRunner application) {
         CoordinationProperties[] boundProperties = new CoordinationProperties[1];
-        application.run(started -> boundProperties[0] = started.getBean(CoordinationProperties.class));
+        application.run(startedContext -> boundProperties[0] = startedContext.getBean(CoordinationProperties.class));
         return boundProperties[0];
     }
 
     /** Returns the message with which the application fails to start. */
     static String startupFailure(ApplicationContextRunner application) {
         StringBuilder message = new StringBuilder();
-        application.run(started -> {
-            assertThat(started).hasFailed();
-            message.append(NestedExceptionUtils.getMostSpecificCause(started.getStartupFailure())
+        application.run(startedContext -> {
+            assertThat(startedContext).hasFailed();
+            message.append(NestedExceptionUtils.getMostSpecificCause(startedContext.getStartupFailure())
                     .getMessage());
         });
         return message.toString();

@@ -59,7 +59,7 @@ class CoordinationAutoConfigurationTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,
                     TaskExecutionAutoConfiguration.class,
@@ -67,8 +67,8 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void locksWorkWithoutConfiguration() {
-        context.run(started -> {
-            DistributedLockManager locks = started.getBean(DistributedLockManager.class);
+        contextRunner.run(context -> {
+            DistributedLockManager locks = context.getBean(DistributedLockManager.class);
             try (Lease lease = locks.acquire(SEAT)) {
                 assertThat(lease.token().value()).isPositive();
             }
@@ -77,11 +77,11 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void leaseHolderUsesTheConfiguredNodeId() {
-        context.withPropertyValues("coordination.node-id=box-a").run(started -> {
-            try (Lease lease = started.getBean(DistributedLockManager.class).acquire(SEAT)) {
+        contextRunner.withPropertyValues("coordination.node-id=box-a").run(context -> {
+            try (Lease lease = context.getBean(DistributedLockManager.class).acquire(SEAT)) {
                 assertThat(lease.holder().process().nodeId()).isEqualTo("box-a");
             }
-            assertThat(started.getBean(CoordinationNode.class))
+            assertThat(context.getBean(CoordinationNode.class))
                     .isEqualTo(new CoordinationNode("box-a", "local", "this JVM"));
         });
     }
@@ -96,8 +96,8 @@ class CoordinationAutoConfigurationTests {
                 task.run();
             };
         };
-        context.withBean(TaskDecorator.class, () -> decorator).run(started -> {
-            DistributedLockManager locks = started.getBean(DistributedLockManager.class);
+        contextRunner.withBean(TaskDecorator.class, () -> decorator).run(context -> {
+            DistributedLockManager locks = context.getBean(DistributedLockManager.class);
             Lease first = locks.acquire(SEAT);
             request.set("request-1");
             CompletableFuture<String> second = locks.acquireAsync(SEAT, locks.optionsFor(SEAT))
@@ -117,14 +117,14 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void namedLockInheritsUnsetOptions() {
-        context.withPropertyValues(
+        contextRunner.withPropertyValues(
                         "coordination.locks.lease=45s",
                         "coordination.locks.maximum-hold=1m",
                         "coordination.locks.names.seat.lease=5s",
                         "coordination.locks.names.seat.on-lost=interrupt",
                         "coordination.locks.names.[Order.ship].renew=false")
-                .run(started -> {
-                    DistributedLockManager locks = started.getBean(DistributedLockManager.class);
+                .run(context -> {
+                    DistributedLockManager locks = context.getBean(DistributedLockManager.class);
                     LockOptions globalOptions = locks.optionsFor(Resource.named("other"));
                     assertThat(globalOptions)
                             .isEqualTo(LockOptions.defaults()
@@ -141,7 +141,7 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void namedLockCanOverrideEveryOption() {
-        context.withPropertyValues(
+        contextRunner.withPropertyValues(
                         "coordination.locks.names.seat.lease=1s",
                         "coordination.locks.names.seat.wait-at-most=0s",
                         "coordination.locks.names.seat.retry-interval=3ms",
@@ -150,8 +150,8 @@ class CoordinationAutoConfigurationTests {
                         "coordination.locks.names.seat.on-lost=interrupt",
                         "coordination.locks.names.seat.renew=false",
                         "coordination.locks.names.seat.minimum-hold=2s")
-                .run(started -> assertThat(
-                                started.getBean(DistributedLockManager.class).optionsFor(SEAT))
+                .run(context -> assertThat(
+                                context.getBean(DistributedLockManager.class).optionsFor(SEAT))
                         .isEqualTo(new LockOptions(
                                 Duration.ofSeconds(1),
                                 Duration.ZERO,
@@ -165,8 +165,8 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void dottedNameWithoutBracketsIsRejected() {
-        context.withPropertyValues("coordination.locks.names.order.ship.lease=5s")
-                .run(failed -> assertThat(failed)
+        contextRunner.withPropertyValues("coordination.locks.names.order.ship.lease=5s")
+                .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
                         .hasMessageContaining("coordination.locks.names.order.ship.lease")
@@ -176,10 +176,10 @@ class CoordinationAutoConfigurationTests {
     @Test
     void lostLeasePublishesAnApplicationEvent() {
         CompletableFuture<LeaseLoss> event = new CompletableFuture<>();
-        context.withInitializer(application -> application.addApplicationListener(
+        contextRunner.withInitializer(application -> application.addApplicationListener(
                         ApplicationListener.forPayload((LeaseLoss loss) -> event.complete(loss))))
-                .run(started -> {
-                    DistributedLockManager locks = started.getBean(DistributedLockManager.class);
+                .run(context -> {
+                    DistributedLockManager locks = context.getBean(DistributedLockManager.class);
                     Lease lease = locks.acquire(SEAT, LockOptions.defaults().withMaximumHold(Duration.ofMillis(20)));
                     assertThat(event.get(30, TimeUnit.SECONDS).token()).isEqualTo(lease.token());
                 });
@@ -187,16 +187,16 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void nodeIdDefaultsToTheMachineName() {
-        context.run(
-                started -> assertThat(started.getBean(CoordinationNode.class).id())
+        contextRunner.run(
+                context -> assertThat(context.getBean(CoordinationNode.class).id())
                         .isEqualTo(NodeName.localHostName(System.getenv())));
     }
 
     @Test
     void optionsAndLimitsComeFromTheProperties() {
-        context.withPropertyValues("coordination.locks.lease=7s", "coordination.locks.maximum-resources=1")
-                .run(started -> {
-                    DistributedLockManager locks = started.getBean(DistributedLockManager.class);
+        contextRunner.withPropertyValues("coordination.locks.lease=7s", "coordination.locks.maximum-resources=1")
+                .run(context -> {
+                    DistributedLockManager locks = context.getBean(DistributedLockManager.class);
                     assertThat(locks.optionsFor(SEAT))
                             .isEqualTo(LockOptions.defaults().withLease(Duration.ofSeconds(7)));
                     Lease held = locks.acquire(SEAT);
@@ -210,8 +210,8 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void waitingLimitComesFromTheProperties() {
-        context.withPropertyValues("coordination.locks.maximum-waiting=1").run(started -> {
-            DistributedLockManager locks = started.getBean(DistributedLockManager.class);
+        contextRunner.withPropertyValues("coordination.locks.maximum-waiting=1").run(context -> {
+            DistributedLockManager locks = context.getBean(DistributedLockManager.class);
             Lease held = locks.acquire(SEAT);
             CompletableFuture<Lease> first = locks.acquireAsync(SEAT, LockOptions.defaults());
             assertThatThrownBy(() -> locks.acquire(SEAT))
@@ -225,44 +225,44 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void customManagerReplacesTheDefault() {
-        context.withUserConfiguration(CustomManagerConfiguration.class).run(started -> {
-            assertThat(started).hasSingleBean(DistributedLockManager.class).doesNotHaveBean(LeaseStore.class);
-            assertThat(started.getBean(DistributedLockManager.class)).isSameAs(started.getBean("customManager"));
-            assertThat(started.getBean(CoordinationNode.class).store()).isEqualTo("custom");
+        contextRunner.withUserConfiguration(CustomManagerConfiguration.class).run(context -> {
+            assertThat(context).hasSingleBean(DistributedLockManager.class).doesNotHaveBean(LeaseStore.class);
+            assertThat(context.getBean(DistributedLockManager.class)).isSameAs(context.getBean("customManager"));
+            assertThat(context.getBean(CoordinationNode.class).store()).isEqualTo("custom");
         });
     }
 
     @Test
     void customStoreIsUsed() {
-        context.withUserConfiguration(CustomStoreConfiguration.class).run(started -> {
-            RecordingStore store = started.getBean(RecordingStore.class);
-            started.getBean(DistributedLockManager.class).acquire(SEAT).close();
+        contextRunner.withUserConfiguration(CustomStoreConfiguration.class).run(context -> {
+            RecordingStore store = context.getBean(RecordingStore.class);
+            context.getBean(DistributedLockManager.class).acquire(SEAT).close();
             assertThat(store.requested).containsExactly(SEAT);
-            assertThat(started.getBean(CoordinationNode.class).store()).isEqualTo("RecordingStore");
+            assertThat(context.getBean(CoordinationNode.class).store()).isEqualTo("RecordingStore");
         });
     }
 
     @Test
     void customWakeUpsAreSubscribed() {
-        context.withUserConfiguration(CustomStoreConfiguration.class, CustomWakeUpsConfiguration.class)
-                .run(started -> assertThat(started.getBean(RecordingWakeUps.class).subscribed)
+        contextRunner.withUserConfiguration(CustomStoreConfiguration.class, CustomWakeUpsConfiguration.class)
+                .run(context -> assertThat(context.getBean(RecordingWakeUps.class).subscribed)
                         .isTrue());
     }
 
     @Test
     void everyObserverBeanIsNotified() {
-        context.withUserConfiguration(TwoObservers.class).run(started -> {
-            started.getBean(DistributedLockManager.class).acquire(SEAT).close();
-            assertThat(started.getBean("first", EndedLeaseRecorder.class).seen).hasSize(1);
-            assertThat(started.getBean("second", EndedLeaseRecorder.class).seen).hasSize(1);
+        contextRunner.withUserConfiguration(TwoObservers.class).run(context -> {
+            context.getBean(DistributedLockManager.class).acquire(SEAT).close();
+            assertThat(context.getBean("first", EndedLeaseRecorder.class).endedLeases).hasSize(1);
+            assertThat(context.getBean("second", EndedLeaseRecorder.class).endedLeases).hasSize(1);
         });
     }
 
     @Test
     void twoStoresFailWithAnExplanation() {
-        context.withUserConfiguration(TwoStores.class).run(started -> {
-            assertThat(started).hasFailed();
-            assertThat(new CoordinationFailureAnalyzer().analyze(started.getStartupFailure()))
+        contextRunner.withUserConfiguration(TwoStores.class).run(context -> {
+            assertThat(context).hasFailed();
+            assertThat(new CoordinationFailureAnalyzer().analyze(context.getStartupFailure()))
                     .satisfies(analysis -> {
                         assertThat(analysis.getDescription()).contains("one lease store", "- one", "- two");
                         assertThat(analysis.getAction()).contains("@Primary");
@@ -283,16 +283,16 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void primaryStoreIsUsed() {
-        context.withUserConfiguration(OnePrimaryOfTwoStores.class).run(started -> {
-            started.getBean(DistributedLockManager.class).acquire(SEAT).close();
-            assertThat(started.getBean("one", RecordingStore.class).requested).isEmpty();
-            assertThat(started.getBean("two", RecordingStore.class).requested).containsExactly(SEAT);
+        contextRunner.withUserConfiguration(OnePrimaryOfTwoStores.class).run(context -> {
+            context.getBean(DistributedLockManager.class).acquire(SEAT).close();
+            assertThat(context.getBean("one", RecordingStore.class).requested).isEmpty();
+            assertThat(context.getBean("two", RecordingStore.class).requested).containsExactly(SEAT);
         });
     }
 
     @Test
     void defaultStoreLogsOneSingleJvmWarning(CapturedOutput output) {
-        context.run(started -> assertThat(output.toString().lines().filter(line -> line.contains("WARN")))
+        contextRunner.run(context -> assertThat(output.toString().lines().filter(line -> line.contains("WARN")))
                 .singleElement()
                 .asString()
                 .contains("limited to this JVM", "coordination.store=local"));
@@ -300,37 +300,37 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void explicitLocalStoreLogsNoWarning(CapturedOutput output) {
-        context.withPropertyValues("coordination.store=local")
-                .run(started -> assertThat(started).hasNotFailed());
+        contextRunner.withPropertyValues("coordination.store=local")
+                .run(context -> assertThat(context).hasNotFailed());
         assertThat(output).doesNotContain("limited to this JVM");
     }
 
     @Test
     void customStoreLogsNoWarning(CapturedOutput output) {
-        context.withUserConfiguration(CustomStoreConfiguration.class)
-                .run(started -> assertThat(started).hasNotFailed());
+        contextRunner.withUserConfiguration(CustomStoreConfiguration.class)
+                .run(context -> assertThat(context).hasNotFailed());
         assertThat(output).doesNotContain("limited to this JVM");
     }
 
     @Test
     void bootExecutorAndSchedulerAreRetained() {
-        context.withUserConfiguration(Scheduling.class).run(started -> {
-            assertThat(started.getBeanNamesForType(Executor.class))
+        contextRunner.withUserConfiguration(Scheduling.class).run(context -> {
+            assertThat(context.getBeanNamesForType(Executor.class))
                     .containsExactlyInAnyOrder("applicationTaskExecutor", "taskScheduler");
-            assertThat(started.getBeanNamesForType(TaskScheduler.class)).containsExactly("taskScheduler");
+            assertThat(context.getBeanNamesForType(TaskScheduler.class)).containsExactly("taskScheduler");
         });
     }
 
     @Test
     void callbacksUseVirtualThreadsWhenEnabled() {
-        context.withPropertyValues(
+        contextRunner.withPropertyValues(
                         "spring.threads.virtual.enabled=true",
                         "coordination.locks.lease=50ms",
                         "coordination.locks.renew=false")
-                .run(started -> {
+                .run(context -> {
                     CompletableFuture<Thread> callback = new CompletableFuture<>();
                     try (Lease lease =
-                            started.getBean(DistributedLockManager.class).acquire(SEAT)) {
+                            context.getBean(DistributedLockManager.class).acquire(SEAT)) {
                         lease.onLost(loss -> callback.complete(Thread.currentThread()));
                         assertThat(callback.join().toString())
                                 .startsWith(Runtime.version().feature() >= 21 ? "VirtualThread" : "Thread");
@@ -340,12 +340,12 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void leasesSurviveAContextRestart() {
-        context.run(started -> {
-            ConfigurableApplicationContext running = started.getSourceApplicationContext();
-            DistributedLockManager locks = started.getBean(DistributedLockManager.class);
+        contextRunner.run(context -> {
+            ConfigurableApplicationContext sourceContext = context.getSourceApplicationContext();
+            DistributedLockManager locks = context.getBean(DistributedLockManager.class);
             try (Lease lease = locks.acquire(SEAT)) {
-                running.stop();
-                running.start();
+                sourceContext.stop();
+                sourceContext.start();
                 assertThat(lease.state()).isEqualTo(LeaseState.HELD);
             }
             locks.acquire(SEAT).close();
@@ -355,7 +355,7 @@ class CoordinationAutoConfigurationTests {
     @Test
     void managerRejectsRequestsAfterContextIsClosed() {
         AtomicReference<DistributedLockManager> closedManager = new AtomicReference<>();
-        context.run(started -> closedManager.set(started.getBean(DistributedLockManager.class)));
+        contextRunner.run(context -> closedManager.set(context.getBean(DistributedLockManager.class)));
 
         assertThatThrownBy(() -> closedManager.get().acquire(SEAT))
                 .isInstanceOfSatisfying(
@@ -368,10 +368,10 @@ class CoordinationAutoConfigurationTests {
         // Previously closed contexts may still start threads. The threads of this context are identified by the group
         // that they inherit.
         ThreadGroup group = new ThreadGroup("application");
-        Runnable application = () -> context.withConfiguration(AutoConfigurations.of(LifecycleAutoConfiguration.class))
+        Runnable application = () -> contextRunner.withConfiguration(AutoConfigurations.of(LifecycleAutoConfiguration.class))
                 .withPropertyValues("spring.lifecycle.timeout-per-shutdown-phase=20ms", "coordination.locks.lease=1s")
-                .run(started -> {
-                    started.getBean(DistributedLockManager.class).acquire(SEAT);
+                .run(context -> {
+                    context.getBean(DistributedLockManager.class).acquire(SEAT);
                     assertThat(coordinationThreads(group)).isNotEmpty();
                 });
 
@@ -432,11 +432,11 @@ class CoordinationAutoConfigurationTests {
 
     static final class EndedLeaseRecorder implements LockObserver {
 
-        final List<EndedLease> seen = new CopyOnWriteArrayList<>();
+        final List<EndedLease> endedLeases = new CopyOnWriteArrayList<>();
 
         @Override
         public void ended(EndedLease ended) {
-            seen.add(ended);
+            endedLeases.add(ended);
         }
     }
 

@@ -38,7 +38,7 @@ import org.springframework.context.SmartLifecycle;
 
 class CoordinationElectionAutoConfigurationTests {
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues(
                     "coordination.store=local",
                     "coordination.node-id=box",
@@ -54,19 +54,19 @@ class CoordinationElectionAutoConfigurationTests {
                     CoordinationMetricsAutoConfiguration.class,
                     AnnotatedMethodsAutoConfiguration.class));
 
-    private static InstanceCoordinator awaitLeader(AssertableApplicationContext started) {
-        InstanceCoordinator coordinator = started.getBean(InstanceCoordinator.class);
+    private static InstanceCoordinator awaitLeader(AssertableApplicationContext context) {
+        InstanceCoordinator coordinator = context.getBean(InstanceCoordinator.class);
         await().until(() -> coordinator.isLeader("expiry"));
         return coordinator;
     }
 
     @Test
     void singleInstanceLeadsAndReportsEveryGroup() {
-        context.run(started -> {
-            InstanceCoordinator coordinator = awaitLeader(started);
+        contextRunner.run(context -> {
+            InstanceCoordinator coordinator = awaitLeader(context);
             String term = coordinator.leadership("expiry").orElseThrow().term().toString();
 
-            List<ElectionRow> rows = Objects.requireNonNull(started.getBean(CoordinationEndpoint.class)
+            List<ElectionRow> rows = Objects.requireNonNull(context.getBean(CoordinationEndpoint.class)
                     .report(null, null)
                     .elections());
             assertThat(rows).singleElement().satisfies(row -> {
@@ -76,63 +76,63 @@ class CoordinationElectionAutoConfigurationTests {
                 assertThat(row.term()).isEqualTo(term);
             });
             assertThat(Objects.requireNonNull(
-                                    started.getBean(HealthIndicator.class).health())
+                                    context.getBean(HealthIndicator.class).health())
                             .getDetails()
                             .get("leaders"))
                     .asString()
                     .contains("expiry=box/")
                     .contains(" with term " + term);
-            MeterRegistry meters = started.getBean(MeterRegistry.class);
-            assertThat(meters.get("coordination.election.leader")
+            MeterRegistry meterRegistry = context.getBean(MeterRegistry.class);
+            assertThat(meterRegistry.get("coordination.election.leader")
                             .tag("group", "expiry")
                             .gauge()
                             .value())
                     .isEqualTo(1);
-            assertThat(meters.get("coordination.election.without.leader")
+            assertThat(meterRegistry.get("coordination.election.without.leader")
                             .gauge()
                             .value())
                     .isZero();
-            long base = Long.parseLong(term) / FencingToken.BLOCK;
-            assertThat(meters.get("coordination.election.term").gauge().value()).isEqualTo((double) base);
+            long tokenBase = Long.parseLong(term) / FencingToken.BLOCK;
+            assertThat(meterRegistry.get("coordination.election.term").gauge().value()).isEqualTo((double) tokenBase);
         });
     }
 
     @Test
-    void leadershipEndsAfterOperationsAndBeforeMessages() {
+    void electionStopsAfterOperationsAndBeforeMessages() {
         assertThat(new int[] {Phases.MESSAGES, Phases.ELECTION, Phases.OPERATIONS})
                 .isSorted();
-        context.run(started -> assertThat(started.getBean("coordinationElectionLifecycle", SmartLifecycle.class)
+        contextRunner.run(context -> assertThat(context.getBean("coordinationElectionLifecycle", SmartLifecycle.class)
                         .getPhase())
                 .isEqualTo(Phases.ELECTION));
     }
 
     @Test
     void pausedContextGivesUpLeadershipUntilRestarted() {
-        context.run(started -> {
-            InstanceCoordinator coordinator = awaitLeader(started);
-            ConfigurableApplicationContext app = started.getSourceApplicationContext();
+        contextRunner.run(context -> {
+            InstanceCoordinator coordinator = awaitLeader(context);
+            ConfigurableApplicationContext app = context.getSourceApplicationContext();
             app.pause();
             assertThat(coordinator.isLeader("expiry")).isFalse();
-            assertThat(started.getBean(DistributedLockManager.class).locks()).isEmpty();
+            assertThat(context.getBean(DistributedLockManager.class).locks()).isEmpty();
             app.restart();
-            assertThat(awaitLeader(started)).isSameAs(coordinator);
+            assertThat(awaitLeader(context)).isSameAs(coordinator);
         });
     }
 
     @ParameterizedTest
     @CsvSource({"true, true, true", "true, false, true", "false, true, true", "false, false, false"})
     void candidatesAndListenersKeepTheJvmAlive(boolean mayLead, boolean hasListener, boolean keepsRunning) {
-        Set<Thread> before = keepAliveThreads();
-        context.withPropertyValues("coordination.election.groups.expiry.may-lead=" + mayLead)
+        Set<Thread> threadsBefore = keepAliveThreads();
+        contextRunner.withPropertyValues("coordination.election.groups.expiry.may-lead=" + mayLead)
                 .withUserConfiguration(hasListener ? SeatListener.class : Object.class)
-                .run(started -> {
-                    assertThat(keepAliveThreads().size() > before.size()).isEqualTo(keepsRunning);
-                    started.getSourceApplicationContext().pause();
-                    await().until(() -> keepAliveThreads().size() == before.size());
-                    started.getSourceApplicationContext().restart();
-                    assertThat(keepAliveThreads().size() > before.size()).isEqualTo(keepsRunning);
+                .run(context -> {
+                    assertThat(keepAliveThreads().size() > threadsBefore.size()).isEqualTo(keepsRunning);
+                    context.getSourceApplicationContext().pause();
+                    await().until(() -> keepAliveThreads().size() == threadsBefore.size());
+                    context.getSourceApplicationContext().restart();
+                    assertThat(keepAliveThreads().size() > threadsBefore.size()).isEqualTo(keepsRunning);
                 });
-        await().until(() -> keepAliveThreads().equals(before));
+        await().until(() -> keepAliveThreads().equals(threadsBefore));
     }
 
     /** Returns the starter's non-daemon threads. The JVM exits when only daemon threads remain. */
@@ -151,20 +151,20 @@ class CoordinationElectionAutoConfigurationTests {
     @Test
     void listenerBeansAreNotified() {
         CompletableFuture<String> elected = new CompletableFuture<>();
-        context.withBean(LeadershipListener.class, () -> new LeadershipListener() {
+        contextRunner.withBean(LeadershipListener.class, () -> new LeadershipListener() {
                     @Override
                     public void elected(io.coordination.election.Leadership leadership) {
                         elected.complete(leadership.group());
                     }
                 })
-                .run(started -> await().untilAsserted(() -> assertThat(elected).isCompletedWithValue("expiry")));
+                .run(context -> await().untilAsserted(() -> assertThat(elected).isCompletedWithValue("expiry")));
     }
 
     @Test
     void hangingListenerDoesNotBlockOtherGroups() {
         CountDownLatch latch = new CountDownLatch(1);
         List<String> received = new CopyOnWriteArrayList<>();
-        context.withPropertyValues("coordination.election.groups.reports.priority=0")
+        contextRunner.withPropertyValues("coordination.election.groups.reports.priority=0")
                 .withInitializer(app -> app.addApplicationListener(event -> {
                     if (event instanceof PayloadApplicationEvent<?> payloadEvent) {
                         if (payloadEvent.getPayload() instanceof LeadershipGranted granted) {
@@ -177,8 +177,8 @@ class CoordinationElectionAutoConfigurationTests {
                         }
                     }
                 }))
-                .run(started -> {
-                    InstanceCoordinator coordinator = awaitLeader(started);
+                .run(context -> {
+                    InstanceCoordinator coordinator = awaitLeader(context);
                     await().until(() -> received.containsAll(List.of("granted expiry", "granted reports")));
                     coordinator.stepDown("reports");
                     await().until(() -> received.contains("revoked reports"));
@@ -187,11 +187,11 @@ class CoordinationElectionAutoConfigurationTests {
     }
 
     @Test
-    void revocationAtShutdownOvertakesASlowListener() {
+    void revocationAtShutdownDoesNotWaitForSlowListener() {
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch revoked = new CountDownLatch(1);
         List<String> received = new CopyOnWriteArrayList<>();
-        context.withPropertyValues("coordination.election.groups.expiry.stop-within=20s")
+        contextRunner.withPropertyValues("coordination.election.groups.expiry.stop-within=20s")
                 .withInitializer(app -> {
                     app.addApplicationListener(ApplicationListener.forPayload(event -> {
                         if (event instanceof LeadershipGranted) {
@@ -208,7 +208,7 @@ class CoordinationElectionAutoConfigurationTests {
                         }
                     }));
                 })
-                .run(started -> entered.await());
+                .run(context -> entered.await());
 
         assertThat(received).containsExactly("revoked", "granted", "revoked");
     }
@@ -223,8 +223,8 @@ class CoordinationElectionAutoConfigurationTests {
 
     @Test
     void invalidLeaderMethodsFailStartup() {
-        context.withBean(InvalidLeaderMethods.class)
-                .run(started -> assertThat(started)
+        contextRunner.withBean(InvalidLeaderMethods.class)
+                .run(context -> assertThat(context)
                         .getFailure()
                         .hasMessageContaining("a group named \"expirry\"; its groups are [expiry]")
                         .hasMessageContaining(
@@ -235,8 +235,8 @@ class CoordinationElectionAutoConfigurationTests {
 
     @Test
     void scalarValueForAGroupIsRejected() {
-        context.withPropertyValues("coordination.election.groups.other=high")
-                .run(started -> assertThat(started)
+        contextRunner.withPropertyValues("coordination.election.groups.other=high")
+                .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
                         .hasMessageContaining("such as coordination.election.groups.other.priority"));
@@ -244,11 +244,11 @@ class CoordinationElectionAutoConfigurationTests {
 
     @Test
     void invalidPropertiesAreReportedByName() {
-        context.withPropertyValues(
+        contextRunner.withPropertyValues(
                         "coordination.election.groups.expiry.priority=1001",
                         "coordination.election.groups.other.lease=1ms",
                         "coordination.election.groups.other.window=2m")
-                .run(started -> assertThat(started)
+                .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
                         .hasMessageContaining("priority must be from -1000 to 1000")

@@ -40,7 +40,7 @@ class CoordinationMessagesAutoConfigurationTests {
 
     private final FakeSynchronizer synchronizer = new FakeSynchronizer();
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues("coordination.store=local")
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,
@@ -50,15 +50,15 @@ class CoordinationMessagesAutoConfigurationTests {
 
     @Test
     void synchronizerFollowsTheApplicationLifecycle() {
-        context.withUserConfiguration(Subscribers.class).run(started -> {
+        contextRunner.withUserConfiguration(Subscribers.class).run(context -> {
             assertThat(synchronizer.calls()).containsExactly("subscribe annotated", "subscribe bean", "start");
             assertThat(synchronizer.status().state()).isEqualTo(State.JOINED);
 
-            started.stop();
-            started.start();
+            context.stop();
+            context.start();
             assertThat(synchronizer.calls()).hasSize(3);
 
-            started.close();
+            context.close();
             assertThat(synchronizer.calls().subList(3, synchronizer.calls().size()))
                     .isNotEmpty()
                     .containsOnly("close");
@@ -69,7 +69,7 @@ class CoordinationMessagesAutoConfigurationTests {
     void messagesStopAfterOperationsAndBeforeLocks() {
         assertThat(new int[] {Phases.PEERS, Phases.LOCKS, Phases.MESSAGES, Phases.OPERATIONS})
                 .isSorted();
-        context.run(started -> assertThat(started.getBean("coordinationMessagesLifecycle", SmartLifecycle.class)
+        contextRunner.run(context -> assertThat(context.getBean("coordinationMessagesLifecycle", SmartLifecycle.class)
                         .getPhase())
                 .isEqualTo(Phases.MESSAGES));
     }
@@ -77,35 +77,35 @@ class CoordinationMessagesAutoConfigurationTests {
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void likelyMisconfigurationsAreLoggedOnce(CapturedOutput output) {
-        context.withPropertyValues("coordination.store=jdbc")
+        contextRunner.withPropertyValues("coordination.store=jdbc")
                 .withBean(LeaseStore.class, () -> new LocalLeaseStore(new SystemTimeSource()))
                 .withBean(
                         "placed",
                         Subscriber.class,
-                        () -> Subscriber.of("orders", Placed.class, message -> {})
+                        () -> Subscriber.of("orders", OrderPlaced.class, message -> {})
                                 .withName("placed"))
                 .withBean(
                         "paid",
                         Subscriber.class,
-                        () -> Subscriber.of("orders", Paid.class, message -> {}).withName("paid"))
-                .run(started -> assertThat(output)
+                        () -> Subscriber.of("orders", OrderPaid.class, message -> {}).withName("paid"))
+                .run(context -> assertThat(output)
                         .containsOnlyOnce("Messages reach only this instance")
-                        .containsOnlyOnce("Listeners of the topic \"orders\" declare the types [" + Paid.class.getName()
-                                + ", " + Placed.class.getName() + "]"));
+                        .containsOnlyOnce("Listeners of the topic \"orders\" declare the types [" + OrderPaid.class.getName()
+                                + ", " + OrderPlaced.class.getName() + "]"));
     }
 
-    record Placed(int amount) {}
+    record OrderPlaced(int amount) {}
 
-    record Paid(int amount) {}
+    record OrderPaid(int amount) {}
 
     @Test
     void topicPropertiesOverrideOptionsInCode() {
-        context.withUserConfiguration(Subscribers.class)
+        contextRunner.withUserConfiguration(Subscribers.class)
                 .withPropertyValues(
                         "coordination.messages.topics.seats.attempts=9",
                         "coordination.messages.topics.seats.first-backoff=2s",
                         "coordination.messages.topics[seats.sold].timeout=7s")
-                .run(started -> {
+                .run(context -> {
                     assertThat(synchronizer.subscriber("annotated").options())
                             .isEqualTo(SubscriberOptions.defaults()
                                     .withConcurrency(2)
@@ -118,8 +118,8 @@ class CoordinationMessagesAutoConfigurationTests {
 
     @Test
     void publishPropertyIsRejectedWithACustomSynchronizer() {
-        context.withPropertyValues("coordination.messages.topics.seats.publish=after-commit")
-                .run(started -> assertThat(started)
+        contextRunner.withPropertyValues("coordination.messages.topics.seats.publish=after-commit")
+                .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
                         .hasMessageContaining("Call SynchronizerBuilder.publishing where it is built"));
@@ -127,8 +127,8 @@ class CoordinationMessagesAutoConfigurationTests {
 
     @Test
     void dottedTopicWithoutBracketsIsRejected() {
-        context.withPropertyValues("coordination.messages.topics.seats.sold.timeout=7s")
-                .run(started -> assertThat(started)
+        contextRunner.withPropertyValues("coordination.messages.topics.seats.sold.timeout=7s")
+                .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
                         .hasMessageContaining("coordination.messages.topics.\"[seats.sold]\".timeout"));
@@ -136,12 +136,12 @@ class CoordinationMessagesAutoConfigurationTests {
 
     @Test
     void subscribersRequireAPrimarySynchronizer() {
-        ApplicationContextRunner twoSynchronizers = context.withBean("other", FakeSynchronizer.class);
+        ApplicationContextRunner twoSynchronizers = contextRunner.withBean("other", FakeSynchronizer.class);
 
-        twoSynchronizers.run(started -> assertThat(started).hasNotFailed());
+        twoSynchronizers.run(context -> assertThat(context).hasNotFailed());
         twoSynchronizers
                 .withUserConfiguration(Subscribers.class)
-                .run(started -> assertThat(started)
+                .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
                         .hasMessageContaining("expected single matching bean but found 2"));
@@ -151,27 +151,27 @@ class CoordinationMessagesAutoConfigurationTests {
     void bootJacksonVersionIsPreferredForPayloads() {
         String expected = SpringBootVersion.getVersion().startsWith("3.") ? "row-number" : "row_number";
 
-        assertPropertyIsNamed(expected, context);
+        assertPropertyIsNamed(expected, contextRunner);
     }
 
     @Test
-    void onlyAvailableJacksonVersionWritesPayloads() {
-        assertPropertyIsNamed("row-number", context.withClassLoader(new FilteredClassLoader("tools.jackson")));
-        assertPropertyIsNamed("row_number", context.withClassLoader(new FilteredClassLoader(ObjectMapper.class)));
+    void payloadsUseWhicheverJacksonVersionIsAvailable() {
+        assertPropertyIsNamed("row-number", contextRunner.withClassLoader(new FilteredClassLoader("tools.jackson")));
+        assertPropertyIsNamed("row_number", contextRunner.withClassLoader(new FilteredClassLoader(ObjectMapper.class)));
     }
 
     @Test
     void jackson3CodecCanBeInjectedByClass() {
-        context.withClassLoader(new FilteredClassLoader(ObjectMapper.class))
-                .run(started -> assertThat(started).hasSingleBean(JsonPayloadCodec.class));
+        contextRunner.withClassLoader(new FilteredClassLoader(ObjectMapper.class))
+                .run(context -> assertThat(context).hasSingleBean(JsonPayloadCodec.class));
     }
 
     /**
      * Asserts the JSON name of a payload property. The application's Jackson 2 mapper writes kebab case, and its
      * Jackson 3 mapper writes snake case.
      */
-    private static void assertPropertyIsNamed(String name, ApplicationContextRunner application) {
-        application
+    private static void assertPropertyIsNamed(String name, ApplicationContextRunner runner) {
+        runner
                 .withBean(
                         ObjectMapper.class,
                         () -> new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE))
@@ -180,21 +180,21 @@ class CoordinationMessagesAutoConfigurationTests {
                         () -> JsonMapper.builder()
                                 .propertyNamingStrategy(tools.jackson.databind.PropertyNamingStrategies.SNAKE_CASE)
                                 .build())
-                .run(started -> assertThat(started.getBean(PayloadCodec.class).write(new Seat(7)))
+                .run(context -> assertThat(context.getBean(PayloadCodec.class).write(new Seat(7)))
                         .asString()
                         .isEqualTo("{\"" + name + "\":7}"));
     }
 
     @Test
     void plainCodecIsUsedWithoutJackson() {
-        context.withClassLoader(new FilteredClassLoader("tools.jackson", "com.fasterxml.jackson"))
-                .run(started -> assertThat(started).getBean(PayloadCodec.class).isInstanceOf(PlainPayloadCodec.class));
+        contextRunner.withClassLoader(new FilteredClassLoader("tools.jackson", "com.fasterxml.jackson"))
+                .run(context -> assertThat(context).getBean(PayloadCodec.class).isInstanceOf(PlainPayloadCodec.class));
     }
 
     @Test
     void customCodecReplacesTheDefault() {
-        context.withBean("custom", PlainPayloadCodec.class)
-                .run(started -> assertThat(started).getBean(PayloadCodec.class).isSameAs(started.getBean("custom")));
+        contextRunner.withBean("custom", PlainPayloadCodec.class)
+                .run(context -> assertThat(context).getBean(PayloadCodec.class).isSameAs(context.getBean("custom")));
     }
 
     @Test
@@ -218,8 +218,8 @@ class CoordinationMessagesAutoConfigurationTests {
                 // Otherwise the synchronizer would be created eagerly with all other beans
                 .withInitializer(
                         app -> app.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
-                .run(started -> {
-                    assertThat(started).hasNotFailed();
+                .run(context -> {
+                    assertThat(context).hasNotFailed();
                     assertThat(order).containsExactly("synchronizer", "listens");
                 });
     }

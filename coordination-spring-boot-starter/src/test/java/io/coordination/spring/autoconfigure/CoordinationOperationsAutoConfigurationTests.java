@@ -57,7 +57,7 @@ class CoordinationOperationsAutoConfigurationTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues("coordination.store=local")
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,
@@ -67,9 +67,9 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void operationsWorkWithoutConfiguration() {
-        context.run(started -> {
+        contextRunner.run(applicationContext -> {
             String result =
-                    started.getBean(AtomicOperationExecutor.class).execute(Operation.of("ship", running -> "shipped"));
+                    applicationContext.getBean(AtomicOperationExecutor.class).execute(Operation.of("ship", ctx -> "shipped"));
             assertThat(result).isEqualTo("shipped");
         });
     }
@@ -79,8 +79,8 @@ class CoordinationOperationsAutoConfigurationTests {
         // Previously closed contexts may still start threads. The threads of this context are identified by the group
         // that they inherit.
         ThreadGroup group = new ThreadGroup("application");
-        Runnable application = () -> context.run(started -> {
-            assertThat(started).hasSingleBean(AtomicOperationExecutor.class);
+        Runnable application = () -> contextRunner.run(applicationContext -> {
+            assertThat(applicationContext).hasSingleBean(AtomicOperationExecutor.class);
             assertThat(Thread.getAllStackTraces().keySet())
                     .filteredOn(thread -> group.equals(thread.getThreadGroup()))
                     .extracting(Thread::getName)
@@ -93,13 +93,13 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void optionsAndLimitsComeFromTheProperties() {
-        context.withPropertyValues(
+        contextRunner.withPropertyValues(
                         "coordination.operations.queue-capacity=1",
                         "coordination.operations.reserved-for-critical=0",
                         "coordination.operations.priority=low",
                         "coordination.operations.timeout=7s")
-                .run(started -> {
-                    AtomicOperationExecutor operations = started.getBean(AtomicOperationExecutor.class);
+                .run(applicationContext -> {
+                    AtomicOperationExecutor operations = applicationContext.getBean(AtomicOperationExecutor.class);
                     assertThat(operations.defaultOptions().priority()).isEqualTo(Priority.LOW);
                     assertThat(operations.defaultOptions().timeout()).isEqualTo(Duration.ofSeconds(7));
                     assertThat(operations.counts().remaining()).isEqualTo(1);
@@ -108,64 +108,64 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void customExecutorReplacesTheDefault() {
-        context.withUserConfiguration(CustomExecutorConfiguration.class).run(started -> {
-            assertThat(started).hasSingleBean(AtomicOperationExecutor.class).hasSingleBean(OperationsView.class);
-            assertThat(started.getBean(AtomicOperationExecutor.class)).isSameAs(started.getBean("customExecutor"));
+        contextRunner.withUserConfiguration(CustomExecutorConfiguration.class).run(applicationContext -> {
+            assertThat(applicationContext).hasSingleBean(AtomicOperationExecutor.class).hasSingleBean(OperationsView.class);
+            assertThat(applicationContext.getBean(AtomicOperationExecutor.class)).isSameAs(applicationContext.getBean("customExecutor"));
         });
     }
 
     @Test
     void allExecutorBeansShutDownWithTheContext() {
         List<AtomicOperationExecutor> executors = new CopyOnWriteArrayList<>();
-        context.withUserConfiguration(TwoExecutors.class).run(started -> {
-            assertThat(started).doesNotHaveBean(OperationsView.class);
+        contextRunner.withUserConfiguration(TwoExecutorsConfiguration.class).run(applicationContext -> {
+            assertThat(applicationContext).doesNotHaveBean(OperationsView.class);
             executors.addAll(
-                    started.getBeansOfType(AtomicOperationExecutor.class).values());
+                    applicationContext.getBeansOfType(AtomicOperationExecutor.class).values());
         });
 
         assertThat(executors)
                 .hasSize(2)
                 .allSatisfy(executor -> assertThatThrownBy(
-                                () -> executor.submit(Operation.of("ship", running -> "shipped")))
+                                () -> executor.submit(Operation.of("ship", ctx -> "shipped")))
                         .isInstanceOf(OperationRejectedException.class));
     }
 
     @Test
     void lockedOperationUsesTheApplicationLockManager() {
-        context.run(started -> {
-            DistributedLockManager locks = started.getBean(DistributedLockManager.class);
-            Operation<String> ship = Operation.of("ship", running -> {
-                        Lease lease = running.lease().orElseThrow();
+        contextRunner.run(applicationContext -> {
+            DistributedLockManager locks = applicationContext.getBean(DistributedLockManager.class);
+            Operation<String> ship = Operation.of("ship", ctx -> {
+                        Lease lease = ctx.lease().orElseThrow();
                         return locks.locks().get(0).resource().name() + " "
                                 + lease.resource().key();
                     })
                     .withLock(SEAT, LockOptions.defaults());
 
-            String result = started.getBean(AtomicOperationExecutor.class).execute(ship);
+            String result = applicationContext.getBean(AtomicOperationExecutor.class).execute(ship);
             assertThat(result).isEqualTo("seat 12");
         });
     }
 
     @Test
     void everyObserverBeanIsNotified() {
-        context.withUserConfiguration(CustomObserverConfiguration.class).run(started -> {
-            started.getBean(AtomicOperationExecutor.class)
-                    .submit(Operation.of("ship", running -> "shipped"))
+        contextRunner.withUserConfiguration(CustomObserverConfiguration.class).run(applicationContext -> {
+            applicationContext.getBean(AtomicOperationExecutor.class)
+                    .submit(Operation.of("ship", ctx -> "shipped"))
                     .settled()
                     .join();
-            await().untilAsserted(() -> assertThat(started.getBean(SettledOperationRecorder.class).names)
+            await().untilAsserted(() -> assertThat(applicationContext.getBean(SettledOperationRecorder.class).names)
                     .containsExactly("ship"));
         });
     }
 
     @Test
-    void customSurroundingsRunInsideTheBuiltInOnes() {
-        context.withUserConfiguration(CustomSurroundingsConfiguration.class).run(started -> {
-            started.getBean(AtomicOperationExecutor.class)
-                    .submit(Operation.of("ship", running -> "shipped"))
+    void customContextPropagatorRunsInsideBuiltInOnes() {
+        contextRunner.withUserConfiguration(CustomSurroundingsConfiguration.class).run(applicationContext -> {
+            applicationContext.getBean(AtomicOperationExecutor.class)
+                    .submit(Operation.of("ship", ctx -> "shipped"))
                     .settled()
                     .join();
-            assertThat(started.getBean(LogKeyRecorder.class).names).containsExactly("ship");
+            assertThat(applicationContext.getBean(LogKeyRecorder.class).names).containsExactly("ship");
         });
     }
 
@@ -173,18 +173,18 @@ class CoordinationOperationsAutoConfigurationTests {
     void operationHasItsOwnObservationAndLogKeys() {
         ObservationRegistry observations = ObservationRegistry.create();
         observations.observationConfig().observationHandler(observationContext -> true);
-        context.withBean(ObservationRegistry.class, () -> observations).run(started -> {
-            AtomicOperationExecutor operations = started.getBean(AtomicOperationExecutor.class);
+        contextRunner.withBean(ObservationRegistry.class, () -> observations).run(applicationContext -> {
+            AtomicOperationExecutor operations = applicationContext.getBean(AtomicOperationExecutor.class);
             Observation current = operations
-                    .submit(Operation.of("ship", running -> {
-                        assertThat(MDC.get(LogKeys.ID)).isEqualTo(running.id());
+                    .submit(Operation.of("ship", ctx -> {
+                        assertThat(MDC.get(LogKeys.ID)).isEqualTo(ctx.id());
                         return observations.getCurrentObservation();
                     }))
                     .result()
                     .join();
             assertThat(current).isNotNull();
             assertThat(current.getContext().getName()).isEqualTo("coordination.operation");
-            assertThat(started)
+            assertThat(applicationContext)
                     .hasSingleBean(ObservedOperations.class)
                     .hasSingleBean(PropagatedContext.class)
                     .hasSingleBean(LogKeys.class);
@@ -193,27 +193,27 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void observationRegistryCanDependOnTheExecutor() {
-        context.withUserConfiguration(ExecutorDependentObservations.class).run(started -> {
-            assertThat(started).hasNotFailed();
-            started.getBean(AtomicOperationExecutor.class).execute(Operation.of("ship", running -> "shipped"));
+        contextRunner.withUserConfiguration(ExecutorDependentObservationConfiguration.class).run(applicationContext -> {
+            assertThat(applicationContext).hasNotFailed();
+            applicationContext.getBean(AtomicOperationExecutor.class).execute(Operation.of("ship", ctx -> "shipped"));
         });
     }
 
     @Test
     void failedRollbackPublishesAnApplicationEvent() {
         CompletableFuture<RollbackFailed> event = new CompletableFuture<>();
-        context.withInitializer(application -> application.addApplicationListener(
+        contextRunner.withInitializer(application -> application.addApplicationListener(
                         ApplicationListener.forPayload((RollbackFailed failed) -> event.complete(failed))))
-                .run(started -> {
-                    Operation<String> failing = Operation.<String>of("ship", running -> {
+                .run(applicationContext -> {
+                    Operation<String> failingOperation = Operation.<String>of("ship", ctx -> {
                                 throw new IllegalStateException("no truck");
                             })
                             .withOptions(options -> options.withRollbackAttempts(1))
                             .withRollback(rollback -> {
                                 throw new IllegalStateException("rollback failed");
                             });
-                    assertThatThrownBy(() -> started.getBean(AtomicOperationExecutor.class)
-                                    .execute(failing))
+                    assertThatThrownBy(() -> applicationContext.getBean(AtomicOperationExecutor.class)
+                                    .execute(failingOperation))
                             .hasMessage("no truck");
                     assertThat(event.get(30, TimeUnit.SECONDS).rollback().failure())
                             .hasMessageContaining("rollback failed");
@@ -224,13 +224,13 @@ class CoordinationOperationsAutoConfigurationTests {
     void stallPublishesAnApplicationEvent() {
         CompletableFuture<OperationsStalled> event = new CompletableFuture<>();
         CountDownLatch release = new CountDownLatch(1);
-        context.withPropertyValues("coordination.operations.stall-threshold=50ms")
+        contextRunner.withPropertyValues("coordination.operations.stall-threshold=50ms")
                 .withInitializer(application -> application.addApplicationListener(
                         ApplicationListener.forPayload((OperationsStalled stalled) -> event.complete(stalled))))
-                .run(started -> {
-                    AtomicOperationExecutor operations = started.getBean(AtomicOperationExecutor.class);
-                    operations.submit(Operation.of("stuck", running -> release.await(30, TimeUnit.SECONDS)));
-                    operations.submit(Operation.of("ship", running -> "shipped"));
+                .run(applicationContext -> {
+                    AtomicOperationExecutor operations = applicationContext.getBean(AtomicOperationExecutor.class);
+                    operations.submit(Operation.of("stuck", ctx -> release.await(30, TimeUnit.SECONDS)));
+                    operations.submit(Operation.of("ship", ctx -> "shipped"));
                     assertThat(event.get(30, TimeUnit.SECONDS).running())
                             .singleElement()
                             .satisfies(status -> assertThat(status.name()).isEqualTo("stuck"));
@@ -241,13 +241,13 @@ class CoordinationOperationsAutoConfigurationTests {
     @Test
     void failingListenerIsLogged(CapturedOutput output) {
         CompletableFuture<Object> notified = new CompletableFuture<>();
-        context.withInitializer(application ->
+        contextRunner.withInitializer(application ->
                         application.addApplicationListener(ApplicationListener.forPayload((RollbackFailed failed) -> {
                             notified.complete(failed);
                             throw new IllegalStateException("listener");
                         })))
-                .run(started -> {
-                    started.getBean(ApplicationEvents.class)
+                .run(applicationContext -> {
+                    applicationContext.getBean(ApplicationEvents.class)
                             .rolledBack(new RollbackReport(
                                     "1", "ship", 1, Duration.ZERO, false, new IllegalStateException()));
                     notified.join();
@@ -258,16 +258,16 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void bootExecutorAndSchedulerAreRetained() {
-        context.withUserConfiguration(Scheduling.class)
-                .run(started -> assertThat(started.getBeanNamesForType(Executor.class))
+        contextRunner.withUserConfiguration(SchedulingConfiguration.class)
+                .run(applicationContext -> assertThat(applicationContext.getBeanNamesForType(Executor.class))
                         .containsExactlyInAnyOrder("applicationTaskExecutor", "taskScheduler"));
     }
 
     @Test
     void bodiesUseVirtualThreadsWhenEnabled() {
-        context.withPropertyValues("spring.threads.virtual.enabled=true").run(started -> {
-            Thread thread = started.getBean(AtomicOperationExecutor.class)
-                    .submit(Operation.of("ship", running -> Thread.currentThread()))
+        contextRunner.withPropertyValues("spring.threads.virtual.enabled=true").run(applicationContext -> {
+            Thread thread = applicationContext.getBean(AtomicOperationExecutor.class)
+                    .submit(Operation.of("ship", ctx -> Thread.currentThread()))
                     .result()
                     .join();
             assertThat(thread.toString()).startsWith(Runtime.version().feature() >= 21 ? "VirtualThread" : "Thread");
@@ -277,28 +277,28 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void operationsSurviveAContextRestart() {
-        context.run(started -> {
-            ConfigurableApplicationContext running = started.getSourceApplicationContext();
-            AtomicOperationExecutor operations = started.getBean(AtomicOperationExecutor.class);
+        contextRunner.run(applicationContext -> {
+            ConfigurableApplicationContext ctx = applicationContext.getSourceApplicationContext();
+            AtomicOperationExecutor operations = applicationContext.getBean(AtomicOperationExecutor.class);
             CountDownLatch release = new CountDownLatch(1);
-            OperationHandle<Boolean> print =
+            OperationHandle<Boolean> printHandle =
                     operations.submit(Operation.of("print", operationContext -> release.await(30, TimeUnit.SECONDS)));
-            OperationHandle<String> queued = operations.submit(Operation.of("mail", operationContext -> "mailed"));
-            running.stop();
-            running.start();
+            OperationHandle<String> queuedHandle = operations.submit(Operation.of("mail", operationContext -> "mailed"));
+            ctx.stop();
+            ctx.start();
             release.countDown();
-            assertThat(print.result().join()).isTrue();
-            assertThat(queued.result().join()).isEqualTo("mailed");
+            assertThat(printHandle.result().join()).isTrue();
+            assertThat(queuedHandle.result().join()).isEqualTo("mailed");
             operations.execute(Operation.of("ship", operationContext -> "shipped"));
         });
     }
 
     @Test
     void shutdownTimeoutLongerThanThePhaseLogsAWarning(CapturedOutput output) {
-        context.withPropertyValues(
+        contextRunner.withPropertyValues(
                         "coordination.operations.shutdown.timeout=11s",
                         "spring.lifecycle.timeout-per-shutdown-phase=10s")
-                .run(started -> assertThat(output)
+                .run(applicationContext -> assertThat(output)
                         .contains("WARN")
                         .contains("Operations may keep running for PT11S")
                         .contains("spring.lifecycle.timeout-per-shutdown-phase"));
@@ -306,7 +306,7 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void defaultTimeoutsLogNoWarning(CapturedOutput output) {
-        context.run(started -> assertThat(output).doesNotContain("WARN"));
+        contextRunner.run(applicationContext -> assertThat(output).doesNotContain("WARN"));
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -319,7 +319,7 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    static class TwoExecutors {
+    static class TwoExecutorsConfiguration {
 
         @Bean
         AtomicOperationExecutor first() {
@@ -374,7 +374,7 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    static class ExecutorDependentObservations {
+    static class ExecutorDependentObservationConfiguration {
 
         @Bean
         ObservationRegistry observations(AtomicOperationExecutor operations) {
@@ -385,5 +385,5 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Configuration(proxyBeanMethods = false)
     @EnableScheduling
-    static class Scheduling {}
+    static class SchedulingConfiguration {}
 }

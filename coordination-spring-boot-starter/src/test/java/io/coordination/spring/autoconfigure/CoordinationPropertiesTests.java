@@ -24,7 +24,7 @@ import org.springframework.context.annotation.Configuration;
 @ExtendWith(OutputCaptureExtension.class)
 class CoordinationPropertiesTests {
 
-    private final ApplicationContextRunner context =
+    private final ApplicationContextRunner contextRunner =
             new ApplicationContextRunner().withUserConfiguration(Application.class);
 
     @Test
@@ -132,11 +132,11 @@ class CoordinationPropertiesTests {
 
     @Test
     void misspelledSystemPropertyLogsWarning(CapturedOutput output) {
-        context.withSystemProperties(
+        contextRunner.withSystemProperties(
                         "coordination.locks.leese=3s",
                         "coordination.locks.wait.at.most=3s",
                         "coordination.port=tcp://10.0.0.1:80")
-                .run(started -> assertThat(started).hasNotFailed());
+                .run(applicationContext -> assertThat(applicationContext).hasNotFailed());
 
         assertThat(output)
                 .containsOnlyOnce("is ignored because there is no such property")
@@ -149,7 +149,7 @@ class CoordinationPropertiesTests {
                 .filteredOn(name -> name.startsWith("coordination."))
                 .map(name -> name.replace("<name>", "seat").replaceFirst("peers.members$", "peers.members.box-a"))
                 .isNotEmpty()
-                .allSatisfy(name -> assertThat(PropertyNames.nearest(ConfigurationPropertyName.of(name)))
+                .allSatisfy(name -> assertThat(PropertyNames.closestMatch(ConfigurationPropertyName.of(name)))
                         .isEqualTo(name));
     }
 
@@ -174,8 +174,8 @@ class CoordinationPropertiesTests {
     }
 
     private void withBoundProperties(Consumer<CoordinationProperties> check, String... settings) {
-        context.withPropertyValues(settings)
-                .run(started -> check.accept(started.getBean(CoordinationProperties.class)));
+        contextRunner.withPropertyValues(settings)
+                .run(applicationContext -> check.accept(applicationContext.getBean(CoordinationProperties.class)));
     }
 
     @Configuration(proxyBeanMethods = false)

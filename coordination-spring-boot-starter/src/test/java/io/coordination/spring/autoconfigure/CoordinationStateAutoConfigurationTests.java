@@ -28,7 +28,7 @@ import org.springframework.context.event.EventListener;
 
 class CoordinationStateAutoConfigurationTests {
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues(
                     "coordination.store=local",
                     "coordination.node-id=box",
@@ -45,13 +45,13 @@ class CoordinationStateAutoConfigurationTests {
     @Test
     @SuppressWarnings("unchecked")
     void stateBeanIsExposedInEndpointMetersAndEvents() {
-        context.run(started -> {
-            AtomicStateManager<String, String> door = started.getBean("door", AtomicStateManager.class);
+        contextRunner.run(applicationContext -> {
+            AtomicStateManager<String, String> door = applicationContext.getBean("door", AtomicStateManager.class);
             assertThat(door.fire("open").status()).isEqualTo(TransitionStatus.COMMITTED);
             assertThat(door.fire("open").status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
 
             CoordinationReport report =
-                    started.getBean(CoordinationEndpoint.class).report(null, null);
+                    applicationContext.getBean(CoordinationEndpoint.class).report(null, null);
             assertThat(Objects.requireNonNull(report.states())).singleElement().satisfies(row -> {
                 assertThat(row.name()).isEqualTo("front door");
                 assertThat(row.machine()).isEqualTo("door");
@@ -59,14 +59,14 @@ class CoordinationStateAutoConfigurationTests {
                 assertThat(row.history()).extracting("outcome").containsExactly("not-permitted", "committed");
                 assertThat(row.diagram()).startsWith("stateDiagram-v2");
             });
-            assertThat(started.getBean(MeterRegistry.class)
+            assertThat(applicationContext.getBean(MeterRegistry.class)
                             .get("coordination.state.transition")
                             .tags("machine", "door", "from", "closed", "to", "opened", "event", "open")
                             .tag("outcome", "committed")
                             .timer()
                             .count())
                     .isOne();
-            List<Object> events = started.getBean(Door.class).events;
+            List<Object> events = applicationContext.getBean(Door.class).events;
             await().until(() -> events.stream()
                     .anyMatch(event -> event instanceof StateChanged changed
                             && changed.name().equals("front door")
@@ -76,18 +76,18 @@ class CoordinationStateAutoConfigurationTests {
 
     @Test
     void connectionsAreExposedInEndpointAndEvents() {
-        context.run(started -> {
-            started.getBean(ConnectionStateSynchronizer.class)
+        contextRunner.run(applicationContext -> {
+            applicationContext.getBean(ConnectionStateSynchronizer.class)
                     .register("bank")
                     .transitionTo(ConnectionState.CONNECTING);
 
             CoordinationReport report =
-                    started.getBean(CoordinationEndpoint.class).report(null, null);
+                    applicationContext.getBean(CoordinationEndpoint.class).report(null, null);
             assertThat(Objects.requireNonNull(report.connections()))
                     .singleElement()
                     .extracting(ConnectionRow::name, ConnectionRow::state, ConnectionRow::suspected)
                     .containsExactly("bank", "connecting", false);
-            List<Object> events = started.getBean(Door.class).events;
+            List<Object> events = applicationContext.getBean(Door.class).events;
             await().until(() -> events.stream().anyMatch(ConnectionStatus.class::isInstance));
         });
     }
@@ -109,12 +109,12 @@ class CoordinationStateAutoConfigurationTests {
         }
 
         @EventListener
-        void on(StateChanged changed) {
+        void onEvent(StateChanged changed) {
             events.add(changed);
         }
 
         @EventListener
-        void on(ConnectionStatus changed) {
+        void onEvent(ConnectionStatus changed) {
             events.add(changed);
         }
     }

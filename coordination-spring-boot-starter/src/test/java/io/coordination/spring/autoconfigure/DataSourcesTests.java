@@ -34,7 +34,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Tests an application with one database for its data and another for its locks. */
 class DataSourcesTests {
 
-    private static final String SETTINGS = ";DB_CLOSE_DELAY=-1";
+    private static final String URL_SETTINGS = ";DB_CLOSE_DELAY=-1";
 
     private static final Resource SEAT = Resource.of("seat", "12");
 
@@ -44,10 +44,10 @@ class DataSourcesTests {
             .transition("new", "paid", transition -> transition.on("pay"))
             .build();
 
-    private final JdbcDataSource data = h2();
-    private final JdbcDataSource locks = h2();
+    private final JdbcDataSource data = h2DataSource();
+    private final JdbcDataSource locks = h2DataSource();
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues(
                     "coordination.store=local", "coordination.node-id=box", "coordination.jdbc.data-source=locks")
             .withBean("data", DataSource.class, () -> data)
@@ -66,43 +66,43 @@ class DataSourcesTests {
 
     @Test
     void guardStatesAndInboxJoinApplicationTransactions() {
-        context.run(started -> {
+        contextRunner.run(applicationContext -> {
             TransactionTemplate transaction =
-                    new TransactionTemplate(started.getBean(PlatformTransactionManager.class));
+                    new TransactionTemplate(applicationContext.getBean(PlatformTransactionManager.class));
             transaction.executeWithoutResult(status -> {
-                useAll(started);
+                useGuardStatesAndInbox(applicationContext);
                 status.setRollbackOnly();
             });
-            assertThat(rows(data)).isZero();
+            assertThat(rowCount(data)).isZero();
 
-            transaction.executeWithoutResult(status -> useAll(started));
-            assertThat(rows(data)).isEqualTo(3);
+            transaction.executeWithoutResult(status -> useGuardStatesAndInbox(applicationContext));
+            assertThat(rowCount(data)).isEqualTo(3);
         });
     }
 
-    private static void useAll(ApplicationContext started) {
-        started.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(7));
-        pay(started.getBean(SharedStates.class));
-        assertThatCode(() -> started.getBean(Inbox.class)
+    private static void useGuardStatesAndInbox(ApplicationContext applicationContext) {
+        applicationContext.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(7));
+        pay(applicationContext.getBean(SharedStates.class));
+        assertThatCode(() -> applicationContext.getBean(Inbox.class)
                         .handleOnce("board", new MessageId(new ProcessId("box-b", 17), 1), () -> {}))
                 .doesNotThrowAnyException();
     }
 
-    private static int rows(DataSource dataSource) {
-        Integer rows = new JdbcTemplate(dataSource)
+    private static int rowCount(DataSource dataSource) {
+        Integer rowCount = new JdbcTemplate(dataSource)
                 .queryForObject(
                         "select (select count(*) from coordination_fence) + (select count(*) from coordination_state)"
                                 + " + (select count(*) from coordination_inbox)",
                         Integer.class);
-        return rows == null ? -1 : rows;
+        return rowCount == null ? -1 : rowCount;
     }
 
     @Test
     void guardAlsoWorksInTheLockDatabase() {
-        context.run(started -> {
+        contextRunner.run(applicationContext -> {
             new TransactionTemplate(new JdbcTransactionManager(locks))
                     .executeWithoutResult(
-                            status -> started.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(7)));
+                            status -> applicationContext.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(7)));
             assertThat(new JdbcTemplate(locks).queryForList("select token from coordination_fence", Long.class))
                     .containsExactly(7L);
         });
@@ -115,18 +115,18 @@ class DataSourcesTests {
             pay(new SharedStates(managers, new JdbcStateStore(locks)));
         }
 
-        context.run(started -> assertThat(
-                        started.getBean(SharedStates.class).of(ORDER, "17").state())
+        contextRunner.run(applicationContext -> assertThat(
+                        applicationContext.getBean(SharedStates.class).of(ORDER, "17").state())
                 .isEqualTo("paid"));
     }
 
     @Test
     void emptyStateTableInTheLockDatabaseIsIgnored() {
-        context.run(started -> pay(started.getBean(SharedStates.class)));
+        contextRunner.run(applicationContext -> pay(applicationContext.getBean(SharedStates.class)));
         new ResourceDatabasePopulator(new ClassPathResource(StateTable.SCRIPT)).execute(locks);
 
-        context.run(started -> assertThat(
-                        started.getBean(SharedStates.class).of(ORDER, "17").state())
+        contextRunner.run(applicationContext -> assertThat(
+                        applicationContext.getBean(SharedStates.class).of(ORDER, "17").state())
                 .isEqualTo("paid"));
     }
 
@@ -135,14 +135,14 @@ class DataSourcesTests {
         new JdbcTemplate(data).execute("create user guest password 'guest'");
         JdbcDataSource guest = new JdbcDataSource();
         // H2 allows only an administrator to specify settings in the URL
-        guest.setURL(data.getURL().replace(SETTINGS, ""));
+        guest.setURL(data.getURL().replace(URL_SETTINGS, ""));
         guest.setUser("guest");
         guest.setPassword("guest");
 
-        context.withBean("guest", DataSource.class, () -> guest, definition -> definition.setPrimary(true))
+        contextRunner.withBean("guest", DataSource.class, () -> guest, definition -> definition.setPrimary(true))
                 .withPropertyValues("coordination.jdbc.initialize-schema=always")
-                .run(started -> {
-                    pay(started.getBean(SharedStates.class));
+                .run(applicationContext -> {
+                    pay(applicationContext.getBean(SharedStates.class));
                     assertThat(new JdbcTemplate(locks)
                                     .queryForList("select state from coordination_state", String.class))
                             .containsExactly("paid");
@@ -157,9 +157,9 @@ class DataSourcesTests {
         }
     }
 
-    private static JdbcDataSource h2() {
-        JdbcDataSource h2 = new JdbcDataSource();
-        h2.setURL("jdbc:h2:mem:" + UUID.randomUUID() + SETTINGS);
-        return h2;
+    private static JdbcDataSource h2DataSource() {
+        JdbcDataSource h2DataSource = new JdbcDataSource();
+        h2DataSource.setURL("jdbc:h2:mem:" + UUID.randomUUID() + URL_SETTINGS);
+        return h2DataSource;
     }
 }

@@ -34,20 +34,20 @@ class DeadlockDetectionTests {
     @ParameterizedTest
     @CsvSource({"REDIS, true", "POSTGRESQL, false"})
     void deadlockBetweenDiscoveredInstancesHasOneVictim(String store, boolean direct) {
-        String links = "--coordination.peers.direct=" + direct;
+        String directLinksArgument = "--coordination.peers.direct=" + direct;
         assertOneVictim(
-                instances.start(store, List.of(Bank.class), links, "--coordination.node-id=left"),
+                instances.start(store, List.of(BankApplication.class), directLinksArgument, "--coordination.node-id=left"),
                 instances.start(
                         store,
-                        List.of(Bank.class),
-                        links,
+                        List.of(BankApplication.class),
+                        directLinksArgument,
                         "--coordination.node-id=right",
                         "--spring.main.lazy-initialization=true"));
     }
 
     @Test
     void deadlockBetweenVotersHasOneVictim() {
-        try (Instances voters = new Instances(Bank.class, WebApplicationType.NONE)) {
+        try (Instances voters = new Instances(BankApplication.class, WebApplicationType.NONE)) {
             voters.startAll();
 
             assertOneVictim(voters.instance("box-a"), voters.instance("box-b"));
@@ -57,7 +57,7 @@ class DeadlockDetectionTests {
     @Test
     void pageShowsResolvedDeadlock() {
         ApplicationContext instance = instances.start(
-                "H2", List.of(Bank.class), "--management.endpoints.web.exposure.include=coordinationpage");
+                "H2", List.of(BankApplication.class), "--management.endpoints.web.exposure.include=coordinationpage");
 
         CompletableFuture.allOf(transfer(instance, "1", "2"), transfer(instance, "2", "1"))
                 .join();
@@ -69,7 +69,7 @@ class DeadlockDetectionTests {
 
     @Test
     void linkedInstancesWithLocalStoresHaveNoDetector() {
-        try (Instances members = new Instances(Bank.class, WebApplicationType.NONE, "--coordination.store=local")) {
+        try (Instances members = new Instances(BankApplication.class, WebApplicationType.NONE, "--coordination.store=local")) {
             assertThat(members.start("box-a")
                             .getBeanProvider(DeadlockDetector.class)
                             .getIfAvailable())
@@ -84,12 +84,12 @@ class DeadlockDetectionTests {
                 .singleElement()
                 .isInstanceOfSatisfying(
                         LockDeadlockException.class,
-                        refused -> assertThat(refused)
+                        deadlock -> assertThat(deadlock)
                                 .hasMessageContaining(
                                         left.getBean(LocalInstance.class).id().toString())
                                 .hasMessageContaining(
                                         right.getBean(LocalInstance.class).id().toString()));
-        assertThat(deadlocks(left) + deadlocks(right)).isEqualTo(1);
+        assertThat(countDeadlocks(left) + countDeadlocks(right)).isEqualTo(1);
     }
 
     private CompletableFuture<Object> transfer(ApplicationContext instance, String from, String to) {
@@ -98,14 +98,14 @@ class DeadlockDetectionTests {
                 () -> {
                     try {
                         return accounts.transfer(from, to, barrier);
-                    } catch (Exception failed) {
-                        return failed;
+                    } catch (Exception failure) {
+                        return failure;
                     }
                 },
                 task -> new Thread(task).start());
     }
 
-    private static double deadlocks(ApplicationContext instance) {
+    private static double countDeadlocks(ApplicationContext instance) {
         return instance.getBean(MeterRegistry.class)
                 .get("coordination.lock.deadlocks")
                 .tag("name", "account")
@@ -130,7 +130,7 @@ class DeadlockDetectionTests {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    static class Bank {
+    static class BankApplication {
         @Bean
         Accounts accounts(DistributedLockManager locks) {
             return new Accounts(locks);

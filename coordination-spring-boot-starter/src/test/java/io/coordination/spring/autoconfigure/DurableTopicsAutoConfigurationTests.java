@@ -60,16 +60,16 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 @ExtendWith(OutputCaptureExtension.class)
 class DurableTopicsAutoConfigurationTests {
 
-    private static final String DURABLE = "--coordination.messages.topics.sales.publish=durable";
+    private static final String DURABLE_TOPIC_ARGUMENT = "--coordination.messages.topics.sales.publish=durable";
 
     @RegisterExtension
     final StoreBackedInstances instances = new StoreBackedInstances();
 
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
-    private final JdbcTemplate admin = new JdbcTemplate(new DriverManagerDataSource(url, "sa", ""));
+    private final JdbcTemplate adminJdbc = new JdbcTemplate(new DriverManagerDataSource(url, "sa", ""));
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
-            .withPropertyValues("coordination.node-id=box-a", DURABLE.substring(2), "spring.datasource.url=" + url)
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+            .withPropertyValues("coordination.node-id=box-a", DURABLE_TOPIC_ARGUMENT.substring(2), "spring.datasource.url=" + url)
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,
                     CoordinationMessagesAutoConfiguration.class,
@@ -112,14 +112,14 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     @Test
-    void keysRunInParallelAndKeepTheirOrder() {
-        context.withBean(Shipping.class).run(started -> {
+    void keysAreHandledInParallelAndEachInOrder() {
+        contextRunner.withBean(Shipping.class).run(applicationContext -> {
             List<Order> orders = IntStream.range(0, 40)
                     .mapToObj(number -> new Order(number % 4, number / 4))
                     .toList();
-            orders.forEach(order -> messages(started).publish("sales", order));
+            orders.forEach(order -> messages(applicationContext).publish("sales", order));
 
-            List<Order> shipped = started.getBean(Shipping.class).shipped;
+            List<Order> shipped = applicationContext.getBean(Shipping.class).shipped;
             eventually(() -> assertThat(shipped).hasSameSizeAs(orders));
             assertThat(shipped.stream().collect(Collectors.groupingBy(Order::id)))
                     .isEqualTo(orders.stream().collect(Collectors.groupingBy(Order::id)));
@@ -138,10 +138,10 @@ class DurableTopicsAutoConfigurationTests {
 
     @Test
     void pausedContextResumesLikeANewInstance() {
-        ApplicationContextRunner shop = context.withBean(Mails.class).withBean(Invoices.class);
-        shop.run(first -> {
+        ApplicationContextRunner shopRunner = contextRunner.withBean(Mails.class).withBean(Invoices.class);
+        shopRunner.run(first -> {
             first.pause();
-            shop.withPropertyValues("coordination.node-id=box-b").run(second -> {
+            shopRunner.withPropertyValues("coordination.node-id=box-b").run(second -> {
                 messages(second).publish("sales", "during the pause");
                 assertHandledOnly(second, "during the pause");
             });
@@ -176,11 +176,11 @@ class DurableTopicsAutoConfigurationTests {
 
     @Test
     void explicitAttributesApplyEvenIfEqualToDefaults() {
-        Map<String, List<Integer>> found = new HashMap<>();
+        Map<String, List<Integer>> optionsByListener = new HashMap<>();
         SubscriberRegistry registry = new SubscriberRegistry() {
             @Override
             public void add(Subscriber<?> subscriber) {
-                found.put(
+                optionsByListener.put(
                         subscriber.name(),
                         List.of(
                                 subscriber.options().concurrency(),
@@ -188,14 +188,14 @@ class DurableTopicsAutoConfigurationTests {
             }
 
             @Override
-            public String objectionToOnce(String topic) {
+            public String findOncePerApplicationProblem(String topic) {
                 return null;
             }
         };
 
-        context.withBean("a", AttributeListeners.class)
+        contextRunner.withBean("a", AttributeListeners.class)
                 .withBean(SubscriberRegistry.class, () -> registry, definition -> definition.setPrimary(true))
-                .run(started -> assertThat(found)
+                .run(applicationContext -> assertThat(optionsByListener)
                         .isEqualTo(Map.of(
                                 "a.implicit",
                                 List.of(4, 35),
@@ -222,8 +222,8 @@ class DurableTopicsAutoConfigurationTests {
 
     @Test
     void startupReportsAllInvalidListeners() {
-        context.withBean(InvalidListeners.class)
-                .run(started -> assertThat(started)
+        contextRunner.withBean(InvalidListeners.class)
+                .run(applicationContext -> assertThat(applicationContext)
                         .getFailure()
                         .hasMessageContainingAll(
                                 "coordination.messages.topics[prices].publish=durable",
@@ -235,24 +235,24 @@ class DurableTopicsAutoConfigurationTests {
     @Test
     void missingTablesAreLoggedAndOldBehaviorIsKept(CapturedOutput output) {
         createPreviousReleaseTables();
-        admin.execute(
+        adminJdbc.execute(
                 "create user shop password 'shop'; grant select, insert, update, delete on coordination_outbox to shop");
-        ApplicationContextRunner restricted = context.withPropertyValues(
+        ApplicationContextRunner restrictedRunner = contextRunner.withPropertyValues(
                 "spring.datasource.url=" + url.substring(0, url.indexOf(';')),
                 "spring.datasource.username=shop",
                 "spring.datasource.password=shop",
                 "coordination.jdbc.initialize-schema=never");
 
-        restricted.withBean(Mails.class).run(started -> {
-            publishUntilHandled(started, "order");
-            assertThat(started.getBean(Mails.class).mailed).containsExactly("order");
-            assertThat(started.getBean(DurableListeners.class).backlogs()).isEmpty();
+        restrictedRunner.withBean(Mails.class).run(applicationContext -> {
+            publishUntilHandled(applicationContext, "order");
+            assertThat(applicationContext.getBean(Mails.class).mailed).containsExactly("order");
+            assertThat(applicationContext.getBean(DurableListeners.class).backlogs()).isEmpty();
         });
 
         assertThat(output).containsOnlyOnce("R__coordination_tables.sql");
-        restricted
+        restrictedRunner
                 .withBean(Shipping.class)
-                .run(started -> assertThat(started).getFailure().hasMessageContaining("R__coordination_tables.sql"));
+                .run(applicationContext -> assertThat(applicationContext).getFailure().hasMessageContaining("R__coordination_tables.sql"));
     }
 
     @Test
@@ -261,7 +261,7 @@ class DurableTopicsAutoConfigurationTests {
         instances.start(
                 "MARIADB",
                 List.of(Application.class),
-                DURABLE,
+                DURABLE_TOPIC_ARGUMENT,
                 "--coordination.jdbc.outbox-table=" + nameTooLongForSuffix);
 
         assertThat(output).contains("R__coordination_tables.sql");
@@ -273,7 +273,7 @@ class DurableTopicsAutoConfigurationTests {
         createPreviousReleaseTables();
         if (hasTables) {
             new ResourceDatabasePopulator(new ClassPathResource(JdbcDurableStore.SCRIPT))
-                    .execute(admin.getDataSource());
+                    .execute(adminJdbc.getDataSource());
         }
         AtomicBoolean isUp = new AtomicBoolean();
         DataSource initiallyUnavailable = new AbstractDataSource() {
@@ -282,7 +282,7 @@ class DurableTopicsAutoConfigurationTests {
                 if (!isUp.get()) {
                     throw new SQLException("Connection refused", "08001");
                 }
-                return admin.getDataSource().getConnection();
+                return adminJdbc.getDataSource().getConnection();
             }
 
             @Override
@@ -291,16 +291,16 @@ class DurableTopicsAutoConfigurationTests {
             }
         };
 
-        context.withBean(DataSource.class, () -> initiallyUnavailable)
+        contextRunner.withBean(DataSource.class, () -> initiallyUnavailable)
                 .withBean(Mails.class)
                 .withPropertyValues("coordination.jdbc.initialize-schema=never")
-                .run(started -> {
+                .run(applicationContext -> {
                     isUp.set(true);
-                    publishUntilHandled(started, "first");
-                    publishUntilHandled(started, "second");
+                    publishUntilHandled(applicationContext, "first");
+                    publishUntilHandled(applicationContext, "second");
 
                     eventually(() ->
-                            assertThat(started.getBean(Mails.class).mailed).containsExactly("first", "second"));
+                            assertThat(applicationContext.getBean(Mails.class).mailed).containsExactly("first", "second"));
                 });
     }
 
@@ -324,15 +324,15 @@ class DurableTopicsAutoConfigurationTests {
 
     @Test
     void stuckDurableTopicDoesNotBlockOtherTopics() {
-        context.withBean(StuckListeners.class)
+        contextRunner.withBean(StuckListeners.class)
                 .withPropertyValues("coordination.messages.window=8")
-                .run(started -> {
+                .run(applicationContext -> {
                     for (int number = 0; number < 200; number++) {
-                        messages(started).publish("sales", "order");
-                        messages(started).publish("prices", "tea");
+                        messages(applicationContext).publish("sales", "order");
+                        messages(applicationContext).publish("prices", "tea");
                     }
 
-                    eventually(() -> assertThat(started.getBean(StuckListeners.class).prices)
+                    eventually(() -> assertThat(applicationContext.getBean(StuckListeners.class).prices)
                             .hasValue(200));
                 });
     }
@@ -340,13 +340,13 @@ class DurableTopicsAutoConfigurationTests {
     @Test
     void listenerReceivesMessagesFromInstanceWithoutLog() {
         ConfigurableApplicationContext first =
-                instances.start("H2", List.of(Application.class, Shipping.class), DURABLE);
+                instances.start("H2", List.of(Application.class, Shipping.class), DURABLE_TOPIC_ARGUMENT);
         ConfigurableApplicationContext second =
-                instances.start("H2", List.of(Application.class, Shipping.class), DURABLE);
+                instances.start("H2", List.of(Application.class, Shipping.class), DURABLE_TOPIC_ARGUMENT);
         ConfigurableApplicationContext withoutTables = instances.start(
                 "H2",
                 List.of(Application.class),
-                DURABLE,
+                DURABLE_TOPIC_ARGUMENT,
                 "--spring.autoconfigure.exclude=" + DurableTopicsAutoConfiguration.class.getName());
         List<Order> orders =
                 IntStream.range(0, 30).mapToObj(number -> new Order(number, 0)).toList();
@@ -365,7 +365,7 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     private void createPreviousReleaseTables() {
-        new ResourceDatabasePopulator(new ClassPathResource(OutboxTable.SCRIPT)).execute(admin.getDataSource());
+        new ResourceDatabasePopulator(new ClassPathResource(OutboxTable.SCRIPT)).execute(adminJdbc.getDataSource());
     }
 
     private static void publishUntilHandled(ApplicationContext application, Object payload) {

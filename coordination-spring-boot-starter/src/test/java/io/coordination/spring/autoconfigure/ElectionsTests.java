@@ -32,7 +32,7 @@ import org.springframework.context.event.EventListener;
 @Timeout(300)
 class ElectionsTests {
 
-    private static final String GROUP = "--coordination.election.groups.expiry.";
+    private static final String GROUP_PREFIX = "--coordination.election.groups.expiry.";
 
     private final Instances instances = new Instances(Application.class, WebApplicationType.NONE);
 
@@ -45,8 +45,8 @@ class ElectionsTests {
         return instances.instance(node).getBean(InstanceCoordinator.class);
     }
 
-    private Work work(String node) {
-        return instances.instance(node).getBean(Work.class);
+    private LeaderService work(String node) {
+        return instances.instance(node).getBean(LeaderService.class);
     }
 
     /** Waits until all running instances agree on a leader. */
@@ -68,28 +68,28 @@ class ElectionsTests {
     void highestPriorityInstanceLeadsAndRunsTheWork() throws Exception {
         // An election ends when all instances have responded, or when the window elapses, in which case late instances
         // are left out
-        String window = GROUP + "window=5s";
-        instances.start("box-a", GROUP + "priority=1", window);
-        instances.start("box-b", GROUP + "priority=7", window);
-        instances.start("box-c", GROUP + "priority=3", window);
+        String window = GROUP_PREFIX + "window=5s";
+        instances.start("box-a", GROUP_PREFIX + "priority=1", window);
+        instances.start("box-b", GROUP_PREFIX + "priority=7", window);
+        instances.start("box-c", GROUP_PREFIX + "priority=3", window);
 
         Leader leader = awaitLeader();
         assertThat(leader.process().nodeId()).isEqualTo("box-b");
         for (String node : Instances.VOTERS) {
-            work(node).skipped();
+            work(node).runOrSkip();
             assertThat(work(node).terms())
                     .hasSize(node.equals("box-b") ? 1 : 0)
                     .allSatisfy(term -> assertThat(term).isEqualTo(leader.term().toString()));
         }
-        assertThat(work("box-b").strict()).isEqualTo("done");
-        assertThat(catchThrowable(() -> work("box-a").strict()))
+        assertThat(work("box-b").runOrFail()).isEqualTo("done");
+        assertThat(catchThrowable(() -> work("box-a").runOrFail()))
                 .isInstanceOf(NotLeaderException.class)
                 .hasMessageContaining(leader.process().toString());
     }
 
     @Test
     void leadershipMovesOnHandOverStepDownAndShutdown() {
-        Instances.VOTERS.forEach(node -> instances.start(node, GROUP + "lease=5s"));
+        Instances.VOTERS.forEach(node -> instances.start(node, GROUP_PREFIX + "lease=5s"));
         Leader first = awaitLeader();
         String successor = Instances.VOTERS.stream()
                 .filter(node -> !node.equals(first.process().nodeId()))
@@ -129,18 +129,18 @@ class ElectionsTests {
     static class Application {
 
         @Bean
-        Work work(DistributedLockManager locks) {
-            return new Work(locks);
+        LeaderService work(DistributedLockManager locks) {
+            return new LeaderService(locks);
         }
     }
 
-    static class Work {
+    static class LeaderService {
 
         private final List<String> terms = new CopyOnWriteArrayList<>();
         private final List<String> events = new CopyOnWriteArrayList<>();
         private final DistributedLockManager locks;
 
-        Work(DistributedLockManager locks) {
+        LeaderService(DistributedLockManager locks) {
             this.locks = locks;
         }
 
@@ -154,27 +154,27 @@ class ElectionsTests {
         }
 
         @LeaderOnly("expiry")
-        public void skipped() {
+        public void runOrSkip() {
             terms.add(locks.current().orElseThrow().token().toString());
         }
 
         @LeaderOnly(value = "expiry", elsewhere = Elsewhere.FAIL)
-        public String strict() {
+        public String runOrFail() {
             return "done";
         }
 
         @EventListener
-        public void on(LeadershipGranted granted) {
+        public void onEvent(LeadershipGranted granted) {
             events.add("granted " + granted.leadership().term());
         }
 
         @EventListener
-        public void on(LeadershipRevoked revoked) {
+        public void onEvent(LeadershipRevoked revoked) {
             events.add("revoked " + revoked.leadership().term());
         }
 
         @EventListener
-        public void on(LeaderChanged changed) {
+        public void onEvent(LeaderChanged changed) {
             events.add("leader " + changed.leader());
         }
     }

@@ -39,9 +39,9 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith(OutputCaptureExtension.class)
 class EnvironmentVariablesTests {
 
-    private static final String LOCKS = "COORDINATION_LOCKS_NAMES_";
-    private static final String MEMBERS = "COORDINATION_PEERS_MEMBERS_";
-    private static final String SECRET = "COORDINATION_PEERS_SECRET=a secret for tests only";
+    private static final String LOCKS_PREFIX = "COORDINATION_LOCKS_NAMES_";
+    private static final String MEMBERS_PREFIX = "COORDINATION_PEERS_MEMBERS_";
+    private static final String SECRET_VARIABLE = "COORDINATION_PEERS_SECRET=a secret for tests only";
 
     private final RecordingStore store = new RecordingStore();
 
@@ -61,22 +61,22 @@ class EnvironmentVariablesTests {
         "seat,SEAT"
     })
     void variableOverridesLeaseFromAnnotationCodeAndFile(String name, String spelling) {
-        String variable = LOCKS + spelling + "_LEASE=77s";
-        String file = "coordination.locks.names: {\"[" + name + "]\": {lease: 5s, maximum-hold: 3m}}";
+        String variable = LOCKS_PREFIX + spelling + "_LEASE=77s";
+        String yaml = "coordination.locks.names: {\"[" + name + "]\": {lease: 5s, maximum-hold: 3m}}";
 
         withStore(application("lock: '" + name + "'", variable))
                 .withBean(Invoices.class)
-                .run(started -> started.getBean(Invoices.class).send());
+                .run(applicationContext -> applicationContext.getBean(Invoices.class).send());
         assertThat(store.leases.remove(name)).hasSeconds(77);
 
-        withStore(application("", variable)).run(started -> {
-            started.getBean(DistributedLockManager.class).run(Resource.of(name, "7"), lease -> {});
-            started.getBean(DistributedLockManager.class).run(Resource.named("other"), lease -> {});
+        withStore(application("", variable)).run(applicationContext -> {
+            applicationContext.getBean(DistributedLockManager.class).run(Resource.of(name, "7"), lease -> {});
+            applicationContext.getBean(DistributedLockManager.class).run(Resource.named("other"), lease -> {});
         });
         assertThat(store.leases.remove(name)).hasSeconds(77);
         assertThat(store.leases.remove("other")).hasSeconds(30);
 
-        assertThat(options(application(file, variable), name))
+        assertThat(options(application(yaml, variable), name))
                 .extracting(LockOptions::lease, LockOptions::maximumHold)
                 .containsExactly(ofSeconds(77), ofSeconds(180));
     }
@@ -85,10 +85,10 @@ class EnvironmentVariablesTests {
     void differentlySpelledVariablesMergeIntoFileEntry() {
         var application = application(
                 "coordination.locks.names.send-invoices: {lease: 5s, wait-at-most: 1s, renew: false}",
-                LOCKS + "SEND_INVOICES_WAIT_AT_MOST=7s",
-                LOCKS + "SENDINVOICES_MAXIMUMHOLD=8s",
-                LOCKS + "SEND_INVOICES_MINIMUM_HOLD=2 s",
-                LOCKS + "SEND_INVOICES_PERMITS=3");
+                LOCKS_PREFIX + "SEND_INVOICES_WAIT_AT_MOST=7s",
+                LOCKS_PREFIX + "SENDINVOICES_MAXIMUMHOLD=8s",
+                LOCKS_PREFIX + "SEND_INVOICES_MINIMUM_HOLD=2 s",
+                LOCKS_PREFIX + "SEND_INVOICES_PERMITS=3");
 
         assertThat(options(application, "send-invoices"))
                 .isEqualTo(LockOptions.defaults()
@@ -103,7 +103,7 @@ class EnvironmentVariablesTests {
 
     @Test
     void commandLineOverridesVariable() {
-        var application = application("", LOCKS + "SEND_INVOICES_LEASE=7s", LOCKS + "SEND_INVOICES_WAITATMOST=8s")
+        var application = application("", LOCKS_PREFIX + "SEND_INVOICES_LEASE=7s", LOCKS_PREFIX + "SEND_INVOICES_WAITATMOST=8s")
                 .withPropertyValues("coordination.locks.names.send-invoices.lease=9s");
 
         assertThat(options(application, "send-invoices"))
@@ -123,34 +123,34 @@ class EnvironmentVariablesTests {
     void allInvalidVariablesAreReported() {
         var application = application(
                 "coordination.locks.names: {\"[order.ship]\": {lease: 5s}, order-ship: {lease: 6s}}",
-                LOCKS + "ORDER_SHIP_LEASE=7s",
-                LOCKS + "SEND_INVOICES_LEASE_TIME=7s",
-                LOCKS + "LEASE=7s",
-                LOCKS + "SEAT_MAP_LEASE=7s",
-                LOCKS + "SEATMAP_LEASE=8s",
-                LOCKS + "SEAT_MAP_WAIT_AT_MOST=soon",
-                LOCKS + "SEAT_MAP_PERMITS=0");
+                LOCKS_PREFIX + "ORDER_SHIP_LEASE=7s",
+                LOCKS_PREFIX + "SEND_INVOICES_LEASE_TIME=7s",
+                LOCKS_PREFIX + "LEASE=7s",
+                LOCKS_PREFIX + "SEAT_MAP_LEASE=7s",
+                LOCKS_PREFIX + "SEATMAP_LEASE=8s",
+                LOCKS_PREFIX + "SEAT_MAP_WAIT_AT_MOST=soon",
+                LOCKS_PREFIX + "SEAT_MAP_PERMITS=0");
 
         assertThat(startupFailure(application))
-                .contains(LOCKS + "ORDER_SHIP_LEASE matches several names: [order-ship, order.ship]")
-                .contains(LOCKS + "SEND_INVOICES_LEASE_TIME must end with a name and one of LEASE, WAIT_AT_MOST, ")
-                .contains(LOCKS + "LEASE must end with a name")
-                .contains(LOCKS + "SEAT_MAP_LEASE conflicts with the value of " + LOCKS + "SEATMAP_LEASE")
-                .contains("\"soon\" is not a duration", LOCKS + "SEAT_MAP_WAIT_AT_MOST")
+                .contains(LOCKS_PREFIX + "ORDER_SHIP_LEASE matches several names: [order-ship, order.ship]")
+                .contains(LOCKS_PREFIX + "SEND_INVOICES_LEASE_TIME must end with a name and one of LEASE, WAIT_AT_MOST, ")
+                .contains(LOCKS_PREFIX + "LEASE must end with a name")
+                .contains(LOCKS_PREFIX + "SEAT_MAP_LEASE conflicts with the value of " + LOCKS_PREFIX + "SEATMAP_LEASE")
+                .contains("\"soon\" is not a duration", LOCKS_PREFIX + "SEAT_MAP_WAIT_AT_MOST")
                 .contains("locks.names[seatmap].permits");
     }
 
     @Test
     void ambiguousVariableIsRejectedUnlessFileNamesTheLock() {
-        String variable = LOCKS + "SEND_INVOICES_LEASE=77s";
+        String variable = LOCKS_PREFIX + "SEND_INVOICES_LEASE=77s";
         var ambiguous = application("lock: send-invoices", variable);
         var named = application("{lock: send-invoices, coordination.locks.names.sendInvoices: }", variable);
 
         assertThat(startupFailure(ambiguous.withBean(Invoices.class).withBean(Reminders.class)))
-                .contains(LOCKS + "SEND_INVOICES_LEASE matches several names: [send-invoices, sendInvoices]");
-        withStore(named).withBean(Invoices.class).withBean(Reminders.class).run(started -> {
-            started.getBean(Invoices.class).send();
-            started.getBean(Reminders.class).send();
+                .contains(LOCKS_PREFIX + "SEND_INVOICES_LEASE matches several names: [send-invoices, sendInvoices]");
+        withStore(named).withBean(Invoices.class).withBean(Reminders.class).run(applicationContext -> {
+            applicationContext.getBean(Invoices.class).send();
+            applicationContext.getBean(Reminders.class).send();
         });
         assertThat(store.leases)
                 .containsOnly(entry("send-invoices", ofSeconds(9)), entry("sendInvoices", ofSeconds(77)));
@@ -159,7 +159,7 @@ class EnvironmentVariablesTests {
     @Test
     void variableUsedInPlaceholderMayHaveAnyName() {
         var application =
-                application("coordination.locks.names.seat.lease: ${" + LOCKS + "SEAT_TTL}", LOCKS + "SEAT_TTL=7s");
+                application("coordination.locks.names.seat.lease: ${" + LOCKS_PREFIX + "SEAT_TTL}", LOCKS_PREFIX + "SEAT_TTL=7s");
 
         assertThat(options(application, "seat").lease()).hasSeconds(7);
     }
@@ -172,8 +172,8 @@ class EnvironmentVariablesTests {
                         "COORDINATION_ELECTION_GROUPS_CLEAN_UP_MAY_LEAD=false",
                         "COORDINATION_ELECTION_GROUPS_EXPIRY_STOPWITHIN=5s")
                 .withConfiguration(AutoConfigurations.of(CoordinationElectionAutoConfiguration.class))
-                .run(started -> {
-                    InstanceCoordinator coordinator = started.getBean(InstanceCoordinator.class);
+                .run(applicationContext -> {
+                    InstanceCoordinator coordinator = applicationContext.getBean(InstanceCoordinator.class);
                     assertThat(coordinator.groups()).hasSize(3);
                     assertThat(coordinator.status("nightlyJobs").settings().priority())
                             .isEqualTo(7);
@@ -190,9 +190,9 @@ class EnvironmentVariablesTests {
     void variablesOverrideMemberAddresses() {
         var application = application(
                 "coordination: {node-id: box-a, peers.members: {box-a: 'ws://a:1', box-b: 'ws://b:1', box-2: 'ws://c:1'}}",
-                SECRET,
-                MEMBERS + "BOX_A=ws://a:2",
-                MEMBERS + "BOX2=ws://c:2");
+                SECRET_VARIABLE,
+                MEMBERS_PREFIX + "BOX_A=ws://a:2",
+                MEMBERS_PREFIX + "BOX2=ws://c:2");
 
         assertThat(boundProperties(application).peers().members())
                 .containsOnly(entry("box-a", "ws://a:2"), entry("box-b", "ws://b:1"), entry("box-2", "ws://c:2"));
@@ -201,7 +201,7 @@ class EnvironmentVariablesTests {
     @Test
     void membersDefinedOnlyByVariablesUseDots() {
         String[] variables = {
-            SECRET, MEMBERS + "10_0_1_11=ws://a:1", MEMBERS + "10_0_11_1=ws://b:1", MEMBERS + "BOX_C=ws://c:1"
+            SECRET_VARIABLE, MEMBERS_PREFIX + "10_0_1_11=ws://a:1", MEMBERS_PREFIX + "10_0_11_1=ws://b:1", MEMBERS_PREFIX + "BOX_C=ws://c:1"
         };
 
         assertThat(boundProperties(application("coordination.node-id: box.c", variables))
@@ -268,8 +268,8 @@ class EnvironmentVariablesTests {
 
     private static LockOptions options(ApplicationContextRunner application, String name) {
         LockOptions[] options = new LockOptions[1];
-        application.run(started ->
-                options[0] = started.getBean(DistributedLockManager.class).optionsFor(Resource.named(name)));
+        application.run(applicationContext ->
+                options[0] = applicationContext.getBean(DistributedLockManager.class).optionsFor(Resource.named(name)));
         return options[0];
     }
 

@@ -36,15 +36,15 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @ExtendWith(OutputCaptureExtension.class)
 class ExactlyOnceAutoConfigurationTests {
 
-    private static final String DURABLE = "coordination.messages.topics.sales.publish=durable";
-    private static final List<Class<?>> SHOP = List.of(Application.class, Listeners.class);
+    private static final String DURABLE_TOPIC_PROPERTY = "coordination.messages.topics.sales.publish=durable";
+    private static final List<Class<?>> SHOP_SOURCES = List.of(Application.class, Listeners.class);
 
     @RegisterExtension
     final StoreBackedInstances instances = new StoreBackedInstances();
 
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
 
-    private final ApplicationContextRunner singleInstance = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues("spring.datasource.url=" + url, "spring.datasource.username=sa")
             .withConfiguration(AutoConfigurations.of(
                     DataSourceAutoConfiguration.class,
@@ -60,9 +60,9 @@ class ExactlyOnceAutoConfigurationTests {
 
     @Test
     void instanceWithoutNodeIdWarnsOncePerListener(CapturedOutput output) {
-        instances.start("H2", SHOP, "--" + DURABLE);
+        instances.start("H2", SHOP_SOURCES, "--" + DURABLE_TOPIC_PROPERTY);
 
-        assertThat(warnings(output))
+        assertThat(findWarnings(output))
                 .hasSize(2)
                 .allMatch(line -> line.contains("oncePerApplication = true") && line.contains("host name"))
                 .anyMatch(line -> line.contains("\"shipping\"") && !line.contains("publish=durable"))
@@ -72,17 +72,17 @@ class ExactlyOnceAutoConfigurationTests {
 
     @Test
     void additionalInstanceWarnsUnlessLoggerIsDisabled(CapturedOutput output) {
-        instances.start("H2", SHOP, "--coordination.node-id=shop-a");
-        assertThat(warnings(output)).isEmpty();
+        instances.start("H2", SHOP_SOURCES, "--coordination.node-id=shop-a");
+        assertThat(findWarnings(output)).isEmpty();
 
         String logger = "io.coordination.exactly-once.listeners.count";
         try {
-            instances.start("H2", SHOP, "--coordination.node-id=shop-b", "--logging.level." + logger + "=error");
+            instances.start("H2", SHOP_SOURCES, "--coordination.node-id=shop-b", "--logging.level." + logger + "=error");
         } finally {
             LoggingSystem.get(getClass().getClassLoader()).setLogLevel(logger, null);
         }
 
-        assertThat(warnings(output))
+        assertThat(findWarnings(output))
                 .singleElement()
                 .asString()
                 .contains(
@@ -91,37 +91,37 @@ class ExactlyOnceAutoConfigurationTests {
 
     @Test
     void singleInstanceWarnsOnlyIfMessagesOutliveIt(CapturedOutput output, @TempDir Path folder) {
-        ApplicationContextRunner shop = singleInstance.withBean(Listeners.class).withPropertyValues(DURABLE);
+        ApplicationContextRunner shopRunner = contextRunner.withBean(Listeners.class).withPropertyValues(DURABLE_TOPIC_PROPERTY);
 
-        shop.run(started -> assertThat(started).hasNotFailed());
-        assertThat(warnings(output)).isEmpty();
+        shopRunner.run(applicationContext -> assertThat(applicationContext).hasNotFailed());
+        assertThat(findWarnings(output)).isEmpty();
 
-        shop.withPropertyValues(
+        shopRunner.withPropertyValues(
                         "spring.datasource.url=jdbc:h2:file:" + folder.resolve("shop"),
                         "coordination.jdbc.initialize-schema=always")
-                .run(started -> assertThat(started).hasNotFailed());
-        assertThat(warnings(output)).singleElement().asString().contains("\"shipping\"");
+                .run(applicationContext -> assertThat(applicationContext).hasNotFailed());
+        assertThat(findWarnings(output)).singleElement().asString().contains("\"shipping\"");
     }
 
     @Test
     void rowsOfInstanceStoppedAWeekAgoAreDeleted() {
-        singleInstance
+        contextRunner
                 .withBean(Listeners.class)
                 .withPropertyValues("coordination.node-id=old")
-                .run(started -> started.getBean(CrossInstanceSynchronizer.class)
+                .run(applicationContext -> applicationContext.getBean(CrossInstanceSynchronizer.class)
                         .publish("seats", "A-12", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                         .toCompletableFuture()
                         .join());
 
-        singleInstance.withPropertyValues("coordination.node-id=new").run(started -> {
-            JdbcTemplate jdbc = new JdbcTemplate(started.getBean(DataSource.class));
+        contextRunner.withPropertyValues("coordination.node-id=new").run(applicationContext -> {
+            JdbcTemplate jdbc = new JdbcTemplate(applicationContext.getBean(DataSource.class));
             assertThat(jdbc.update(
                             "update coordination_inbox set last_number = last_number - ? where receiver <> 'old'",
                             Duration.ofDays(8).toNanos() / 1_000))
                     .isOne();
             VirtualTime time = new VirtualTime();
             InboxCleanup cleanup = new InboxCleanup(
-                    started.getBean(JdbcInbox.class), "", "default", new ProcessId("new", 1), List::of);
+                    applicationContext.getBean(JdbcInbox.class), "", "default", new ProcessId("new", 1), List::of);
             new InboxSweeper(() -> List.of(cleanup), () -> null, time, time).start(0);
 
             time.advance(Duration.ofMinutes(4));
@@ -134,10 +134,10 @@ class ExactlyOnceAutoConfigurationTests {
     }
 
     @Test
-    void rowUseIsRecordedWhileInstanceRuns() {
-        singleInstance.run(started -> {
-            JdbcInbox inbox = started.getBean(JdbcInbox.class);
-            JdbcTemplate jdbc = new JdbcTemplate(started.getBean(DataSource.class));
+    void inboxRowUsageIsRecordedWhileInstanceRuns() {
+        contextRunner.run(applicationContext -> {
+            JdbcInbox inbox = applicationContext.getBean(JdbcInbox.class);
+            JdbcTemplate jdbc = new JdbcTemplate(applicationContext.getBean(DataSource.class));
             VirtualTime time = new VirtualTime();
             InboxCleanup cleanup = new InboxCleanup(inbox, "", "default", new ProcessId("a", 1), List::of);
             new InboxSweeper(() -> List.of(cleanup), () -> null, time, time).start(1);
@@ -152,7 +152,7 @@ class ExactlyOnceAutoConfigurationTests {
         });
     }
 
-    private static List<String> warnings(CapturedOutput output) {
+    private static List<String> findWarnings(CapturedOutput output) {
         return output.getAll()
                 .lines()
                 .filter(line -> line.contains("WARN") && line.contains("exactlyOnce"))

@@ -54,7 +54,7 @@ class GracefulShutdownTests {
     @Test
     void listedInstanceReceivesMessagesRightAfterStartup(CapturedOutput output) {
         try (Instances members = new Instances(
-                Member.class,
+                ListedApplication.class,
                 WebApplicationType.NONE,
                 "--coordination.peers.workers=true",
                 "--coordination.peers.fresh=false")) {
@@ -78,23 +78,23 @@ class GracefulShutdownTests {
     @ParameterizedTest
     @CsvSource({"H2,true", "POSTGRESQL,false"})
     void stoppedInstanceWithInboxCatchesUpAfterRestart(String store, boolean isDirect, CapturedOutput output) {
-        Function<String, ConfigurableApplicationContext> start = node -> instances.start(
+        Function<String, ConfigurableApplicationContext> startInstance = node -> instances.start(
                 store,
                 List.of(Application.class, Totals.class),
                 "--coordination.node-id=" + node + "-" + instances.application,
                 "--coordination.peers.direct=" + isDirect,
                 "--coordination.messages.patience=10m");
-        var remaining = start.apply("a");
-        start.apply("b").close();
-        messages(remaining)
+        var remainingInstance = startInstance.apply("a");
+        startInstance.apply("b").close();
+        messages(remainingInstance)
                 .publish("sales", "A-12", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                 .toCompletableFuture()
                 .join();
-        var restarted = start.apply("b");
+        var restarted = startInstance.apply("b");
         eventually(() -> assertThat(restarted.getBean(Totals.class).counted()).containsExactly("A-12"));
         restarted.close();
-        messages(remaining).publish("sales", "A-13");
-        remaining.close();
+        messages(remainingInstance).publish("sales", "A-13");
+        remainingInstance.close();
         assertThat(output.toString()).doesNotContainPattern(WARNING);
     }
 
@@ -114,7 +114,7 @@ class GracefulShutdownTests {
                 List.of(Application.class),
                 "--coordination.messages.topics.mails.publish=durable",
                 "--coordination.messages.window=4");
-        JdbcTemplate database = new JdbcTemplate(instance.getBean(DataSource.class));
+        JdbcTemplate jdbc = new JdbcTemplate(instance.getBean(DataSource.class));
         // The listener fails once, and the backlog waits for its next attempt
         Duration hour = Duration.ofHours(1);
         messages(instance)
@@ -129,7 +129,7 @@ class GracefulShutdownTests {
         int outputLengthBeforeStop = output.toString().length();
         instance.close();
         assertThat(output.toString().substring(outputLengthBeforeStop)).doesNotContainPattern(WARNING);
-        assertThat(database.queryForList(
+        assertThat(jdbc.queryForList(
                         "select id from coordination_outbox where application like ?",
                         "%" + instances.application + "%"))
                 .hasSize(100);
@@ -163,7 +163,7 @@ class GracefulShutdownTests {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration(excludeName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
     @Import(Prices.class)
-    static class Member {}
+    static class ListedApplication {}
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration

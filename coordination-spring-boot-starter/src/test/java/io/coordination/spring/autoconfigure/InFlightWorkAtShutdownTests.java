@@ -38,7 +38,7 @@ import org.springframework.web.bind.annotation.RestController;
 class InFlightWorkAtShutdownTests {
 
     /** The kinds of work, each with the shutdown phase in which it continues. */
-    enum Work {
+    enum WorkType {
         REQUEST(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE + 1),
         TASK(SmartLifecycle.DEFAULT_PHASE),
         AWAITED_TASK(Integer.MIN_VALUE),
@@ -49,14 +49,14 @@ class InFlightWorkAtShutdownTests {
 
         final int phase;
 
-        Work(int phase) {
+        WorkType(int phase) {
             this.phase = phase;
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void inFlightWorkCompletesNormally(Work work) throws Exception {
+    void inFlightWorkCompletesNormally(WorkType work) throws Exception {
         ConfigurableApplicationContext app = SpringApplication.run(
                 App.class,
                 "--work=" + work,
@@ -64,9 +64,9 @@ class InFlightWorkAtShutdownTests {
                 "--spring.main.banner-mode=off",
                 "--spring.datasource.generate-unique-name=true",
                 "--coordination.store=jdbc",
-                "--spring.task.execution.shutdown.await-termination=" + (work == Work.AWAITED_TASK),
+                "--spring.task.execution.shutdown.await-termination=" + (work == WorkType.AWAITED_TASK),
                 "--spring.task.execution.shutdown.await-termination-period=60s",
-                "--spring.task.scheduling.shutdown.await-termination=" + (work == Work.AWAITED_JOB),
+                "--spring.task.scheduling.shutdown.await-termination=" + (work == WorkType.AWAITED_JOB),
                 "--spring.task.scheduling.shutdown.await-termination-period=60s");
         InFlightTask task = app.getBean(InFlightTask.class);
         switch (work) {
@@ -101,7 +101,7 @@ class InFlightWorkAtShutdownTests {
     static class App {
 
         @Bean
-        Poller poller(InFlightTask task, @Value("${work}") Work work) {
+        Poller poller(InFlightTask task, @Value("${work}") WorkType work) {
             return new Poller(task, work);
         }
     }
@@ -144,7 +144,7 @@ class InFlightWorkAtShutdownTests {
         }
 
         @CausalListener("tasks")
-        void on(String message) {
+        void onMessage(String message) {
             String unused = run();
         }
     }
@@ -154,10 +154,10 @@ class InFlightWorkAtShutdownTests {
 
         final Thread thread;
         private final InFlightTask task;
-        private final Work work;
+        private final WorkType work;
         private volatile boolean isRunning;
 
-        Poller(InFlightTask task, Work work) {
+        Poller(InFlightTask task, WorkType work) {
             this.task = task;
             this.work = work;
             this.thread = new Thread(task::run);
@@ -172,7 +172,7 @@ class InFlightWorkAtShutdownTests {
         public void stop() {
             isRunning = false;
             task.proceed.countDown();
-            if (work == Work.ADAPTER) {
+            if (work == WorkType.ADAPTER) {
                 close();
             }
         }

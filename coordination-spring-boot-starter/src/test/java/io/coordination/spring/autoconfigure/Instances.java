@@ -32,31 +32,31 @@ final class Instances implements AutoCloseable {
             "coordination.peers.workers", "false",
             "coordination.peers.max-clock-difference", "100ms");
 
-    private final Class<?> application;
-    private final WebApplicationType type;
+    private final Class<?> applicationClass;
+    private final WebApplicationType webApplicationType;
     private final List<String> settings;
     private final Map<String, Integer> ports = new TreeMap<>();
-    private final Map<String, ConfigurableApplicationContext> running = new TreeMap<>();
+    private final Map<String, ConfigurableApplicationContext> runningInstances = new TreeMap<>();
 
     /**
      * Creates the fixture without starting any instance.
      *
      * @param settings the command-line arguments for all instances
      */
-    Instances(Class<?> application, WebApplicationType type, String... settings) {
-        this.application = application;
-        this.type = type;
+    Instances(Class<?> applicationClass, WebApplicationType webApplicationType, String... settings) {
+        this.applicationClass = applicationClass;
+        this.webApplicationType = webApplicationType;
         this.settings = List.of(settings);
         VOTERS.forEach(node -> ports.put(node, FreePort.find()));
     }
 
     /** Starts the voters that are not running, and waits until all of them can grant locks. */
     void startAll() {
-        if (running.size() == 1) {
+        if (runningInstances.size() == 1) {
             // Two restarted voters cannot recover enough state from the third, and would wait for the grant to expire
             close();
         }
-        VOTERS.stream().filter(node -> !running.containsKey(node)).forEach(this::start);
+        VOTERS.stream().filter(node -> !runningInstances.containsKey(node)).forEach(this::start);
         VOTERS.forEach(this::awaitReady);
     }
 
@@ -69,17 +69,17 @@ final class Instances implements AutoCloseable {
         arguments.add("--server.port=0");
         ports.forEach(
                 (member, port) -> arguments.add("--coordination.peers.members." + member + "=ws://localhost:" + port));
-        SpringApplication springApplication = new SpringApplication(application);
-        springApplication.setWebApplicationType(type);
+        SpringApplication springApplication = new SpringApplication(applicationClass);
+        springApplication.setWebApplicationType(webApplicationType);
         springApplication.setDefaultProperties(DEFAULTS);
         ConfigurableApplicationContext instance = springApplication.run(arguments.toArray(String[]::new));
-        running.put(node, instance);
+        runningInstances.put(node, instance);
         return instance;
     }
 
     void stop(String node) {
         instance(node).close();
-        running.remove(node);
+        runningInstances.remove(node);
     }
 
     void awaitReady(String node) {
@@ -93,7 +93,7 @@ final class Instances implements AutoCloseable {
     }
 
     ConfigurableApplicationContext instance(String node) {
-        ConfigurableApplicationContext instance = running.get(node);
+        ConfigurableApplicationContext instance = runningInstances.get(node);
         assertThat(instance).as(node).isNotNull();
         return instance;
     }
@@ -105,12 +105,12 @@ final class Instances implements AutoCloseable {
     }
 
     Collection<ConfigurableApplicationContext> all() {
-        return running.values();
+        return runningInstances.values();
     }
 
     @Override
     public void close() {
-        running.values().forEach(ConfigurableApplicationContext::close);
-        running.clear();
+        runningInstances.values().forEach(ConfigurableApplicationContext::close);
+        runningInstances.clear();
     }
 }

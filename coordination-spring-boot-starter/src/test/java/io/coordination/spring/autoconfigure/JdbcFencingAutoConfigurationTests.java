@@ -32,12 +32,12 @@ class JdbcFencingAutoConfigurationTests {
 
     private static final Resource SEAT = Resource.of("seat", "12");
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues("coordination.store=local")
             .withConfiguration(
                     AutoConfigurations.of(CoordinationAutoConfiguration.class, JdbcFencingAutoConfiguration.class));
 
-    private final ApplicationContextRunner embedded = context.withPropertyValues(
+    private final ApplicationContextRunner embeddedDatabaseRunner = contextRunner.withPropertyValues(
                     "spring.datasource.generate-unique-name=true")
             .withConfiguration(AutoConfigurations.of(
                     DataSourceAutoConfiguration.class,
@@ -48,52 +48,52 @@ class JdbcFencingAutoConfigurationTests {
 
     @Test
     void staleLeaseIsRejectedInApplicationTransaction() {
-        embedded.run(started -> {
-            JdbcFencingGuard guard = started.getBean(JdbcFencingGuard.class);
-            DistributedLockManager locks = started.getBean(DistributedLockManager.class);
-            var stale = locks.acquire(SEAT);
-            stale.close();
-            locks.run(SEAT, lease -> transaction(started).executeWithoutResult(status -> guard.check(lease)));
+        embeddedDatabaseRunner.run(applicationContext -> {
+            JdbcFencingGuard guard = applicationContext.getBean(JdbcFencingGuard.class);
+            DistributedLockManager locks = applicationContext.getBean(DistributedLockManager.class);
+            var staleLease = locks.acquire(SEAT);
+            staleLease.close();
+            locks.run(SEAT, lease -> transactionTemplate(applicationContext).executeWithoutResult(status -> guard.check(lease)));
 
-            assertThatThrownBy(() -> transaction(started).executeWithoutResult(status -> guard.check(stale)))
+            assertThatThrownBy(() -> transactionTemplate(applicationContext).executeWithoutResult(status -> guard.check(staleLease)))
                     .isInstanceOf(StaleTokenException.class);
         });
     }
 
     @Test
     void tableIsCreatedBeforeBeansThatUseTheDatabase() {
-        embedded.withUserConfiguration(StartupQueryConfiguration.class)
-                .run(started -> assertThat(started.getBean("fencesAtStart")).isEqualTo(0));
+        embeddedDatabaseRunner.withUserConfiguration(StartupQueryConfiguration.class)
+                .run(applicationContext -> assertThat(applicationContext.getBean("fencesAtStart")).isEqualTo(0));
     }
 
     @Test
     void applicationScriptsAlsoRun() {
-        embedded.withPropertyValues("spring.sql.init.schema-locations=classpath:application-tables.sql")
-                .run(started -> assertThat(count(started, "seat")).isZero());
+        embeddedDatabaseRunner.withPropertyValues("spring.sql.init.schema-locations=classpath:application-tables.sql")
+                .run(applicationContext -> assertThat(countRows(applicationContext, "seat")).isZero());
     }
 
     @Test
     void tableNameIsConfigurable() {
-        embedded.withPropertyValues("coordination.jdbc.fence-table=seat_fence").run(started -> {
-            check(started, 7);
-            assertThat(count(started, "seat_fence")).isEqualTo(1);
+        embeddedDatabaseRunner.withPropertyValues("coordination.jdbc.fence-table=seat_fence").run(applicationContext -> {
+            checkToken(applicationContext, 7);
+            assertThat(countRows(applicationContext, "seat_fence")).isEqualTo(1);
         });
     }
 
     @Test
     void schemaInitializationCanBeDisabled() {
-        context.withBean("only", DataSource.class, () -> h2DataSource("only"))
+        contextRunner.withBean("only", DataSource.class, () -> h2DataSource("only"))
                 .withPropertyValues("coordination.jdbc.initialize-schema=never")
-                .run(started -> assertThatThrownBy(() -> check(started, 7)).hasMessageContaining("coordination_fence"));
+                .run(applicationContext -> assertThatThrownBy(() -> checkToken(applicationContext, 7)).hasMessageContaining("coordination_fence"));
     }
 
     @Test
     void guardUsesTheNamedDataSource() {
-        withTwoDataSources("orders").run(started -> {
-            new TransactionTemplate(new JdbcTransactionManager(started.getBean("orders", DataSource.class)))
+        withTwoDataSources("orders").run(applicationContext -> {
+            new TransactionTemplate(new JdbcTransactionManager(applicationContext.getBean("orders", DataSource.class)))
                     .executeWithoutResult(
-                            status -> started.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(7)));
-            assertThat(new JdbcTemplate(started.getBean("orders", DataSource.class))
+                            status -> applicationContext.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(7)));
+            assertThat(new JdbcTemplate(applicationContext.getBean("orders", DataSource.class))
                             .queryForObject("select count(*) from coordination_fence", Integer.class))
                     .isEqualTo(1);
         });
@@ -101,11 +101,11 @@ class JdbcFencingAutoConfigurationTests {
 
     @Test
     void everyTransactionManagerReportsEndedTransactions() {
-        embedded.withBean(
+        embeddedDatabaseRunner.withBean(
                         "custom",
                         JdbcTransactionManager.class,
                         () -> new JdbcTransactionManager(h2DataSource("custom")))
-                .run(started -> assertThat(started.getBean("custom", JdbcTransactionManager.class)
+                .run(applicationContext -> assertThat(applicationContext.getBean("custom", JdbcTransactionManager.class)
                                 .getTransactionExecutionListeners())
                         .hasAtLeastOneElementOfType(EndedTransactions.class));
     }
@@ -113,13 +113,13 @@ class JdbcFencingAutoConfigurationTests {
     @Test
     void guardIsNotCreatedForAmbiguousDataSources() {
         withTwoDataSources("")
-                .run(started -> assertThat(started).hasNotFailed().doesNotHaveBean(JdbcFencingGuard.class));
+                .run(applicationContext -> assertThat(applicationContext).hasNotFailed().doesNotHaveBean(JdbcFencingGuard.class));
     }
 
     @Test
     void unknownDataSourceNameFailsAndListsCandidates() {
         withTwoDataSources("nope")
-                .run(started -> assertThat(started)
+                .run(applicationContext -> assertThat(applicationContext)
                         .getFailure()
                         .rootCause()
                         .isInstanceOfSatisfying(
@@ -129,30 +129,30 @@ class JdbcFencingAutoConfigurationTests {
 
     @Test
     void customGuardReplacesTheDefault() {
-        embedded.withBean("custom", JdbcFencingGuard.class, () -> new JdbcFencingGuard(h2DataSource("custom")))
-                .run(started ->
-                        assertThat(started).getBean(JdbcFencingGuard.class).isSameAs(started.getBean("custom")));
+        embeddedDatabaseRunner.withBean("custom", JdbcFencingGuard.class, () -> new JdbcFencingGuard(h2DataSource("custom")))
+                .run(applicationContext ->
+                        assertThat(applicationContext).getBean(JdbcFencingGuard.class).isSameAs(applicationContext.getBean("custom")));
     }
 
     private ApplicationContextRunner withTwoDataSources(String selected) {
-        ApplicationContextRunner runner = context.withPropertyValues("coordination.jdbc.initialize-schema=always")
+        ApplicationContextRunner runner = contextRunner.withPropertyValues("coordination.jdbc.initialize-schema=always")
                 .withBean("orders", DataSource.class, () -> h2DataSource("orders"))
                 .withBean("invoices", DataSource.class, () -> h2DataSource("invoices"));
         return selected.isEmpty() ? runner : runner.withPropertyValues("coordination.jdbc.data-source=" + selected);
     }
 
-    private static void check(ApplicationContext started, long token) {
-        transaction(started)
+    private static void checkToken(ApplicationContext applicationContext, long token) {
+        transactionTemplate(applicationContext)
                 .executeWithoutResult(
-                        status -> started.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(token)));
+                        status -> applicationContext.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(token)));
     }
 
-    private static TransactionTemplate transaction(ApplicationContext started) {
-        return new TransactionTemplate(new JdbcTransactionManager(started.getBean(DataSource.class)));
+    private static TransactionTemplate transactionTemplate(ApplicationContext applicationContext) {
+        return new TransactionTemplate(new JdbcTransactionManager(applicationContext.getBean(DataSource.class)));
     }
 
-    private static int count(ApplicationContext started, String table) {
-        Integer rows = new JdbcTemplate(started.getBean(DataSource.class))
+    private static int countRows(ApplicationContext applicationContext, String table) {
+        Integer rows = new JdbcTemplate(applicationContext.getBean(DataSource.class))
                 .queryForObject("select count(*) from " + table, Integer.class);
         return rows == null ? -1 : rows;
     }

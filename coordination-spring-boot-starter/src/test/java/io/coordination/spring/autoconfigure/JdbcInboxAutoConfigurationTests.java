@@ -26,12 +26,12 @@ class JdbcInboxAutoConfigurationTests {
 
     private static final MessageId MESSAGE = new MessageId(new ProcessId("box-b", 17), 1);
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues("coordination.node-id=box-a")
             .withConfiguration(
                     AutoConfigurations.of(JdbcFencingAutoConfiguration.class, JdbcInboxAutoConfiguration.class));
 
-    private final ApplicationContextRunner embedded = context.withPropertyValues(
+    private final ApplicationContextRunner embeddedDatabaseRunner = contextRunner.withPropertyValues(
                     "spring.datasource.generate-unique-name=true")
             .withConfiguration(AutoConfigurations.of(
                     DataSourceAutoConfiguration.class,
@@ -42,15 +42,15 @@ class JdbcInboxAutoConfigurationTests {
 
     @Test
     void inboxRecordsMessagesHandledByThisInstance() {
-        embedded.run(started -> {
+        embeddedDatabaseRunner.run(applicationContext -> {
             AtomicInteger handled = new AtomicInteger();
-            Inbox inbox = started.getBean(Inbox.class);
+            Inbox inbox = applicationContext.getBean(Inbox.class);
 
             inbox.handleOnce("board", MESSAGE, handled::incrementAndGet);
             inbox.handleOnce("board", MESSAGE, handled::incrementAndGet);
 
             assertThat(handled).hasValue(1);
-            assertThat(started.getBean(JdbcTemplate.class)
+            assertThat(applicationContext.getBean(JdbcTemplate.class)
                             .queryForObject("select receiver from coordination_inbox", String.class))
                     .isEqualTo("box-a");
         });
@@ -58,9 +58,9 @@ class JdbcInboxAutoConfigurationTests {
 
     @Test
     void tableNameIsConfigurable() {
-        embedded.withPropertyValues("coordination.jdbc.inbox-table=handled").run(started -> {
-            started.getBean(Inbox.class).handleOnce("board", MESSAGE, () -> {});
-            assertThat(started.getBean(JdbcTemplate.class)
+        embeddedDatabaseRunner.withPropertyValues("coordination.jdbc.inbox-table=handled").run(applicationContext -> {
+            applicationContext.getBean(Inbox.class).handleOnce("board", MESSAGE, () -> {});
+            assertThat(applicationContext.getBean(JdbcTemplate.class)
                             .queryForObject("select count(*) from handled", Integer.class))
                     .isEqualTo(1);
         });
@@ -68,20 +68,20 @@ class JdbcInboxAutoConfigurationTests {
 
     @Test
     void inboxRequiresExactlyOneTransactionManager() {
-        context.withBean("orders", DataSource.class, JdbcInboxAutoConfigurationTests::h2DataSource)
-                .run(started -> assertThat(started).hasNotFailed().doesNotHaveBean(Inbox.class));
-        embedded.withBean("first", PlatformTransactionManager.class, () -> new JdbcTransactionManager(h2DataSource()))
+        contextRunner.withBean("orders", DataSource.class, JdbcInboxAutoConfigurationTests::h2DataSource)
+                .run(applicationContext -> assertThat(applicationContext).hasNotFailed().doesNotHaveBean(Inbox.class));
+        embeddedDatabaseRunner.withBean("first", PlatformTransactionManager.class, () -> new JdbcTransactionManager(h2DataSource()))
                 .withBean("second", PlatformTransactionManager.class, () -> new JdbcTransactionManager(h2DataSource()))
-                .run(started -> assertThat(started).hasNotFailed().doesNotHaveBean(Inbox.class));
+                .run(applicationContext -> assertThat(applicationContext).hasNotFailed().doesNotHaveBean(Inbox.class));
     }
 
     @Test
     void customInboxReplacesTheDefault() {
-        embedded.withBean("custom", JdbcInbox.class, () -> {
+        embeddedDatabaseRunner.withBean("custom", JdbcInbox.class, () -> {
                     DataSource other = h2DataSource();
                     return new JdbcInbox(other, new JdbcTransactionManager(other), "box-a");
                 })
-                .run(started -> assertThat(started).getBean(Inbox.class).isSameAs(started.getBean("custom")));
+                .run(applicationContext -> assertThat(applicationContext).getBean(Inbox.class).isSameAs(applicationContext.getBean("custom")));
     }
 
     private static DataSource h2DataSource() {

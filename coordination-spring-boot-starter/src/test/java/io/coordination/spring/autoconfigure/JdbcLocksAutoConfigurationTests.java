@@ -54,7 +54,7 @@ class JdbcLocksAutoConfigurationTests {
     private static final Resource SEAT = Resource.of("seat", "12");
     private static final LockOptions NO_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues("coordination.store=jdbc", "coordination.node-id=here")
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,
@@ -66,7 +66,7 @@ class JdbcLocksAutoConfigurationTests {
 
     @Test
     void sweeperIsCreatedWithLazyInitialization() {
-        context.withInitializer(
+        contextRunner.withInitializer(
                         app -> app.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
                 .run(app -> assertThat(app.getBeanFactory().containsSingleton("coordinationLockTableSweeper"))
                         .isTrue());
@@ -76,7 +76,7 @@ class JdbcLocksAutoConfigurationTests {
     @CsvSource({"local, 0", "jdbc, 1"})
     void startupUsesAtMostOneConnection(String store, int connections, @TempDir Path folder) {
         String database = "jdbc:h2:file:" + folder.resolve("shop");
-        ApplicationContextRunner application = context.withConfiguration(AutoConfigurations.of(
+        ApplicationContextRunner application = contextRunner.withConfiguration(AutoConfigurations.of(
                         JdbcInboxAutoConfiguration.class,
                         JdbcFencingAutoConfiguration.class,
                         CoordinationStateAutoConfiguration.class,
@@ -103,14 +103,14 @@ class JdbcLocksAutoConfigurationTests {
         assertThat(connectionCount).hasValue(connections);
     }
 
-    private static String url(String name) {
+    private static String urlProperty(String name) {
         return "spring.datasource.url=jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1";
     }
 
     @Test
     void instancesSharingADatabaseExcludeEachOther() {
-        ApplicationContextRunner shared = context.withPropertyValues(url("shared"));
-        shared.run(first -> shared.withPropertyValues("coordination.node-id=there")
+        ApplicationContextRunner sharedDatabaseRunner = contextRunner.withPropertyValues(urlProperty("shared"));
+        sharedDatabaseRunner.run(first -> sharedDatabaseRunner.withPropertyValues("coordination.node-id=there")
                 .run(second -> {
                     DistributedLockManager firstLocks = first.getBean(DistributedLockManager.class);
                     DistributedLockManager secondLocks = second.getBean(DistributedLockManager.class);
@@ -134,21 +134,21 @@ class JdbcLocksAutoConfigurationTests {
 
     @Test
     void leaseHolderLeadsWithoutListedMembers() {
-        context.withPropertyValues(url("leads"), "coordination.election.groups.expiry.priority=1")
-                .run(started -> Awaitility.await()
-                        .until(() -> started.getBean(InstanceCoordinator.class).isLeader("expiry")));
+        contextRunner.withPropertyValues(urlProperty("leads"), "coordination.election.groups.expiry.priority=1")
+                .run(app -> Awaitility.await()
+                        .until(() -> app.getBean(InstanceCoordinator.class).isLeader("expiry")));
     }
 
     @Test
     void leaseIsRenewedWhileTransactionHoldsOnlyConnection() {
-        context.withPropertyValues(
-                        url("one"), "spring.datasource.hikari.maximum-pool-size=1", "coordination.locks.lease=4s")
-                .run(started -> new TransactionTemplate(started.getBean(PlatformTransactionManager.class))
+        contextRunner.withPropertyValues(
+                        urlProperty("one"), "spring.datasource.hikari.maximum-pool-size=1", "coordination.locks.lease=4s")
+                .run(app -> new TransactionTemplate(app.getBean(PlatformTransactionManager.class))
                         .executeWithoutResult(status -> {
-                            Lease lease = started.getBean(DistributedLockManager.class)
+                            Lease lease = app.getBean(DistributedLockManager.class)
                                     .acquireAsync(
                                             SEAT,
-                                            started.getBean(DistributedLockManager.class)
+                                            app.getBean(DistributedLockManager.class)
                                                     .optionsFor(SEAT))
                                     .join();
 
@@ -164,8 +164,8 @@ class JdbcLocksAutoConfigurationTests {
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl("jdbc:h2:mem:unknown-pool");
             pool.setMaximumPoolSize(1);
-            context.withBean(DataSource.class, () -> new CustomPool(pool)).run(started -> {
-                DistributedLockManager locks = started.getBean(DistributedLockManager.class);
+            contextRunner.withBean(DataSource.class, () -> new CustomPool(pool)).run(app -> {
+                DistributedLockManager locks = app.getBean(DistributedLockManager.class);
                 locks.run(SEAT, lease -> {});
 
                 try (Connection onlyConnection = pool.getConnection()) {
@@ -203,7 +203,7 @@ class JdbcLocksAutoConfigurationTests {
     @Test
     void dedicatedLockDataSourceIsUsedDirectly() {
         AtomicInteger connectionCount = new AtomicInteger();
-        context.withPropertyValues("coordination.jdbc.data-source=forLocks")
+        contextRunner.withPropertyValues("coordination.jdbc.data-source=forLocks")
                 .withBean(
                         "business",
                         DataSource.class,
@@ -221,9 +221,9 @@ class JdbcLocksAutoConfigurationTests {
                                         return super.getConnection();
                                     }
                                 })
-                .run(started -> {
+                .run(app -> {
                     connectionCount.set(0);
-                    started.getBean(DistributedLockManager.class).run(SEAT, lease -> {});
+                    app.getBean(DistributedLockManager.class).run(SEAT, lease -> {});
                     assertThat(connectionCount).hasValue(2);
                 });
     }
@@ -246,12 +246,12 @@ class JdbcLocksAutoConfigurationTests {
                 return "jdbc:h2:mem:details;DB_CLOSE_DELAY=-1";
             }
         };
-        context.withPropertyValues(url("overridden"))
+        contextRunner.withPropertyValues(urlProperty("overridden"))
                 .withBean(JdbcConnectionDetails.class, () -> details)
-                .run(started -> {
-                    started.getBean(DistributedLockManager.class).run(SEAT, lease -> {});
+                .run(app -> {
+                    app.getBean(DistributedLockManager.class).run(SEAT, lease -> {});
 
-                    assertThat(new JdbcTemplate(started.getBean(DataSource.class))
+                    assertThat(new JdbcTemplate(app.getBean(DataSource.class))
                                     .queryForList("select lock_key from coordination_lock", String.class))
                             .containsExactly("12");
                     assertThat(output).doesNotContain("Locks cannot open dedicated connections");
@@ -262,11 +262,11 @@ class JdbcLocksAutoConfigurationTests {
     @ValueSource(strings = {"always", "never"})
     void unsupportedDatabaseIsRejectedBeforeCreatingTables(String initialization) {
         String database = "jdbc:hsqldb:mem:unsupported";
-        context.withConfiguration(
+        contextRunner.withConfiguration(
                         AutoConfigurations.of(JdbcFencingAutoConfiguration.class, JdbcInboxAutoConfiguration.class))
                 .withPropertyValues(
                         "spring.datasource.url=" + database, "coordination.jdbc.initialize-schema=" + initialization)
-                .run(failed -> assertThat(failed)
+                .run(failedApp -> assertThat(failedApp)
                         .getFailure()
                         .rootCause()
                         .isInstanceOfSatisfying(
@@ -280,11 +280,11 @@ class JdbcLocksAutoConfigurationTests {
 
     @Test
     void guardWorksOnDatabaseThatDoesNotSupportLocks() {
-        context.withConfiguration(AutoConfigurations.of(JdbcFencingAutoConfiguration.class))
+        contextRunner.withConfiguration(AutoConfigurations.of(JdbcFencingAutoConfiguration.class))
                 .withPropertyValues("spring.datasource.url=jdbc:hsqldb:mem:guarded", "coordination.store=local")
-                .run(started -> new TransactionTemplate(started.getBean(PlatformTransactionManager.class))
+                .run(app -> new TransactionTemplate(app.getBean(PlatformTransactionManager.class))
                         .executeWithoutResult(status -> {
-                            JdbcFencingGuard guard = started.getBean(JdbcFencingGuard.class);
+                            JdbcFencingGuard guard = app.getBean(JdbcFencingGuard.class);
                             guard.check(SEAT, new FencingToken(9));
                             assertThatExceptionOfType(StaleTokenException.class)
                                     .isThrownBy(() -> guard.check(SEAT, new FencingToken(8)));
@@ -297,7 +297,7 @@ class JdbcLocksAutoConfigurationTests {
                 .withPropertyValues("coordination.store=jdbc")
                 .withConfiguration(
                         AutoConfigurations.of(CoordinationAutoConfiguration.class, JdbcLocksAutoConfiguration.class))
-                .run(failed -> assertThat(failed)
+                .run(failedApp -> assertThat(failedApp)
                         .getFailure()
                         .rootCause()
                         .isInstanceOfSatisfying(
@@ -307,8 +307,8 @@ class JdbcLocksAutoConfigurationTests {
 
     @Test
     void unsupportedDatabaseModeFailsStartup() {
-        context.withPropertyValues(url("oracle") + ";MODE=Oracle")
-                .run(failed -> assertThat(failed)
+        contextRunner.withPropertyValues(urlProperty("oracle") + ";MODE=Oracle")
+                .run(failedApp -> assertThat(failedApp)
                         .getFailure()
                         .rootCause()
                         .isInstanceOfSatisfying(
@@ -318,8 +318,8 @@ class JdbcLocksAutoConfigurationTests {
 
     @Test
     void missingTableFailsStartup() {
-        context.withPropertyValues(url("missing"), "coordination.jdbc.initialize-schema=never")
-                .run(failed -> assertThat(failed)
+        contextRunner.withPropertyValues(urlProperty("missing"), "coordination.jdbc.initialize-schema=never")
+                .run(failedApp -> assertThat(failedApp)
                         .getFailure()
                         .rootCause()
                         .isInstanceOfSatisfying(

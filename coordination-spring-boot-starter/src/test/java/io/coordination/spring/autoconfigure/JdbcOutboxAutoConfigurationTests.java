@@ -29,7 +29,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 class JdbcOutboxAutoConfigurationTests {
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues("coordination.node-id=box-a", "coordination.messages.topics.sales.publish=durable")
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,
@@ -42,7 +42,7 @@ class JdbcOutboxAutoConfigurationTests {
                     JdbcOutboxAutoConfiguration.class,
                     DurableTopicsAutoConfiguration.class));
 
-    private final ApplicationContextRunner embedded = context.withPropertyValues(
+    private final ApplicationContextRunner embeddedDatabaseRunner = contextRunner.withPropertyValues(
                     "spring.datasource.generate-unique-name=true")
             .withConfiguration(AutoConfigurations.of(
                     DataSourceAutoConfiguration.class,
@@ -53,20 +53,20 @@ class JdbcOutboxAutoConfigurationTests {
 
     @Test
     void durableMessageJoinsApplicationTransaction() {
-        embedded.withBean(MeterRegistry.class, SimpleMeterRegistry::new)
-                .withBean(Books.class)
+        embeddedDatabaseRunner.withBean(MeterRegistry.class, SimpleMeterRegistry::new)
+                .withBean(SalesListener.class)
                 .withPropertyValues("coordination.jdbc.outbox-table=letters")
-                .run(started -> {
-                    CrossInstanceSynchronizer messages = started.getBean(CrossInstanceSynchronizer.class);
-                    JdbcTemplate jdbc = started.getBean(JdbcTemplate.class);
-                    TransactionTemplate transaction = started.getBean(TransactionTemplate.class);
+                .run(app -> {
+                    CrossInstanceSynchronizer messages = app.getBean(CrossInstanceSynchronizer.class);
+                    JdbcTemplate jdbc = app.getBean(JdbcTemplate.class);
+                    TransactionTemplate transaction = app.getBean(TransactionTemplate.class);
                     PublishOptions untilHandled = PublishOptions.defaults().withGuarantee(Guarantee.HANDLED);
 
                     transaction.executeWithoutResult(status -> {
                         messages.publish("sales", "undone");
                         status.setRollbackOnly();
                     });
-                    CompletionStage<MessageId> done = Objects.requireNonNull(transaction.execute(status -> {
+                    CompletionStage<MessageId> published = Objects.requireNonNull(transaction.execute(status -> {
                         CompletionStage<MessageId> stage = messages.publish("sales", "done", untilHandled);
                         assertThat(jdbc.queryForList("select owner from letters", String.class))
                                 .singleElement()
@@ -75,9 +75,9 @@ class JdbcOutboxAutoConfigurationTests {
                         return stage;
                     }));
 
-                    done.toCompletableFuture().join();
-                    assertThat(started.getBean(Books.class).sales).containsExactly("done");
-                    Gauge outbox = started.getBean(MeterRegistry.class)
+                    published.toCompletableFuture().join();
+                    assertThat(app.getBean(SalesListener.class).sales).containsExactly("done");
+                    Gauge outbox = app.getBean(MeterRegistry.class)
                             .get("coordination.messages.outbox")
                             .gauge();
                     await().untilAsserted(() -> {
@@ -90,29 +90,29 @@ class JdbcOutboxAutoConfigurationTests {
 
     @Test
     void outboxIsNotCreatedWithoutDurableTopic() {
-        embedded.withPropertyValues("coordination.messages.topics.sales.publish=after-commit")
-                .run(started -> assertThat(started).hasNotFailed().doesNotHaveBean(Outbox.class));
+        embeddedDatabaseRunner.withPropertyValues("coordination.messages.topics.sales.publish=after-commit")
+                .run(app -> assertThat(app).hasNotFailed().doesNotHaveBean(Outbox.class));
     }
 
     @Test
     void missingDatabaseOrTableFailsStartupWithAdvice() {
-        context.run(started -> assertThat(started)
+        contextRunner.run(app -> assertThat(app)
                 .getFailure()
                 .rootCause()
                 .hasMessageContaining("Add spring-boot-starter-jdbc and set spring.datasource.url"));
-        embedded.withPropertyValues("coordination.jdbc.initialize-schema=never")
-                .run(started -> assertThat(started)
+        embeddedDatabaseRunner.withPropertyValues("coordination.jdbc.initialize-schema=never")
+                .run(app -> assertThat(app)
                         .getFailure()
                         .rootCause()
                         .hasMessageContaining("R__coordination_tables.sql"));
     }
 
-    static class Books {
+    static class SalesListener {
 
         final List<String> sales = new CopyOnWriteArrayList<>();
 
         @CausalListener(topic = "sales", exactlyOnce = true)
-        void sold(String sale) {
+        void onSale(String sale) {
             sales.add(sale);
         }
     }

@@ -32,19 +32,19 @@ class LinkAuthenticationTests {
     static void createCertificates() throws Exception {
         certificates = new Certificates(folder);
         KeyStore trustedKey = certificates.key("ours");
-        certificates.save("trust-ours", Certificates.trusting(trustedKey));
-        certificates.save("trust-theirs", Certificates.trusting(trustedKey, certificates.key("theirs")));
+        certificates.saveTrustStore("trust-ours", Certificates.createTrustStore(trustedKey));
+        certificates.saveTrustStore("trust-theirs", Certificates.createTrustStore(trustedKey, certificates.key("theirs")));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void bundleRejectsInstancesWithoutTrustedCertificate(boolean direct) {
-        Channel securedChannel = start("b", direct, bundle("ours"));
-        start("friend", direct, bundle("ours"));
+        Channel securedChannel = start("b", direct, bundleProperties("ours"));
+        start("friend", direct, bundleProperties("ours"));
         start("a", direct, List.of());
-        start("c", direct, bundle("theirs"));
+        start("c", direct, bundleProperties("theirs"));
 
-        assertLinkedOnlyWithFriend(securedChannel, direct, 3);
+        assertLinkedOnlyWithTrustedInstance(securedChannel, direct, 3);
     }
 
     @Test
@@ -53,10 +53,10 @@ class LinkAuthenticationTests {
         start("friend", true, List.of("coordination.peers.secret=short"));
         start("a", true, List.of());
 
-        assertLinkedOnlyWithFriend(securedChannel, true, 2);
+        assertLinkedOnlyWithTrustedInstance(securedChannel, true, 2);
     }
 
-    private static void assertLinkedOnlyWithFriend(Channel securedChannel, boolean direct, int otherInstanceCount) {
+    private static void assertLinkedOnlyWithTrustedInstance(Channel securedChannel, boolean direct, int otherInstanceCount) {
         StoreBackedInstances.eventually(() -> assertThat(securedChannel.members())
                 .hasSize(otherInstanceCount)
                 .allSatisfy(member -> {
@@ -82,7 +82,7 @@ class LinkAuthenticationTests {
         return instances.start("H2", List.of(Application.class), arguments).getBean(Channel.class);
     }
 
-    private static List<String> bundle(String name) {
+    private static List<String> bundleProperties(String name) {
         String prefix = "spring.ssl.bundle.jks.links.";
         return List.of(
                 "coordination.peers.ssl.bundle=links",

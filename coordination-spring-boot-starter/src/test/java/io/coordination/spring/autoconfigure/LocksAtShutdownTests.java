@@ -53,31 +53,31 @@ class LocksAtShutdownTests {
     private static final LockOptions NO_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
 
     private final int port = RealRedis.connections().getPort();
-    private final String application = "shop-" + UUID.randomUUID();
-    private final List<ConfigurableApplicationContext> started = new ArrayList<>();
+    private final String applicationName = "shop-" + UUID.randomUUID();
+    private final List<ConfigurableApplicationContext> startedContexts = new ArrayList<>();
 
     @AfterEach
     void closeAll() {
-        started.forEach(ConfigurableApplicationContext::close);
+        startedContexts.forEach(ConfigurableApplicationContext::close);
     }
 
     private ConfigurableApplicationContext start(RedisConnectionFactory redis, String... arguments) {
-        ConfigurableApplicationContext app = new SpringApplicationBuilder(Jobs.class)
+        ConfigurableApplicationContext app = new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .properties(
                         "coordination.store=redis",
-                        "spring.application.name=" + application,
+                        "spring.application.name=" + applicationName,
                         "coordination.locks.lease=10m",
                         "coordination.operations.shutdown.timeout=5m",
                         "spring.lifecycle.timeout-per-shutdown-phase=10m")
                 .initializers((GenericApplicationContext context) ->
                         context.registerBean(RedisConnectionFactory.class, () -> redis))
                 .run(arguments);
-        started.add(app);
+        startedContexts.add(app);
         return app;
     }
 
-    private LettuceConnectionFactory lettuce() {
+    private LettuceConnectionFactory lettuceConnectionFactory() {
         return new LettuceConnectionFactory("localhost", port);
     }
 
@@ -87,10 +87,10 @@ class LocksAtShutdownTests {
 
     @Test
     void shutdownDoesNotAwaitUnconfirmedRelease() throws InterruptedException {
-        try (Wire wire = new Wire(0, port)) {
-            var app = start(new LettuceConnectionFactory("localhost", wire.port()));
+        try (Wire proxy = new Wire(0, port)) {
+            var app = start(new LettuceConnectionFactory("localhost", proxy.port()));
             Lease lease = locks(app).acquire(EXPORT);
-            wire.silence(true, true);
+            proxy.silence(true, true);
             lease.close();
 
             app.close();
@@ -101,7 +101,7 @@ class LocksAtShutdownTests {
 
     @Test
     void minimumHoldOutlivesShutdown() throws InterruptedException {
-        var app = start(lettuce());
+        var app = start(lettuceConnectionFactory());
         locks(app)
                 .run(
                         EXPORT,
@@ -110,14 +110,14 @@ class LocksAtShutdownTests {
 
         app.close();
 
-        assertThat(locks(start(lettuce())).tryAcquire(EXPORT, NO_WAIT.withWaitAtMost(Duration.ofSeconds(4))))
+        assertThat(locks(start(lettuceConnectionFactory())).tryAcquire(EXPORT, NO_WAIT.withWaitAtMost(Duration.ofSeconds(4))))
                 .isEmpty();
     }
 
     @Test
     void operationThatClosesTheApplicationKeepsItsLock() throws InterruptedException {
-        DistributedLockManager other = locks(start(lettuce()));
-        var app = start(lettuce());
+        DistributedLockManager otherInstanceLocks = locks(start(lettuceConnectionFactory()));
+        var app = start(lettuceConnectionFactory());
         AtomicBoolean isStillHeld = new AtomicBoolean();
         CountDownLatch checked = new CountDownLatch(1);
 
@@ -126,7 +126,7 @@ class LocksAtShutdownTests {
                             app.close();
                             // Closing has cancelled this operation
                             Thread.interrupted();
-                            isStillHeld.set(other.tryAcquire(EXPORT, NO_WAIT).isEmpty());
+                            isStillHeld.set(otherInstanceLocks.tryAcquire(EXPORT, NO_WAIT).isEmpty());
                             checked.countDown();
                             return "closed";
                         })
@@ -139,13 +139,13 @@ class LocksAtShutdownTests {
 
     @Test
     void shutdownAwaitsLeasePassedToAnotherThread() throws InterruptedException {
-        var app = start(lettuce());
-        SmartLifecycle phase = app.getBean("coordinationLockManagerLifecycle", SmartLifecycle.class);
+        var app = start(lettuceConnectionFactory());
+        SmartLifecycle lifecycle = app.getBean("coordinationLockManagerLifecycle", SmartLifecycle.class);
         Lease lease = locks(app).acquire(EXPORT);
         CountDownLatch stopped = new CountDownLatch(1);
 
         app.publishEvent(new ContextClosedEvent(app));
-        phase.stop(stopped::countDown);
+        lifecycle.stop(stopped::countDown);
 
         assertThat(stopped.getCount()).isOne();
         lease.close();
@@ -156,7 +156,7 @@ class LocksAtShutdownTests {
     @ValueSource(strings = {"Lettuce", "a subclass of Jedis"})
     void jobOutlastingAllPhasesRenewsAndReleasesItsLease(String client) throws Exception {
         RedisConnectionFactory redis = client.equals("Lettuce")
-                ? lettuce()
+                ? lettuceConnectionFactory()
                 : new JedisConnectionFactory(new RedisStandaloneConfiguration("localhost", port)) {};
         var app = start(
                 redis,
@@ -164,7 +164,7 @@ class LocksAtShutdownTests {
                 "--spring.task.scheduling.shutdown.await-termination=true",
                 "--spring.task.scheduling.shutdown.await-termination-period=60s");
         Lease lease = locks(app).acquire(EXPORT, NO_WAIT.withLease(Duration.ofSeconds(5)));
-        CountDownLatch lastPhaseStopped = app.getBean(LastPhase.class).stopped;
+        CountDownLatch lastPhaseStopped = app.getBean(LastPhaseLifecycle.class).stopped;
         Future<?> job = app.getBean(ThreadPoolTaskScheduler.class).submit(() -> {
             try (lease) {
                 lastPhaseStopped.await();
@@ -179,13 +179,13 @@ class LocksAtShutdownTests {
 
         job.get();
         assertThat(((Lifecycle) redis).isRunning()).isFalse();
-        assertThat(locks(start(lettuce())).tryAcquire(EXPORT, NO_WAIT).map(Lease::closeAndWait))
+        assertThat(locks(start(lettuceConnectionFactory())).tryAcquire(EXPORT, NO_WAIT).map(Lease::closeAndWait))
                 .isPresent();
     }
 
     @Test
     void locksDoNotRestartConnectionsOfStoppedApplication() {
-        LettuceConnectionFactory redis = lettuce();
+        LettuceConnectionFactory redis = lettuceConnectionFactory();
         var app = start(redis);
 
         app.stop();
@@ -198,10 +198,10 @@ class LocksAtShutdownTests {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableScheduling
-    @Import(LastPhase.class)
-    static class Jobs {}
+    @Import(LastPhaseLifecycle.class)
+    static class Application {}
 
-    static final class LastPhase implements SmartLifecycle {
+    static final class LastPhaseLifecycle implements SmartLifecycle {
 
         final CountDownLatch stopped = new CountDownLatch(1);
 

@@ -31,7 +31,7 @@ class LostWakeUpsTests {
     private static final LockOptions LONG_WAIT =
             LockOptions.defaults().withLease(Duration.ofHours(1)).withWaitAtMost(Duration.ofMinutes(1));
 
-    static final ApplicationContextRunner CONTEXT = new ApplicationContextRunner()
+    static final ApplicationContextRunner CONTEXT_RUNNER = new ApplicationContextRunner()
             .withPropertyValues("spring.application.name=box")
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,
@@ -41,32 +41,32 @@ class LostWakeUpsTests {
 
     @Test
     void waiterPollsDatabaseWithoutNotifications() {
-        assertWaiterAcquiresReleasedLock(CONTEXT.withPropertyValues(
+        assertWaiterAcquiresReleasedLock(CONTEXT_RUNNER.withPropertyValues(
                 "coordination.store=jdbc", "spring.datasource.url=jdbc:h2:mem:waiters;DB_CLOSE_DELAY=-1"));
     }
 
     @Test
     void waiterPollsRedisWithoutChannelPermission() {
         try (RedisConnection admin = RealRedis.connections().getConnection()) {
-            Object unused = admin.execute("ACL", bytes("SETUSER silent on >secret ~* +@all resetchannels"));
+            Object unused = admin.execute("ACL", toArguments("SETUSER silent on >secret ~* +@all resetchannels"));
         }
         RedisStandaloneConfiguration restricted = new RedisStandaloneConfiguration(
                 "localhost", RealRedis.connections().getPort());
         restricted.setUsername("silent");
         restricted.setPassword("secret");
-        assertWaiterAcquiresReleasedLock(CONTEXT.withPropertyValues("coordination.store=redis")
+        assertWaiterAcquiresReleasedLock(CONTEXT_RUNNER.withPropertyValues("coordination.store=redis")
                 .withBean(RedisConnectionFactory.class, () -> new LettuceConnectionFactory(restricted)));
     }
 
     @Test
     void waiterPollsRedisCluster(@TempDir Path folder) throws IOException {
         try (RedisCluster cluster = new RedisCluster(folder)) {
-            assertWaiterAcquiresReleasedLock(CONTEXT.withPropertyValues("coordination.store=redis")
+            assertWaiterAcquiresReleasedLock(CONTEXT_RUNNER.withPropertyValues("coordination.store=redis")
                     .withBean(RedisConnectionFactory.class, cluster::connections));
         }
     }
 
-    private static byte[][] bytes(String command) {
+    private static byte[][] toArguments(String command) {
         return Arrays.stream(command.split(" ")).map(String::getBytes).toArray(byte[][]::new);
     }
 

@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Configuration;
 @ExtendWith(OutputCaptureExtension.class)
 class MessagePropertiesTests {
 
-    private final ApplicationContextRunner context =
+    private final ApplicationContextRunner contextRunner =
             new ApplicationContextRunner().withUserConfiguration(Properties.class);
 
     @Test
@@ -91,10 +91,10 @@ class MessagePropertiesTests {
                 .contains("coordination.messages.topics[seats].timeout", "timeout must be positive");
     }
 
-    private void withBoundProperties(Consumer<MessageProperties> check, String... settings) {
-        context.withPropertyValues(settings)
-                .run(started -> check.accept(
-                        started.getBean(CoordinationProperties.class).messages()));
+    private void withBoundProperties(Consumer<MessageProperties> assertions, String... settings) {
+        contextRunner.withPropertyValues(settings)
+                .run(app -> assertions.accept(
+                        app.getBean(CoordinationProperties.class).messages()));
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -55,7 +55,7 @@ class MessagesTests {
     void startAll() {
         instances.startAll();
         awaitAllJoined();
-        Instances.VOTERS.forEach(node -> board(node).clear());
+        Instances.VOTERS.forEach(node -> recorder(node).clear());
     }
 
     @AfterAll
@@ -70,7 +70,7 @@ class MessagesTests {
         }
 
         for (String node : Instances.VOTERS) {
-            assertThat(board(node).sales)
+            assertThat(recorder(node).sales)
                     .hasSize(50)
                     .extracting(Sale::price)
                     .isSorted()
@@ -85,13 +85,13 @@ class MessagesTests {
         }
 
         for (String node : Instances.VOTERS) {
-            List<String> talk = board(node).talk;
-            await(node).atMost(Duration.ofSeconds(60)).until(() -> talk.size() == 30 + 3 * 30);
+            List<String> chatMessages = recorder(node).chatMessages;
+            await(node).atMost(Duration.ofSeconds(60)).until(() -> chatMessages.size() == 30 + 3 * 30);
             for (int i = 0; i < 30; i++) {
                 String question = "question " + i;
-                assertThat(talk.indexOf(question)).isNotNegative();
+                assertThat(chatMessages.indexOf(question)).isNotNegative();
                 for (String other : Instances.VOTERS) {
-                    assertThat(talk.indexOf(other + " answers " + question)).isGreaterThan(talk.indexOf(question));
+                    assertThat(chatMessages.indexOf(other + " answers " + question)).isGreaterThan(chatMessages.indexOf(question));
                 }
             }
         }
@@ -103,14 +103,14 @@ class MessagesTests {
         publish("box-a", new Sale("A-12", 7));
 
         for (String node : Instances.VOTERS) {
-            Board board = board(node);
-            assertThat(board.sales).containsExactly(new Sale("A-12", 7));
-            await(node).untilAsserted(() -> assertThat(board.letters).hasSize(1));
-            DeadLetter letter = board.letters.get(0);
+            MessageRecorder recorder = recorder(node);
+            assertThat(recorder.sales).containsExactly(new Sale("A-12", 7));
+            await(node).untilAsserted(() -> assertThat(recorder.deadLetterEvents).hasSize(1));
+            DeadLetter letter = recorder.deadLetterEvents.get(0);
             assertThat(letter.id()).isEqualTo(id);
             assertThat(letter.attempts()).isEqualTo(2);
             assertThat(letter.cause()).hasMessage("cursed");
-            assertThat(board.handledLetterIds).containsExactly(id);
+            assertThat(recorder.handledDeadLetterIds).containsExactly(id);
         }
         assertThat(output.toString().lines().filter(line -> line.contains(" ERROR ") && line.contains(id.toString())))
                 .hasSize(Instances.VOTERS.size());
@@ -120,18 +120,18 @@ class MessagesTests {
     void deadLetterIsRedeliveredOnlyOnRequestingInstance() throws Exception {
         publish("box-a", new Sale("cursed", 13));
         await().until(() ->
-                Instances.VOTERS.stream().allMatch(node -> board(node).letters.size() == 1));
+                Instances.VOTERS.stream().allMatch(node -> recorder(node).deadLetterEvents.size() == 1));
 
         instances
                 .instance("box-b")
                 .getBean(KeptDeadLetters.class)
-                .redeliver(board("box-b").letters.get(0))
+                .redeliver(recorder("box-b").deadLetterEvents.get(0))
                 .toCompletableFuture()
                 .get(120, TimeUnit.SECONDS);
 
-        await().until(() -> board("box-b").letters.size() == 2);
-        assertThat(board("box-a").letters).hasSize(1);
-        assertThat(board("box-c").letters).hasSize(1);
+        await().until(() -> recorder("box-b").deadLetterEvents.size() == 2);
+        assertThat(recorder("box-a").deadLetterEvents).hasSize(1);
+        assertThat(recorder("box-c").deadLetterEvents).hasSize(1);
     }
 
     @Test
@@ -144,8 +144,8 @@ class MessagesTests {
         awaitAllJoined();
         publish("box-b", new Sale("A-3", 3));
 
-        assertThat(board("box-b").sales).contains(new Sale("A-3", 3));
-        assertThat(board("box-c").sales).extracting(Sale::price).containsExactly(1, 2, 3);
+        assertThat(recorder("box-b").sales).contains(new Sale("A-3", 3));
+        assertThat(recorder("box-c").sales).extracting(Sale::price).containsExactly(1, 2, 3);
     }
 
     private void awaitAllJoined() {
@@ -174,8 +174,8 @@ class MessagesTests {
         return instances.instance(node).getBean(CrossInstanceSynchronizer.class);
     }
 
-    private Board board(String node) {
-        return instances.instance(node).getBean(Board.class);
+    private MessageRecorder recorder(String node) {
+        return instances.instance(node).getBean(MessageRecorder.class);
     }
 
     record Sale(String seat, int price) {}
@@ -185,35 +185,35 @@ class MessagesTests {
     static class Application {
 
         @Bean
-        Board board(CrossInstanceSynchronizer messages) {
-            return new Board(messages);
+        MessageRecorder board(CrossInstanceSynchronizer messages) {
+            return new MessageRecorder(messages);
         }
 
         /** Depends on a bean that itself depends on the synchronizer. */
         @Bean
-        DeadLetters deadLetters(Board board) {
-            return letter -> board.handledLetterIds.add(letter.id());
+        DeadLetters deadLetters(MessageRecorder board) {
+            return letter -> board.handledDeadLetterIds.add(letter.id());
         }
     }
 
-    static class Board {
+    static class MessageRecorder {
 
         final List<Sale> sales = new CopyOnWriteArrayList<>();
-        final List<String> talk = new CopyOnWriteArrayList<>();
-        final List<DeadLetter> letters = new CopyOnWriteArrayList<>();
-        final List<MessageId> handledLetterIds = new CopyOnWriteArrayList<>();
+        final List<String> chatMessages = new CopyOnWriteArrayList<>();
+        final List<DeadLetter> deadLetterEvents = new CopyOnWriteArrayList<>();
+        final List<MessageId> handledDeadLetterIds = new CopyOnWriteArrayList<>();
         private final CrossInstanceSynchronizer messages;
 
-        Board(CrossInstanceSynchronizer messages) {
+        MessageRecorder(CrossInstanceSynchronizer messages) {
             this.messages = messages;
         }
 
         void clear() {
-            List.of(sales, talk, letters, handledLetterIds).forEach(List::clear);
+            List.of(sales, chatMessages, deadLetterEvents, handledDeadLetterIds).forEach(List::clear);
         }
 
         @CausalListener("sales")
-        void sold(Sale sale) {
+        void onSale(Sale sale) {
             if (sale.seat().equals("cursed")) {
                 throw new IllegalArgumentException("cursed");
             }
@@ -221,8 +221,8 @@ class MessagesTests {
         }
 
         @CausalListener("talk")
-        void onTalk(String text) {
-            talk.add(text);
+        void onChatMessage(String text) {
+            chatMessages.add(text);
             if (text.startsWith("question")) {
                 String self = messages.status().process().nodeId();
                 messages.publish("talk", self + " answers " + text);
@@ -231,7 +231,7 @@ class MessagesTests {
 
         @EventListener
         void onDeadLetter(DeadLetter letter) {
-            letters.add(letter);
+            deadLetterEvents.add(letter);
         }
     }
 }

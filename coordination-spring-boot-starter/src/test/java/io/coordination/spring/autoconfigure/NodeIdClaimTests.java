@@ -27,23 +27,23 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class NodeIdClaimTests {
     private static final Duration HOUR = Duration.ofHours(1);
-    private static final String OTHER = "0".repeat(32);
+    private static final String OTHER_CLAIMANT = "0".repeat(32);
 
     private final String prefix = "names-" + UUID.randomUUID();
     private final RedisRegistry registry = new RedisRegistry(RealRedis.connections(), prefix, prefix);
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(5);
+    private final ScheduledExecutorService executor = Executors.newScheduledThreadPool(5);
     private final List<AutoCloseable> toClose = new CopyOnWriteArrayList<>();
 
     @AfterEach
     void close() throws Exception {
-        threads.shutdownNow();
+        executor.shutdownNow();
         for (AutoCloseable resource : toClose) {
             resource.close();
         }
     }
 
     /** Simulates a container. Each container has its own lock file. */
-    private static HostNames container(String host) {
+    private static HostNames containerHostNames(String host) {
         return new HostNames(host, UUID.randomUUID().toString());
     }
 
@@ -59,15 +59,15 @@ class NodeIdClaimTests {
 
     /** Registers without a reservation, as release 0.2 does. */
     private void keepRegistered(String nodeId) {
-        Runnable renew = () -> registry.put(OTHER, new ProcessId(nodeId, 1), "details", HOUR);
+        Runnable renew = () -> registry.put(OTHER_CLAIMANT, new ProcessId(nodeId, 1), "details", HOUR);
         renew.run();
-        Object unused = threads.scheduleWithFixedDelay(renew, 50, 50, TimeUnit.MILLISECONDS);
+        Object unused = executor.scheduleWithFixedDelay(renew, 50, 50, TimeUnit.MILLISECONDS);
     }
 
     @Test
     void concurrentlyStartingContainersGetLowestNumbers() {
         List<CompletableFuture<String>> names = Stream.generate(
-                        () -> CompletableFuture.supplyAsync(() -> claimName(container("host")), threads))
+                        () -> CompletableFuture.supplyAsync(() -> claimName(containerHostNames("host")), executor))
                 .limit(4)
                 .toList();
         assertThat(names.stream().map(CompletableFuture::join))
@@ -78,7 +78,7 @@ class NodeIdClaimTests {
     void hostNameInUseOnAnotherMachineIsSkipped() {
         String host = NodeName.localHostName(System.getenv());
         keepRegistered(host);
-        ApplicationContextRunner application = LostWakeUpsTests.CONTEXT
+        ApplicationContextRunner application = LostWakeUpsTests.CONTEXT_RUNNER
                 .withPropertyValues("coordination.store=redis", "coordination.redis.prefix=" + prefix)
                 .withBean(
                         RedisConnectionFactory.class,
@@ -96,7 +96,7 @@ class NodeIdClaimTests {
 
     @Test
     void successorOfKilledInstanceGetsItsName() {
-        HostNames machine = container("host");
+        HostNames machine = containerHostNames("host");
         toClose.add(machine.acquireLowest(name -> true));
         keepRegistered("host");
         registry.put("1".repeat(32), new ProcessId("host.2", 1), "killed", Duration.ofMillis(1_500));
@@ -106,20 +106,20 @@ class NodeIdClaimTests {
 
     @Test
     void successorOfInstanceKilledDuringStartupGetsItsName() {
-        registry.reserve("host", OTHER, Duration.ofMillis(500));
-        assertThat(claimName(container("host"))).isEqualTo("host");
+        registry.reserve("host", OTHER_CLAIMANT, Duration.ofMillis(500));
+        assertThat(claimName(containerHostNames("host"))).isEqualTo("host");
     }
 
     @Test
     void reservationIsReleasedAfterStartup() {
         NodeIdClaim claim = new NodeIdClaim(registry, registry);
-        claimName(claim, container("host"));
-        assertThat(registry.reserve("host", OTHER, HOUR).claimant()).isNotEqualTo(OTHER);
+        claimName(claim, containerHostNames("host"));
+        assertThat(registry.reserve("host", OTHER_CLAIMANT, HOUR).claimant()).isNotEqualTo(OTHER_CLAIMANT);
 
         claim.start();
 
         StoreBackedInstances.eventually(() ->
-                assertThat(registry.reserve("host", OTHER, HOUR).claimant()).isEqualTo(OTHER));
+                assertThat(registry.reserve("host", OTHER_CLAIMANT, HOUR).claimant()).isEqualTo(OTHER_CLAIMANT));
     }
 
     @Test
@@ -129,13 +129,13 @@ class NodeIdClaimTests {
                 new LockTable(LockTable.DEFAULT_NAME),
                 "shop",
                 HOUR);
-        HostNames machine = container("host");
+        HostNames machine = containerHostNames("host");
 
         assertThat(claimName(new NodeIdClaim(unavailable, unavailable), machine))
                 .isEqualTo("host");
         assertThat(claimName(new NodeIdClaim(unavailable, unavailable), machine))
                 .isEqualTo("host.2");
-        assertThat(claimName(new NodeIdClaim(unavailable, unavailable), container("localhost")))
+        assertThat(claimName(new NodeIdClaim(unavailable, unavailable), containerHostNames("localhost")))
                 .matches("localhost\\.\\d{9}");
     }
 }

@@ -24,7 +24,7 @@ import org.springframework.context.annotation.Configuration;
 @ExtendWith(OutputCaptureExtension.class)
 class OperationPropertiesTests {
 
-    private final ApplicationContextRunner context =
+    private final ApplicationContextRunner contextRunner =
             new ApplicationContextRunner().withUserConfiguration(Properties.class);
 
     @Test
@@ -134,10 +134,10 @@ class OperationPropertiesTests {
         assertThatThrownBy(application::run).isInstanceOf(Exception.class);
     }
 
-    private void withBoundProperties(Consumer<OperationProperties> check, String... settings) {
-        context.withPropertyValues(settings)
-                .run(started -> check.accept(
-                        started.getBean(CoordinationProperties.class).operations()));
+    private void withBoundProperties(Consumer<OperationProperties> assertions, String... settings) {
+        contextRunner.withPropertyValues(settings)
+                .run(app -> assertions.accept(
+                        app.getBean(CoordinationProperties.class).operations()));
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -86,7 +86,7 @@ class OperationsShutDownTests {
         AtomicOperationExecutor operations = context.getBean(AtomicOperationExecutor.class);
         DistributedLockManager locks = context.getBean(DistributedLockManager.class);
         CountDownLatch started = new CountDownLatch(1);
-        AtomicReference<String> undone = new AtomicReference<>("not");
+        AtomicReference<String> rollbackState = new AtomicReference<>("not");
 
         OperationHandle<String> running = operations.submit(Operation.<String>of("print", body -> {
                     started.countDown();
@@ -96,7 +96,7 @@ class OperationsShutDownTests {
                 .withTimeout(null)
                 .withRollback(rollback -> {
                     locks.acquire(SEAT).close();
-                    undone.set("under a lock");
+                    rollbackState.set("under a lock");
                 }));
         assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
         context.close();
@@ -104,7 +104,7 @@ class OperationsShutDownTests {
         OperationReport report = running.settled().join();
         assertThat(report.outcome()).isEqualTo(OperationOutcome.CANCELLED);
         assertThat(report.rollbackFailed()).isFalse();
-        assertThat(undone).hasValue("under a lock");
+        assertThat(rollbackState).hasValue("under a lock");
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 class OptionalBeansTests {
 
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues(
                     "management.endpoints.web.exposure.include=*", "spring.datasource.generate-unique-name=true")
             .withConfiguration(AutoConfigurations.of(
@@ -32,9 +32,9 @@ class OptionalBeansTests {
 
     @Test
     void allBeansAreCreatedWithAllDependencies() {
-        context.withBean(MeterRegistry.class, SimpleMeterRegistry::new)
+        contextRunner.withBean(MeterRegistry.class, SimpleMeterRegistry::new)
                 .withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class))
-                .run(started -> assertThat(started)
+                .run(app -> assertThat(app)
                         .hasSingleBean(CoordinationEndpoint.class)
                         .hasSingleBean(LockHistory.class)
                         .hasSingleBean(OperationHistory.class)
@@ -46,14 +46,14 @@ class OptionalBeansTests {
 
     @Test
     void noMetersWithoutMeterRegistry() {
-        context.run(started ->
-                assertThat(started).doesNotHaveBean(LockMeters.class).doesNotHaveBean(OperationMeters.class));
+        contextRunner.run(app ->
+                assertThat(app).doesNotHaveBean(LockMeters.class).doesNotHaveBean(OperationMeters.class));
     }
 
     @Test
     void unexposedEndpointKeepsNoHistory() {
-        context.withPropertyValues("management.endpoints.web.exposure.exclude=coordination")
-                .run(started -> assertThat(started)
+        contextRunner.withPropertyValues("management.endpoints.web.exposure.exclude=coordination")
+                .run(app -> assertThat(app)
                         .doesNotHaveBean(CoordinationEndpoint.class)
                         .doesNotHaveBean(LockHistory.class)
                         .doesNotHaveBean(OperationHistory.class));
@@ -61,23 +61,23 @@ class OptionalBeansTests {
 
     @Test
     void healthCanBeDisabled() {
-        context.withPropertyValues("management.health.coordination.enabled=false")
-                .run(started -> assertThat(started).doesNotHaveBean(HealthIndicator.class));
+        contextRunner.withPropertyValues("management.health.coordination.enabled=false")
+                .run(app -> assertThat(app).doesNotHaveBean(HealthIndicator.class));
     }
 
     @Test
     void indicatorSettingOverridesHealthDefault() {
-        ApplicationContextRunner allOff = context.withPropertyValues("management.health.defaults.enabled=false");
-        allOff.run(started -> assertThat(started).doesNotHaveBean(HealthIndicator.class));
-        allOff.withPropertyValues("management.health.coordination.enabled=true")
-                .run(started -> assertThat(started).hasSingleBean(HealthIndicator.class));
+        ApplicationContextRunner healthDisabledRunner = contextRunner.withPropertyValues("management.health.defaults.enabled=false");
+        healthDisabledRunner.run(app -> assertThat(app).doesNotHaveBean(HealthIndicator.class));
+        healthDisabledRunner.withPropertyValues("management.health.coordination.enabled=true")
+                .run(app -> assertThat(app).hasSingleBean(HealthIndicator.class));
     }
 
     @Test
     void customIndicatorReplacesTheDefault() {
         HealthIndicator custom = () -> Health.unknown().build();
-        context.withBean("coordinationHealthIndicator", HealthIndicator.class, () -> custom)
-                .run(started ->
-                        assertThat(started).getBean(HealthIndicator.class).isSameAs(custom));
+        contextRunner.withBean("coordinationHealthIndicator", HealthIndicator.class, () -> custom)
+                .run(app ->
+                        assertThat(app).getBean(HealthIndicator.class).isSameAs(custom));
     }
 }

@@ -38,21 +38,21 @@ class OptionalLibrariesTests {
             "tomcat-");
     private static final List<String> REACTOR = List.of("reactor-", "reactive-streams");
     private static final List<String> JACKSON = List.of("jackson-", "spring-boot-jackson");
-    private static final List<String> CONTEXT = List.of("context-propagation");
+    private static final List<String> CONTEXT_PROPAGATION = List.of("context-propagation");
     private static final List<String> VALIDATION =
             List.of("jakarta.validation", "hibernate-validator", "spring-boot-validation");
     private static final List<String> ADAPTERS = List.of("shedlock-", "spring-integration-");
 
     @Test
-    void withoutActuatorMicrometerJdbcAndValidation() throws Exception {
-        assertThat(beansWithout(List.of(ACTUATOR, MICROMETER, JDBC, VALIDATION)))
+    void startsWithoutActuatorMicrometerJdbcAndValidation() throws Exception {
+        assertThat(runWithoutLibraries(List.of(ACTUATOR, MICROMETER, JDBC, VALIDATION)))
                 .contains("coordinationObservedOperations", "coordinationPropagatedContext")
                 .doesNotContain("coordinationEndpoint", "coordinationLockMeters", "coordinationJdbcFencingGuard");
     }
 
     @Test
-    void withoutActuatorWebJacksonAndContextPropagation() throws Exception {
-        assertThat(beansWithout(List.of(ACTUATOR, WEB, JACKSON, CONTEXT)))
+    void startsWithoutActuatorWebJacksonAndContextPropagation() throws Exception {
+        assertThat(runWithoutLibraries(List.of(ACTUATOR, WEB, JACKSON, CONTEXT_PROPAGATION)))
                 .contains(
                         "coordinationLockMeters",
                         "coordinationMessageMeters",
@@ -67,8 +67,8 @@ class OptionalLibrariesTests {
     }
 
     @Test
-    void withoutMicrometerWebReactorAndAdapterLibraries() throws Exception {
-        assertThat(beansWithout(List.of(MICROMETER, WEB, REACTOR, ADAPTERS)))
+    void startsWithoutMicrometerWebReactorAndAdapterLibraries() throws Exception {
+        assertThat(runWithoutLibraries(List.of(MICROMETER, WEB, REACTOR, ADAPTERS)))
                 .contains(
                         "coordinationEndpoint",
                         "coordinationHealthIndicator",
@@ -78,8 +78,8 @@ class OptionalLibrariesTests {
     }
 
     @Test
-    void withoutJdbcValidationJacksonContextPropagationAndReactor() throws Exception {
-        assertThat(beansWithout(List.of(JDBC, VALIDATION, JACKSON, CONTEXT, REACTOR)))
+    void startsWithoutJdbcValidationJacksonPropagationAndReactor() throws Exception {
+        assertThat(runWithoutLibraries(List.of(JDBC, VALIDATION, JACKSON, CONTEXT_PROPAGATION, REACTOR)))
                 .contains("coordinationEndpoint", "coordinationLockMeters")
                 .doesNotContain(
                         "coordinationJdbcFencingGuard",
@@ -89,9 +89,9 @@ class OptionalLibrariesTests {
     }
 
     @Test
-    void withoutAnyOptionalLibrary() throws Exception {
-        assertThat(beansWithout(List.of(
-                        ACTUATOR, MICROMETER, OBSERVATION, JDBC, WEB, REACTOR, JACKSON, CONTEXT, VALIDATION, ADAPTERS)))
+    void startsWithoutAnyOptionalLibrary() throws Exception {
+        assertThat(runWithoutLibraries(List.of(
+                        ACTUATOR, MICROMETER, OBSERVATION, JDBC, WEB, REACTOR, JACKSON, CONTEXT_PROPAGATION, VALIDATION, ADAPTERS)))
                 .contains(
                         "coordinationLockManagerLifecycle",
                         "coordinationOperationExecutorLifecycle",
@@ -101,7 +101,7 @@ class OptionalLibrariesTests {
     }
 
     /** Returns the bean names after the application has acquired a lock, run an operation and handled a message. */
-    private static List<String> beansWithout(List<List<String>> libraries) throws Exception {
+    private static List<String> runWithoutLibraries(List<List<String>> libraries) throws Exception {
         List<Path> classPath = new ArrayList<>(IsolatedClassPath.testClassPath());
         libraries.stream()
                 .flatMap(List::stream)

@@ -19,26 +19,26 @@ import org.springframework.context.annotation.Configuration;
 class PeerReadinessTests {
 
     @Test
-    void readyOnceVoteCountsUnlessApplicationRefusesTraffic() {
+    void voterIsReadyAfterRecoveryUnlessItRefusesTraffic() {
         // With such a long grant duration, no voter may vote until all three are running
         try (Instances instances =
                 new Instances(Application.class, WebApplicationType.NONE, "--coordination.peers.grant=5m")) {
             instances.start("box-a");
-            await(instances, "box-a", ReadinessState.REFUSING_TRAFFIC);
-            assertThat(health(instances, "box-a")).isEqualTo(Status.OUT_OF_SERVICE);
+            awaitReadiness(instances, "box-a", ReadinessState.REFUSING_TRAFFIC);
+            assertThat(healthStatus(instances, "box-a")).isEqualTo(Status.OUT_OF_SERVICE);
 
             instances.start("box-b");
             AvailabilityChangeEvent.publish(instances.instance("box-b"), ReadinessState.REFUSING_TRAFFIC);
             instances.start("box-c");
             Instances.VOTERS.forEach(instances::awaitReady);
 
-            await(instances, "box-a", ReadinessState.ACCEPTING_TRAFFIC);
-            await(instances, "box-c", ReadinessState.ACCEPTING_TRAFFIC);
+            awaitReadiness(instances, "box-a", ReadinessState.ACCEPTING_TRAFFIC);
+            awaitReadiness(instances, "box-c", ReadinessState.ACCEPTING_TRAFFIC);
             assertThat(readiness(instances, "box-b")).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
         }
     }
 
-    private static void await(Instances instances, String node, ReadinessState state) {
+    private static void awaitReadiness(Instances instances, String node, ReadinessState state) {
         Awaitility.await(node + " is " + state)
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> readiness(instances, node) == state);
@@ -48,7 +48,7 @@ class PeerReadinessTests {
         return instances.instance(node).getBean(ApplicationAvailability.class).getReadinessState();
     }
 
-    private static Status health(Instances instances, String node) {
+    private static Status healthStatus(Instances instances, String node) {
         return Objects.requireNonNull(instances
                         .instance(node)
                         .getBean("coordinationHealthIndicator", HealthIndicator.class)

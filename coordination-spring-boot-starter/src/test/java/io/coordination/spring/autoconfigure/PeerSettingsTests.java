@@ -31,7 +31,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 @ExtendWith(OutputCaptureExtension.class)
 class PeerSettingsTests {
 
-    private static final String SECRET = "--coordination.peers.secret=a secret for tests only";
+    private static final String SECRET_ARGUMENT = "--coordination.peers.secret=a secret for tests only";
 
     @Test
     void allInvalidValuesAreReportedTogether(CapturedOutput output) {
@@ -65,7 +65,7 @@ class PeerSettingsTests {
     void disablingPeersIgnoresAllPeerSettings() {
         try (var context = application()
                 .run(
-                        member("box-a"),
+                        memberArgument("box-a"),
                         "--coordination.store=peers",
                         "--coordination.peers.secret=${NOT_SET}",
                         "--coordination.peers.members.box-b=${NOT_SET}",
@@ -89,14 +89,14 @@ class PeerSettingsTests {
                         StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
                         Map.of("COORDINATION_PEERS_PORT", "tcp://10.3.2.1:8090", "HUB_PORT", "" + port))));
         try (var app = application.run(
-                member("box-a"), "--coordination.node-id=box-a", SECRET, "--coordination.peers.port=${HUB_PORT}")) {
+                memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT, "--coordination.peers.port=${HUB_PORT}")) {
             assertThat(app.getBean(CoordinationProperties.class).peers().port()).isEqualTo(port);
         }
     }
 
     @Test
     void shortSecretIsRejectedWithoutBeingPrinted(CapturedOutput output) {
-        assertStartupFails(member("box-a"), "--coordination.node-id=box-a", "--coordination.peers.secret=hunter2");
+        assertStartupFails(memberArgument("box-a"), "--coordination.node-id=box-a", "--coordination.peers.secret=hunter2");
 
         assertThat(output)
                 .contains("coordination.peers.secret", "at least 16 characters")
@@ -105,14 +105,14 @@ class PeerSettingsTests {
 
     @Test
     void workerMustNotBeListedAsMember(CapturedOutput output) {
-        assertStartupFails(member("box-a"), "--coordination.node-id=box-a", SECRET, "--coordination.peers.role=worker");
+        assertStartupFails(memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT, "--coordination.peers.role=worker");
 
         assertThat(output).contains("coordination.peers.role", "is a key of coordination.peers.members");
     }
 
     @Test
     void encryptedAddressesRequireSslBundle(CapturedOutput output) {
-        assertStartupFails("--coordination.peers.members.box-a=wss://a:8090", "--coordination.node-id=box-a", SECRET);
+        assertStartupFails("--coordination.peers.members.box-a=wss://a:8090", "--coordination.node-id=box-a", SECRET_ARGUMENT);
 
         assertThat(output).contains("coordination.peers.members[box-a]", "coordination.peers.ssl.bundle");
     }
@@ -120,9 +120,9 @@ class PeerSettingsTests {
     @Test
     void changingSeveralVotersAtOnceIsRejected(CapturedOutput output) {
         assertStartupFails(
-                member("box-a"),
+                memberArgument("box-a"),
                 "--coordination.node-id=box-a",
-                SECRET,
+                SECRET_ARGUMENT,
                 "--coordination.peers.previous-members=box-b,box-c");
 
         assertThat(output).contains("coordination.peers.previous-members", "one at a time");
@@ -130,7 +130,7 @@ class PeerSettingsTests {
 
     @Test
     void freshStartRequiresWorkersToBeDisabled(CapturedOutput output) {
-        assertStartupFails(member("box-a"), "--coordination.node-id=box-a", SECRET, "--coordination.peers.fresh=true");
+        assertStartupFails(memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT, "--coordination.peers.fresh=true");
 
         assertThat(output).contains("coordination.peers.fresh", "coordination.peers.workers=false");
     }
@@ -138,14 +138,14 @@ class PeerSettingsTests {
     @Test
     void nodeIdWithDotRequiresBrackets(CapturedOutput output) {
         assertStartupFails(
-                "--coordination.peers.members.box.a=ws://localhost:8090", "--coordination.node-id=box.a", SECRET);
+                "--coordination.peers.members.box.a=ws://localhost:8090", "--coordination.node-id=box.a", SECRET_ARGUMENT);
         assertThat(output).contains("coordination.peers.members.\"[box.a]\".");
 
         application()
                 .run(
                         "--coordination.peers.members[box.a]=ws://localhost:" + FreePort.find(),
                         "--coordination.node-id=box.a",
-                        SECRET)
+                        SECRET_ARGUMENT)
                 .close();
     }
 
@@ -154,7 +154,7 @@ class PeerSettingsTests {
         SpringApplication application = application();
         application.setDefaultProperties(Map.of("coordination.peers.members.dev-a", "ws://localhost:8090"));
 
-        assertThatThrownBy(() -> application.run(member("box-a"), "--coordination.node-id=box-a", SECRET))
+        assertThatThrownBy(() -> application.run(memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT))
                 .isInstanceOf(Exception.class);
 
         assertThat(output).contains("commandLineArgs=[box-a]", "defaultProperties=[dev-a]", "List all voters in one");
@@ -169,7 +169,7 @@ class PeerSettingsTests {
                 "coordination.peers.members.box-b",
                 "ws://localhost:2"));
 
-        try (var started = application.run(member("box-a"), "--coordination.node-id=box-a", SECRET)) {
+        try (var started = application.run(memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT)) {
             assertThat(started.getBean(CoordinationProperties.class).peers().members())
                     .containsOnlyKeys("box-a", "box-b");
         }
@@ -177,16 +177,16 @@ class PeerSettingsTests {
 
     @Test
     void portInUseIsReported(CapturedOutput output) throws Exception {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket occupiedSocket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertStartupFails(
-                    "--coordination.peers.members.box-a=ws://localhost:" + taken.getLocalPort(),
+                    "--coordination.peers.members.box-a=ws://localhost:" + occupiedSocket.getLocalPort(),
                     "--coordination.peers.address=localhost",
                     "--coordination.node-id=box-a",
-                    SECRET);
+                    SECRET_ARGUMENT);
 
             assertThat(output)
                     .contains("APPLICATION FAILED TO START")
-                    .contains("port " + taken.getLocalPort(), "coordination.peers.port");
+                    .contains("port " + occupiedSocket.getLocalPort(), "coordination.peers.port");
         }
     }
 
@@ -194,15 +194,15 @@ class PeerSettingsTests {
     void dataDirectoryOfAnotherInstanceIsRejected(CapturedOutput output, @TempDir Path directory) throws Exception {
         Path file = Files.createFile(directory.resolve("not-a-directory"));
         assertStartupFails(
-                member("box-a"), "--coordination.node-id=box-a", SECRET, "--coordination.peers.data-directory=" + file);
+                memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT, "--coordination.peers.data-directory=" + file);
 
         assertThat(output).contains("APPLICATION FAILED TO START").contains(file.toString());
 
-        String data = "--coordination.peers.data-directory=" + directory.resolve("data");
+        String dataDirectoryArgument = "--coordination.peers.data-directory=" + directory.resolve("data");
         application()
-                .run(member("box-b"), "--coordination.node-id=box-b", SECRET, data)
+                .run(memberArgument("box-b"), "--coordination.node-id=box-b", SECRET_ARGUMENT, dataDirectoryArgument)
                 .close();
-        assertStartupFails(member("box-a"), "--coordination.node-id=box-a", SECRET, data);
+        assertStartupFails(memberArgument("box-a"), "--coordination.node-id=box-a", SECRET_ARGUMENT, dataDirectoryArgument);
 
         assertThat(output).contains("belongs to box-b, but this instance is box-a");
     }
@@ -215,11 +215,11 @@ class PeerSettingsTests {
                         // The instance with the smaller node id opens the connection, so this instance sends nothing to
                         // the other machine
                         "--coordination.peers.members.box-a=ws://192.0.2.7:8090",
-                        member("box-b"),
+                        memberArgument("box-b"),
                         "--coordination.peers.members.box-c=ws://127.0.0.1:" + FreePort.find(),
                         "--coordination.node-id=box-b",
                         "--coordination.peers.address=localhost",
-                        SECRET)
+                        SECRET_ARGUMENT)
                 .close();
 
         assertThat(output)
@@ -227,7 +227,7 @@ class PeerSettingsTests {
                 .doesNotContain("a secret for tests only");
     }
 
-    private static String member(String node) {
+    private static String memberArgument(String node) {
         return "--coordination.peers.members." + node + "=ws://localhost:" + FreePort.find();
     }
 

@@ -69,13 +69,13 @@ class PeersInActuatorTests {
 
     @Test
     void healthIsDownWithoutMajority() throws Exception {
-        Health withAll = Awaitility.await()
+        Health healthWithAllVoters = Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
                 .until(
                         () -> health("box-a"),
                         health -> "3 of 3".equals(health.getDetails().get("votersUp")));
-        assertThat(withAll.getStatus()).isEqualTo(Status.UP);
-        assertThat(withAll.getDetails())
+        assertThat(healthWithAllVoters.getStatus()).isEqualTo(Status.UP);
+        assertThat(healthWithAllVoters.getDetails())
                 .containsEntry("tokensRiseBy", "wall clocks")
                 .containsEntry("state", "ready");
 
@@ -129,7 +129,7 @@ class PeersInActuatorTests {
 
     @Test
     void memberChangesArePublishedAsEvents() {
-        Queue<String> memberChanges = instances.instance("box-a").getBean(MemberChanges.class).received;
+        Queue<String> memberChanges = instances.instance("box-a").getBean(MemberChangeRecorder.class).received;
         memberChanges.clear();
 
         instances.stop("box-b");
@@ -145,10 +145,10 @@ class PeersInActuatorTests {
      * Returns the first report that shows the other instances as up. After a pause of this JVM, they are briefly
      * suspected.
      */
-    private PeerReport awaitUp(String node, int others) {
+    private PeerReport awaitUp(String node, int expectedCount) {
         return Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
-                .until(() -> report(node), peers -> countUp(peers) == others);
+                .until(() -> report(node), peers -> countUp(peers) == expectedCount);
     }
 
     private static long countUp(PeerReport peers) {
@@ -188,17 +188,17 @@ class PeersInActuatorTests {
         }
 
         @Bean
-        MemberChanges memberChanges() {
-            return new MemberChanges();
+        MemberChangeRecorder memberChanges() {
+            return new MemberChangeRecorder();
         }
     }
 
-    static class MemberChanges {
+    static class MemberChangeRecorder {
 
         final Queue<String> received = new ConcurrentLinkedQueue<>();
 
         @EventListener
-        void changed(MemberChange change) {
+        void onMemberChange(MemberChange change) {
             MemberState state = change.now().state();
             received.add(change.now().node() + " " + state);
         }

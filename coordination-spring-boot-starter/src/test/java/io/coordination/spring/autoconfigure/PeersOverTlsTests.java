@@ -43,7 +43,7 @@ class PeersOverTlsTests {
     private static Path trust;
 
     private final Map<String, Integer> ports = new TreeMap<>();
-    private final Map<String, ConfigurableApplicationContext> running = new TreeMap<>();
+    private final Map<String, ConfigurableApplicationContext> runningInstances = new TreeMap<>();
 
     @BeforeAll
     static void createCertificates(@TempDir Path folder) throws Exception {
@@ -51,7 +51,7 @@ class PeersOverTlsTests {
         KeyStore a = certificates.key("box-a");
         KeyStore b = certificates.key("box-b");
         KeyStore unused = certificates.key("stranger");
-        trust = certificates.save("trust", Certificates.trusting(a, b));
+        trust = certificates.saveTrustStore("trust", Certificates.createTrustStore(a, b));
     }
 
     @BeforeEach
@@ -61,7 +61,7 @@ class PeersOverTlsTests {
 
     @AfterEach
     void stopAll() {
-        running.values().forEach(ConfigurableApplicationContext::close);
+        runningInstances.values().forEach(ConfigurableApplicationContext::close);
     }
 
     @Test
@@ -72,7 +72,7 @@ class PeersOverTlsTests {
                 .until(() -> store(node).state() == PeerState.READY));
 
         try (Lease lease =
-                running.get("box-a").getBean(DistributedLockManager.class).acquire(Resource.named("over tls"))) {
+                runningInstances.get("box-a").getBean(DistributedLockManager.class).acquire(Resource.named("over tls"))) {
             lease.ensureHeld();
         }
     }
@@ -81,32 +81,32 @@ class PeersOverTlsTests {
     void untrustedCertificateIsRejected() {
         start("box-b", "stranger");
         start("box-a", "box-a");
-        PeerChannel dialer = running.get("box-a").getBean(PeerChannel.class);
+        PeerChannel connectingChannel = runningInstances.get("box-a").getBean(PeerChannel.class);
 
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))
-                .until(() -> dialer.counts().dialFailures() >= 2);
+                .until(() -> connectingChannel.counts().dialFailures() >= 2);
 
-        assertThat(dialer.counts().opened()).isZero();
-        assertThat(dialer.counts().refused(Cause.SECRET)).isZero();
+        assertThat(connectingChannel.counts().opened()).isZero();
+        assertThat(connectingChannel.counts().refused(Cause.SECRET)).isZero();
     }
 
     @Test
     void renewedBundleIsUsed() {
         start("box-b", "stranger");
         start("box-a", "box-a");
-        SslBundle trusted = running.get("box-a").getBean(SslBundles.class).getBundle("links");
+        SslBundle trusted = runningInstances.get("box-a").getBean(SslBundles.class).getBundle("links");
 
-        running.get("box-b").getBean(SslBundleRegistry.class).updateBundle("links", trusted);
+        runningInstances.get("box-b").getBean(SslBundleRegistry.class).updateBundle("links", trusted);
 
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))
                 .until(() ->
-                        running.get("box-a").getBean(PeerChannel.class).counts().opened() > 0);
+                        runningInstances.get("box-a").getBean(PeerChannel.class).counts().opened() > 0);
     }
 
     private PeerLeaseStore store(String node) {
-        return running.get(node).getBean(PeerLeaseStore.class);
+        return runningInstances.get(node).getBean(PeerLeaseStore.class);
     }
 
     private void start(String node, String certificate) {
@@ -130,7 +130,7 @@ class PeersOverTlsTests {
         }
         SpringApplication application = new SpringApplication(Application.class);
         application.setWebApplicationType(WebApplicationType.NONE);
-        running.put(node, application.run(arguments.toArray(String[]::new)));
+        runningInstances.put(node, application.run(arguments.toArray(String[]::new)));
     }
 
     @Configuration(proxyBeanMethods = false)

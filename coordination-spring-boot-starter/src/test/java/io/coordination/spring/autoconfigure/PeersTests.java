@@ -29,7 +29,7 @@ class PeersTests {
     private static final LockOptions NO_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
     private static final Resource SEAT = Resource.of("seat", "A-12");
 
-    private static final Instances instances = new Instances(Instance.class, WebApplicationType.NONE);
+    private static final Instances instances = new Instances(Application.class, WebApplicationType.NONE);
 
     @BeforeEach
     void startAll() {
@@ -121,7 +121,7 @@ class PeersTests {
     void workerAcquiresLocksWithoutVoting() throws Exception {
         // If workers may request locks, voters wait for the full grant duration at startup
         try (Instances withWorkers = new Instances(
-                Instance.class,
+                Application.class,
                 WebApplicationType.NONE,
                 "--coordination.peers.workers=true",
                 "--coordination.peers.fresh=false",
@@ -140,7 +140,7 @@ class PeersTests {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration(excludeName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
-    static class Instance {
+    static class Application {
 
         @Bean
         BoxOffice boxOffice() {

@@ -49,7 +49,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 class PermitsTests {
 
-    private static final String PAGE = "--management.endpoints.web.exposure.include=coordination,coordinationpage";
+    private static final String EXPOSE_PAGE_ARGUMENT = "--management.endpoints.web.exposure.include=coordination,coordinationpage";
 
     @RegisterExtension
     final StoreBackedInstances cluster = new StoreBackedInstances();
@@ -64,8 +64,8 @@ class PermitsTests {
     @ParameterizedTest
     @ValueSource(strings = {"REDIS", "POSTGRESQL", "MARIADB"})
     void twoInstancesShareAndReportThreePermits(String store) {
-        ApplicationContext left = cluster.start(store, List.of(Shop.class), PAGE);
-        ApplicationContext right = cluster.start(store, List.of(Shop.class), PAGE);
+        ApplicationContext left = cluster.start(store, List.of(Application.class), EXPOSE_PAGE_ARGUMENT);
+        ApplicationContext right = cluster.start(store, List.of(Application.class), EXPOSE_PAGE_ARGUMENT);
         CompletableFuture<String> first = new CompletableFuture<>();
         export(left, first);
         export(left, exportsDone);
@@ -92,12 +92,12 @@ class PermitsTests {
     @ParameterizedTest
     @ValueSource(strings = {"REDIS", "POSTGRESQL", "MARIADB"})
     void permitLimitHoldsUnderLoadOnTwoInstances(String store) throws Exception {
-        assertLimitHolds(List.of(cluster.start(store, List.of(Shop.class)), cluster.start(store, List.of(Shop.class))));
+        assertLimitHolds(List.of(cluster.start(store, List.of(Application.class)), cluster.start(store, List.of(Application.class))));
     }
 
     @Test
     void permitLimitHoldsUnderLoadOnThreeVoters() throws Exception {
-        try (Instances voters = new Instances(Shop.class, WebApplicationType.NONE)) {
+        try (Instances voters = new Instances(Application.class, WebApplicationType.NONE)) {
             voters.startAll();
             assertLimitHolds(Stream.of("box-a", "box-b", "box-c")
                     .<ApplicationContext>map(voters::instance)
@@ -111,36 +111,36 @@ class PermitsTests {
      */
     private static void assertLimitHolds(List<ApplicationContext> instances) throws Exception {
         CyclicBarrier threeHolders = new CyclicBarrier(3);
-        Set<Resource> held = ConcurrentHashMap.newKeySet();
+        Set<Resource> heldPermits = ConcurrentHashMap.newKeySet();
         LockOptions options = LockOptions.defaults().withPermits(3).withWaitAtMost(Duration.ofMinutes(1));
         List<Callable<Integer>> calls = IntStream.range(0, 90)
                 .mapToObj(i -> instances.get(i % instances.size()).getBean(DistributedLockManager.class))
                 .<Callable<Integer>>map(locks -> () -> locks.call(Resource.named("crowd"), options, permit -> {
-                    assertThat(held.add(permit.resource())).isTrue();
-                    int holders = held.size();
+                    assertThat(heldPermits.add(permit.resource())).isTrue();
+                    int holders = heldPermits.size();
                     threeHolders.await(1, TimeUnit.MINUTES);
-                    held.remove(permit.resource());
+                    heldPermits.remove(permit.resource());
                     return holders;
                 }))
                 .toList();
-        ExecutorService threads = Executors.newFixedThreadPool(12);
+        ExecutorService executor = Executors.newFixedThreadPool(12);
         try {
-            for (Future<Integer> holders : threads.invokeAll(calls)) {
+            for (Future<Integer> holders : executor.invokeAll(calls)) {
                 assertThat(holders.get()).isLessThanOrEqualTo(3);
             }
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
     }
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void permitMismatchIsReportedUntilOneInstanceLeaves(CapturedOutput output) {
-        ApplicationContext left = cluster.start("H2", List.of(Shop.class), PAGE, "--coordination.node-id=left");
+        ApplicationContext left = cluster.start("H2", List.of(Application.class), EXPOSE_PAGE_ARGUMENT, "--coordination.node-id=left");
         ConfigurableApplicationContext right = cluster.start(
                 "H2",
-                List.of(Shop.class),
-                PAGE,
+                List.of(Application.class),
+                EXPOSE_PAGE_ARGUMENT,
                 "--coordination.node-id=right",
                 "--coordination.locks.names.exports.permits=5");
 
@@ -158,22 +158,22 @@ class PermitsTests {
 
     @Test
     void permitCountsFromCodeAreComparedUnlessTheyVary() throws InterruptedException {
-        ApplicationContext left = cluster.start("H2", List.of(Shop.class), "--coordination.node-id=left");
-        ApplicationContext right = cluster.start("H2", List.of(Shop.class), "--coordination.node-id=right");
+        ApplicationContext left = cluster.start("H2", List.of(Application.class), "--coordination.node-id=left");
+        ApplicationContext right = cluster.start("H2", List.of(Application.class), "--coordination.node-id=right");
         PermitLimits limits = left.getBean(PermitLimits.class);
 
-        importWith(left, 2);
-        importWith(right, 4);
+        runImport(left, 2);
+        runImport(right, 4);
         StoreBackedInstances.eventually(() -> assertThat(limits.disagreements())
                 .containsExactly(new PermitLimits.Disagreement("imports", 2, "right", 4)));
 
-        importWith(right, 6);
+        runImport(right, 6);
         StoreBackedInstances.eventually(() -> assertThat(limits.disagreements()).isEmpty());
     }
 
     @Test
     void operationsShareAndReenterPermits() {
-        Exports exports = cluster.start("H2", List.of(Shop.class), "--coordination.operations.concurrency=4")
+        Exports exports = cluster.start("H2", List.of(Application.class), "--coordination.operations.concurrency=4")
                 .getBean(Exports.class);
         CyclicBarrier allHolding = new CyclicBarrier(3);
 
@@ -189,7 +189,7 @@ class PermitsTests {
         assertThat(instance.getBean(Exports.class).export("acme", work)).isNotDone();
     }
 
-    private static void importWith(ApplicationContext instance, int permits) throws InterruptedException {
+    private static void runImport(ApplicationContext instance, int permits) throws InterruptedException {
         instance.getBean(DistributedLockManager.class)
                 .run(Resource.named("imports"), LockOptions.defaults().withPermits(permits), lease -> {});
     }
@@ -241,5 +241,5 @@ class PermitsTests {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @Import({Exports.class, SimpleMeterRegistry.class})
-    static class Shop {}
+    static class Application {}
 }

@@ -75,7 +75,7 @@ final class PropertiesPage {
         }
         HEADINGS.forEach((section, heading) -> {
             text.append("\n## ").append(heading).append('\n');
-            add(sections.getOrDefault(section, Map.of()));
+            appendSection(sections.getOrDefault(section, Map.of()));
         });
         return text.toString();
     }
@@ -86,28 +86,28 @@ final class PropertiesPage {
         return isTopLevel ? parts[0] : parts[0] + "." + parts[1];
     }
 
-    private void add(Map<String, JsonNode> properties) {
+    private void appendSection(Map<String, JsonNode> properties) {
         Map<String, JsonNode> rows = new LinkedHashMap<>();
-        Map<String, JsonNode> maps = new LinkedHashMap<>();
+        Map<String, JsonNode> mapProperties = new LinkedHashMap<>();
         properties.forEach((name, property) ->
-                (metadata.mapValueProperties(property).isEmpty() ? rows : maps).put(name, property));
-        table(rows);
-        maps.forEach((name, map) -> {
+                (metadata.mapValueProperties(property).isEmpty() ? rows : mapProperties).put(name, property));
+        appendTable(rows);
+        mapProperties.forEach((name, map) -> {
             text.append('\n').append(map.path("description").asString("")).append('\n');
             Map<String, JsonNode> nested = new LinkedHashMap<>();
             metadata.mapValueProperties(map)
-                    .forEach((last, property) -> nested.put(name + ".<name>." + last, property));
+                    .forEach((propertyName, property) -> nested.put(name + ".<name>." + propertyName, property));
             String section = sectionOf(name);
             Set<String> keys = metadata.mapValueProperties(map).keySet();
             if (keys.stream().allMatch(key -> rows.containsKey(section + "." + key))) {
                 text.append("Under `" + name + ".<name>`, as above: `" + String.join("`, `", keys) + "`.\n");
             } else {
-                table(nested);
+                appendTable(nested);
             }
         });
     }
 
-    private void table(Map<String, JsonNode> properties) {
+    private void appendTable(Map<String, JsonNode> properties) {
         if (properties.isEmpty()) {
             return;
         }
@@ -116,7 +116,7 @@ final class PropertiesPage {
             Type type = Type.of(property.path("type").asString(""));
             List<String> cells = List.of(
                     "`" + name + type.nameSuffix() + "`",
-                    property.has("defaultValue") ? type.withDefault(property.path("defaultValue")) : type.description(),
+                    property.has("defaultValue") ? type.describeWithDefault(property.path("defaultValue")) : type.description(),
                     property.path("description").asString(""));
             text.append("| ").append(String.join(" | ", cells)).append(" |\n");
         });
@@ -134,29 +134,29 @@ final class PropertiesPage {
                 case "org.springframework.util.unit.DataSize" -> new Type("", "size", false);
                 case "java.util.List<java.lang.String>" -> new Type("", "list of strings", false);
                 case "java.util.Map<java.lang.String,java.lang.String>" -> new Type(".<name>", "text", false);
-                default -> new Type("", valuesOf(type), true);
+                default -> new Type("", describeEnumValues(type), true);
             };
         }
 
-        String withDefault(JsonNode value) {
-            String formatted = "`" + (isEnum ? kebab(value.asString()) : value.asString()) + "`";
+        String describeWithDefault(JsonNode value) {
+            String formatted = "`" + (isEnum ? toKebabCase(value.asString()) : value.asString()) + "`";
             return description.contains(formatted)
                     ? description.replace(formatted, "**" + formatted + "**")
                     : description + ", **" + formatted + "**";
         }
 
-        private static String valuesOf(String type) {
+        private static String describeEnumValues(String type) {
             try {
                 List<String> values = new ArrayList<>();
                 Arrays.stream(Class.forName(type).getEnumConstants())
-                        .forEach(constant -> values.add("`" + kebab(((Enum<?>) constant).name()) + "`"));
+                        .forEach(constant -> values.add("`" + toKebabCase(((Enum<?>) constant).name()) + "`"));
                 return String.join(", ", values);
             } catch (ClassNotFoundException e) {
                 throw new AssertionError("Add a description of how a value of " + type + " is written.", e);
             }
         }
 
-        private static String kebab(String constant) {
+        private static String toKebabCase(String constant) {
             return constant.toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }

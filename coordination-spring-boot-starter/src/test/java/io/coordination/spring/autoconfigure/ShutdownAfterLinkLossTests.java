@@ -28,10 +28,10 @@ class ShutdownAfterLinkLossTests {
 
     @Test
     void shutdownDoesNotWaitForFinalConnectionReport() {
-        try (Wire toA = new Wire(0, portOfA);
-                Wire toB = new Wire(0, portOfB);
-                var a = start("a", portOfA, toA, toB);
-                var b = start("b", portOfB, toA, toB)) {
+        try (Wire proxyToA = new Wire(0, portOfA);
+                Wire proxyToB = new Wire(0, portOfB);
+                var a = start("a", portOfA, proxyToA, proxyToB);
+                var b = start("b", portOfB, proxyToA, proxyToB)) {
             ShutdownObserver observer = a.getBean(ShutdownObserver.class);
             for (var instance : List.of(b, a)) {
                 instance.getBean(CrossInstanceSynchronizer.class)
@@ -39,8 +39,8 @@ class ShutdownAfterLinkLossTests {
                         .toCompletableFuture()
                         .join();
             }
-            toA.cut();
-            toB.cut();
+            proxyToA.cut();
+            proxyToB.cut();
 
             SpringApplication.exit(a);
 
@@ -48,8 +48,8 @@ class ShutdownAfterLinkLossTests {
         }
     }
 
-    private static ConfigurableApplicationContext start(String node, int port, Wire toA, Wire toB) {
-        return new SpringApplicationBuilder(Member.class)
+    private static ConfigurableApplicationContext start(String node, int port, Wire proxyToA, Wire proxyToB) {
+        return new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .properties(
                         "coordination.store=local",
@@ -57,8 +57,8 @@ class ShutdownAfterLinkLossTests {
                         "coordination.peers.secret=a secret for tests only",
                         "coordination.peers.address=localhost",
                         "coordination.peers.port=" + port,
-                        "coordination.peers.members.a=ws://localhost:" + toA.port(),
-                        "coordination.peers.members.b=ws://localhost:" + toB.port())
+                        "coordination.peers.members.a=ws://localhost:" + proxyToA.port(),
+                        "coordination.peers.members.b=ws://localhost:" + proxyToB.port())
                 .run();
     }
 
@@ -70,7 +70,7 @@ class ShutdownAfterLinkLossTests {
         CoordinationStateAutoConfiguration.class
     })
     @Import(ShutdownObserver.class)
-    static class Member {}
+    static class Application {}
 
     static class ShutdownObserver implements MessageObserver {
 

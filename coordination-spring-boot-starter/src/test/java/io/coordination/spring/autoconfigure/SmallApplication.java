@@ -23,7 +23,7 @@ public class SmallApplication {
     private volatile String received = "";
 
     @CausalListener("words")
-    void on(String word) {
+    void onWord(String word) {
         received = word;
     }
 

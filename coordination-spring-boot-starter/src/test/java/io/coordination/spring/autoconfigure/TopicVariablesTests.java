@@ -29,33 +29,33 @@ import org.springframework.transaction.support.TransactionTemplate;
 @ExtendWith(OutputCaptureExtension.class)
 class TopicVariablesTests {
 
-    private static final String TOPICS = "COORDINATION_MESSAGES_TOPICS_";
+    private static final String VARIABLE_PREFIX = "COORDINATION_MESSAGES_TOPICS_";
 
     private final DataSource database =
             new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
 
     @Test
     void environmentVariablesConfigureListener() {
-        application("topic: order.paid", TOPICS + "ORDER_PAID_ATTEMPTS=2", TOPICS + "ORDERPAID_FIRST_BACKOFF=1ms")
+        application("topic: order.paid", VARIABLE_PREFIX + "ORDER_PAID_ATTEMPTS=2", VARIABLE_PREFIX + "ORDERPAID_FIRST_BACKOFF=1ms")
                 .withBean(FailingListener.class)
-                .run(started -> {
-                    started.getBean(CrossInstanceSynchronizer.class).publish("order.paid", "7");
+                .run(context -> {
+                    context.getBean(CrossInstanceSynchronizer.class).publish("order.paid", "7");
 
                     await().untilAsserted(() -> assertThat(
-                                    started.getBean(KeptDeadLetters.class).inMemory())
+                                    context.getBean(KeptDeadLetters.class).inMemory())
                             .extracting(DeadLetter::attempts)
                             .containsExactly(2));
                 });
     }
 
     @Test
-    void variableDefersTopicNamedOnlyInCodeUntilCommit() {
-        application("", TOPICS + "ORDER_PAID_PUBLISH=after-commit").run(started -> {
+    void variableAppliesToTopicUsedOnlyInCode() {
+        application("", VARIABLE_PREFIX + "ORDER_PAID_PUBLISH=after-commit").run(context -> {
             CompletableFuture<MessageId> sent = new TransactionTemplate(
-                            started.getBean(PlatformTransactionManager.class))
+                            context.getBean(PlatformTransactionManager.class))
                     .execute(transaction -> {
                         transaction.setRollbackOnly();
-                        return publish(started, "orderPaid");
+                        return publish(context, "orderPaid");
                     });
 
             assertThat(sent.handle((id, failure) -> failure).get(30, TimeUnit.SECONDS))
@@ -65,32 +65,32 @@ class TopicVariablesTests {
 
     @Test
     void variableMakesTopicWithKnownNameDurable() {
-        String variable = TOPICS + "ORDER_PAID_PUBLISH=durable";
+        String variable = VARIABLE_PREFIX + "ORDER_PAID_PUBLISH=durable";
 
-        application("topic: order-paid", variable, TOPICS + "ORDER_PAID_TIMEOUT=1 min")
+        application("topic: order-paid", variable, VARIABLE_PREFIX + "ORDER_PAID_TIMEOUT=1 min")
                 .withBean(FailingListener.class)
-                .run(started -> assertThat(isStored(started, "order-paid")).isTrue());
+                .run(context -> assertThat(isWrittenToOutbox(context, "order-paid")).isTrue());
         application("coordination.messages.topics.orderPaid:", variable)
-                .run(started -> assertThat(isStored(started, "orderPaid")).isTrue());
+                .run(context -> assertThat(isWrittenToOutbox(context, "orderPaid")).isTrue());
     }
 
     @Test
     void durableTopicWithAmbiguousNameIsRejected() {
-        String advice = "A durable topic must be configured with its exact name";
+        String expectedMessage = "A durable topic must be configured with its exact name";
 
-        assertThat(startupFailure(application("", TOPICS + "ORDER_PAID_PUBLISH=durable")))
-                .contains(TOPICS + "ORDER_PAID_PUBLISH", advice);
-        assertThat(startupFailure(application("topic: order.paid", TOPICS + "ORDERPAID_PUBLISH=durable")
+        assertThat(startupFailure(application("", VARIABLE_PREFIX + "ORDER_PAID_PUBLISH=durable")))
+                .contains(VARIABLE_PREFIX + "ORDER_PAID_PUBLISH", expectedMessage);
+        assertThat(startupFailure(application("topic: order.paid", VARIABLE_PREFIX + "ORDERPAID_PUBLISH=durable")
                         .withBean(FailingListener.class)))
-                .contains(TOPICS + "ORDERPAID_PUBLISH", advice);
+                .contains(VARIABLE_PREFIX + "ORDERPAID_PUBLISH", expectedMessage);
     }
 
     @Test
     void singleWordDurableTopicIsLowerCase(CapturedOutput output) {
-        application("", TOPICS + "SALES_PUBLISH=durable").run(started -> {
-            assertThat(isStored(started, "sales")).isTrue();
-            assertThat(isStored(started, "Sales")).isFalse();
-            assertThat(isStored(started, "Sales")).isFalse();
+        application("", VARIABLE_PREFIX + "SALES_PUBLISH=durable").run(context -> {
+            assertThat(isWrittenToOutbox(context, "sales")).isTrue();
+            assertThat(isWrittenToOutbox(context, "Sales")).isFalse();
+            assertThat(isWrittenToOutbox(context, "Sales")).isFalse();
         });
 
         assertThat(output).containsOnlyOnce("Messages of the topic \"Sales\" are not durable");
@@ -98,13 +98,13 @@ class TopicVariablesTests {
 
     @Test
     void variableMatchingTwoTopicsIsRejected() {
-        assertThat(startupFailure(application("topic: order.paid", TOPICS + "ORDER_PAID_ATTEMPTS=2")
+        assertThat(startupFailure(application("topic: order.paid", VARIABLE_PREFIX + "ORDER_PAID_ATTEMPTS=2")
                         .withBean(FailingListener.class)
                         .withBean(OtherListener.class)))
                 .contains("ORDER_PAID_ATTEMPTS matches several names: [order.paid, orderPaid]");
     }
 
-    private boolean isStored(ApplicationContext application, String topic) {
+    private boolean isWrittenToOutbox(ApplicationContext application, String topic) {
         Integer rows = new TransactionTemplate(application.getBean(PlatformTransactionManager.class))
                 .execute(transaction -> {
                     transaction.setRollbackOnly();

@@ -99,7 +99,7 @@ class TypedValuesTests {
 
     @Test
     void emptyStoreLogsSameWarningAsMissingStore(CapturedOutput output) {
-        application("coordination.store:").run(started -> assertThat(started).hasNotFailed());
+        application("coordination.store:").run(context -> assertThat(context).hasNotFailed());
 
         assertThat(output).contains("Coordination is limited to this JVM");
     }
@@ -111,8 +111,8 @@ class TypedValuesTests {
                         "COORDINATION_STORE=",
                         "COORDINATION_PEERS_SECRET=a secret for tests only")
                 .withConfiguration(AutoConfigurations.of(CoordinationPeersAutoConfiguration.class))
-                .run(started -> assertThat(
-                                started.getBean(CoordinationNode.class).store())
+                .run(context -> assertThat(
+                                context.getBean(CoordinationNode.class).store())
                         .isEqualTo("peers"));
     }
 
@@ -138,10 +138,10 @@ class TypedValuesTests {
     @CsvSource({"'',false", "no,false", "OFF,false", "0,false", "'false ',false", "yes,true", "on,true", "' true',true"
     })
     void conditionalBeansAcceptAllBooleanSpellings(String value, boolean isEnabled) {
-        application("", "COORDINATION_SIDE_BY_SIDE=" + value).run(started -> {
-            assertThat(started.getBean(CoordinationProperties.class).sideBySide())
+        application("", "COORDINATION_SIDE_BY_SIDE=" + value).run(context -> {
+            assertThat(context.getBean(CoordinationProperties.class).sideBySide())
                     .isEqualTo(isEnabled);
-            assertThat(started.getBeansOfType(SideBySide.class)).hasSize(isEnabled ? 1 : 0);
+            assertThat(context.getBeansOfType(SideBySide.class)).hasSize(isEnabled ? 1 : 0);
         });
     }
 
@@ -153,8 +153,8 @@ class TypedValuesTests {
                         () -> new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"))
                 .withConfiguration(AutoConfigurations.of(
                         JdbcLocksAutoConfiguration.class, CoordinationDiscoveryAutoConfiguration.class))
-                .run(started -> assertThat(
-                                started.getBean(CoordinationNode.class).store())
+                .run(context -> assertThat(
+                                context.getBean(CoordinationNode.class).store())
                         .isEqualTo("jdbc"));
     }
 
@@ -195,7 +195,7 @@ class TypedValuesTests {
     void annotationsAcceptTheSameFormats() {
         application("lease: 5 minutes")
                 .withBean(Invoices.class)
-                .run(started -> assertThat(started.getBean(Invoices.class).remaining())
+                .run(context -> assertThat(context.getBean(Invoices.class).remaining())
                         .isBetween(Duration.ofMinutes(1), Duration.ofMinutes(5)));
         assertThat(startupFailure(application("lease: 1m30").withBean(Invoices.class)))
                 .contains("lease = \"1m30\" is not a duration. Write it as 30s, ");
@@ -247,7 +247,7 @@ class TypedValuesTests {
     void applicationPropertyBindingIsUnaffected() {
         application("shop.timeout: 5000", "SHOP_LIMITS_SEND_INVOICES=7")
                 .withUserConfiguration(ShopConfiguration.class)
-                .run(started -> assertThat(started.getBean(Shop.class))
+                .run(context -> assertThat(context.getBean(Shop.class))
                         .isEqualTo(new Shop(Duration.ofSeconds(5), Map.of("send.invoices", 7))));
         assertThat(startupFailure(application("shop.timeout: 30 s").withUserConfiguration(ShopConfiguration.class)))
                 .contains("'30 s' is not a valid duration");
@@ -284,10 +284,10 @@ class TypedValuesTests {
 
         @Bean
         static PropertySourcesPlaceholderConfigurer placeholders() {
-            var local = new Properties();
-            local.setProperty("lease", "00:01:30");
+            var localProperties = new Properties();
+            localProperties.setProperty("lease", "00:01:30");
             var placeholders = new PropertySourcesPlaceholderConfigurer();
-            placeholders.setProperties(local);
+            placeholders.setProperties(localProperties);
             return placeholders;
         }
 

@@ -39,7 +39,7 @@ class UnavailableStoreAtStartupTests {
     private static final LockOptions SHORT_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(1));
 
     private final int port = FreePort.find();
-    private final ApplicationContextRunner context = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(
                     CoordinationAutoConfiguration.class,
                     JdbcLocksAutoConfiguration.class,
@@ -49,7 +49,7 @@ class UnavailableStoreAtStartupTests {
     @Test
     void locksWorkOnceTheDatabaseIsAvailable(CapturedOutput output) throws Exception {
         assertLocksWorkOnceStoreStarts(
-                context.withPropertyValues(
+                contextRunner.withPropertyValues(
                         "coordination.store=jdbc",
                         "coordination.jdbc.initialize-schema=always",
                         "spring.datasource.url=jdbc:h2:tcp://localhost:" + port + "/mem:late;DB_CLOSE_DELAY=-1",
@@ -65,7 +65,7 @@ class UnavailableStoreAtStartupTests {
     @Test
     void databaseBecomesAvailableDuringStartup() throws Exception {
         assertLocksWorkOnceStoreStarts(
-                context.withPropertyValues("coordination.store=jdbc", "coordination.jdbc.initialize-schema=always")
+                contextRunner.withPropertyValues("coordination.store=jdbc", "coordination.jdbc.initialize-schema=always")
                         .withBean(DataSource.class, InitiallyUnavailableDataSource::new),
                 () -> () -> {});
     }
@@ -91,7 +91,7 @@ class UnavailableStoreAtStartupTests {
     @Test
     void locksWorkOnceRedisIsAvailable(CapturedOutput output) throws Exception {
         assertLocksWorkOnceStoreStarts(
-                context.withPropertyValues("coordination.store=redis")
+                contextRunner.withPropertyValues("coordination.store=redis")
                         .withBean(RedisConnectionFactory.class, () -> new LettuceConnectionFactory("localhost", port)),
                 () -> {
                     RedisServer server = new RedisServer(port);
@@ -102,12 +102,12 @@ class UnavailableStoreAtStartupTests {
     }
 
     private static void assertLocksWorkOnceStoreStarts(
-            ApplicationContextRunner application, Callable<AutoCloseable> start) throws Exception {
+            ApplicationContextRunner runner, Callable<AutoCloseable> storeStarter) throws Exception {
         AtomicReference<AutoCloseable> storeServer = new AtomicReference<>(() -> {});
         try {
-            application.run(started -> {
-                DistributedLockManager locks = started.getBean(DistributedLockManager.class);
-                storeServer.set(start.call());
+            runner.run(startedContext -> {
+                DistributedLockManager locks = startedContext.getBean(DistributedLockManager.class);
+                storeServer.set(storeStarter.call());
                 Awaitility.await()
                         .atMost(Duration.ofMinutes(1))
                         .ignoreExceptionsInstanceOf(LockNotAcquiredException.class)

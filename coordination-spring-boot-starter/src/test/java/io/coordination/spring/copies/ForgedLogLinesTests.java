@@ -41,14 +41,14 @@ import tools.jackson.databind.json.JsonMapper;
 @ExtendWith(OutputCaptureExtension.class)
 class ForgedLogLinesTests {
 
-    private static final String TEXT = "text\nFORGED";
+    private static final String TEXT_WITH_LINE_BREAK = "text\nFORGED";
     private static final String SANITIZED = "text?FORGED";
 
     @RegisterExtension
     final StoreBackedInstances instances = new StoreBackedInstances();
 
     @AfterEach
-    void noLineIsForged(CapturedOutput output) {
+    void assertNoForgedLine(CapturedOutput output) {
         LoggingSystem.get(getClass().getClassLoader()).setLogLevel("io.coordination.lock", null);
         assertThat(output.getAll()).doesNotContain("\nFORGED");
     }
@@ -63,8 +63,8 @@ class ForgedLogLinesTests {
                         .members())
                 .hasSize(1));
 
-        publisher.getBean(CrossInstanceSynchronizer.class).publish("words", TEXT);
-        publisher.getBean(CrossInstanceSynchronizer.class).publish("amounts", Map.of("value", TEXT));
+        publisher.getBean(CrossInstanceSynchronizer.class).publish("words", TEXT_WITH_LINE_BREAK);
+        publisher.getBean(CrossInstanceSynchronizer.class).publish("amounts", Map.of("value", TEXT_WITH_LINE_BREAK));
 
         eventually(() -> assertThat(output.getAll())
                 .contains("words has given up", "Unknown word " + SANITIZED)
@@ -76,7 +76,7 @@ class ForgedLogLinesTests {
         ConfigurableApplicationContext instance =
                 start("H2", "listener", Listeners.class, "--coordination.messages.topics.words.publish=durable");
 
-        instance.getBean(CrossInstanceSynchronizer.class).publish("words", TEXT);
+        instance.getBean(CrossInstanceSynchronizer.class).publish("words", TEXT_WITH_LINE_BREAK);
 
         eventually(() ->
                 assertThat(output.getAll()).contains("It is stored as a dead letter", "Unknown word " + SANITIZED));
@@ -88,7 +88,7 @@ class ForgedLogLinesTests {
         ConfigurableApplicationContext other = start("REDIS", "other", Application.class);
         Resource seat = Resource.named("seat");
         String name = Thread.currentThread().getName();
-        Thread.currentThread().setName(TEXT);
+        Thread.currentThread().setName(TEXT_WITH_LINE_BREAK);
         CompletableFuture<Lease> lease = holder.getBean(DistributedLockManager.class)
                 .acquireAsync(seat, LockOptions.defaults())
                 .toCompletableFuture();
@@ -106,7 +106,7 @@ class ForgedLogLinesTests {
                 .valueToTree(holder.getBean(CoordinationPageEndpoint.class).overview("seat"));
         String token = page.at("/locks/0/action/token").asString();
         eventually(() -> {
-            other.getBean(CoordinationPageEndpoint.class).act("release", "holder", target, token, new Operator(TEXT));
+            other.getBean(CoordinationPageEndpoint.class).act("release", "holder", target, token, new Operator(TEXT_WITH_LINE_BREAK));
             assertThat(output.getAll()).contains(SANITIZED + " requested release", "at the request of " + SANITIZED);
         });
     }
@@ -114,12 +114,12 @@ class ForgedLogLinesTests {
     @Test
     void malformedProcessIdIsSanitized() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> ProcessId.parse("node/" + TEXT))
+                .isThrownBy(() -> ProcessId.parse("node/" + TEXT_WITH_LINE_BREAK))
                 .withMessageContaining(SANITIZED);
     }
 
     private ConfigurableApplicationContext start(String store, String node, Class<?> application, String... arguments) {
-        Stream<String> common = Stream.of(
+        Stream<String> commonArguments = Stream.of(
                 "--coordination.node-id=" + node,
                 "--coordination.page.actions=true",
                 "--coordination.peers.direct=false",
@@ -127,7 +127,7 @@ class ForgedLogLinesTests {
         return instances.start(
                 store,
                 List.of(application),
-                Stream.concat(common, Stream.of(arguments)).toArray(String[]::new));
+                Stream.concat(commonArguments, Stream.of(arguments)).toArray(String[]::new));
     }
 
     @EnableAutoConfiguration

@@ -88,12 +88,12 @@ class IdenticalInstancesTests {
                     .hasSize(3));
         }
 
-        String large = "9".repeat(MessageSettings.LARGEST_PAYLOAD);
+        String largePayload = "9".repeat(MessageSettings.LARGEST_PAYLOAD);
         CrossInstanceSynchronizer messages = instances.get(2).getBean(CrossInstanceSynchronizer.class);
-        messages.publish("prices", large);
+        messages.publish("prices", largePayload);
         messages.publish("prices", "5");
         for (var instance : instances) {
-            eventually(() -> assertThat(instance.getBean(Shop.class).received).containsExactly("4", large, "5"));
+            eventually(() -> assertThat(instance.getBean(Shop.class).received).containsExactly("4", largePayload, "5"));
         }
         awaitOneLeader();
 
@@ -152,13 +152,13 @@ class IdenticalInstancesTests {
 
     @Test
     void restartedInstanceReusesItsNodeId() {
-        String first = name(start("H2"));
-        assertThat(name(start("H2"))).isEqualTo(first + ".2");
+        String first = nodeId(start("H2"));
+        assertThat(nodeId(start("H2"))).isEqualTo(first + ".2");
         instances.remove(0).close();
-        assertThat(name(start("H2"))).isEqualTo(first);
+        assertThat(nodeId(start("H2"))).isEqualTo(first);
     }
 
-    private static String name(ConfigurableApplicationContext instance) {
+    private static String nodeId(ConfigurableApplicationContext instance) {
         return instance.getBean(CoordinationNode.class).id();
     }
 

@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ExtendWith(OutputCaptureExtension.class)
 class ObservedInstancesTests {
 
-    private static final String WARNING = "other is registered, but cannot be reached: ";
+    private static final String UNREACHABLE_WARNING = "other is registered, but cannot be reached: ";
 
     @RegisterExtension
     final StoreBackedInstances instances = new StoreBackedInstances();
@@ -50,19 +50,19 @@ class ObservedInstancesTests {
 
         eventually(() -> assertThat(health().getDetails()).containsEntry("unreachable", List.of("other")));
         assertThat(health().getStatus()).isEqualTo(Status.UP);
-        assertThat(health().getDetails().get("problems")).asString().contains(WARNING, "coordination.peers.secret");
+        assertThat(health().getDetails().get("problems")).asString().contains(UNREACHABLE_WARNING, "coordination.peers.secret");
         assertThat(pageProblems()).containsExactly("other cannot be reached by observer, although it is registered.");
-        eventually(() -> assertThat(values("peers.unreachable")).containsExactly(1.0));
+        eventually(() -> assertThat(gaugeValues("peers.unreachable")).containsExactly(1.0));
 
         start("other");
         eventually(() -> assertThat(output.getAll()).contains("other is now reachable."));
         assertThat(output.getAll().lines())
-                .filteredOn(line -> line.contains(WARNING))
+                .filteredOn(line -> line.contains(UNREACHABLE_WARNING))
                 .singleElement()
                 .asString()
                 .contains("WARN");
         assertThat(health().getDetails()).doesNotContainKey("unreachable");
-        assertThat(values("peers.unreachable")).containsExactly(0.0);
+        assertThat(gaugeValues("peers.unreachable")).containsExactly(0.0);
     }
 
     @Test
@@ -71,9 +71,9 @@ class ObservedInstancesTests {
         ConfigurableApplicationContext other = start("other");
 
         eventually(() -> {
-            assertThat(values("peers.round.trip")).singleElement().matches(time -> time >= 0);
-            assertThat(values("messages.behind")).containsExactly(0.0);
-            assertThat(values("peers.unreachable")).containsExactly(0.0);
+            assertThat(gaugeValues("peers.round.trip")).singleElement().matches(time -> time >= 0);
+            assertThat(gaugeValues("messages.behind")).containsExactly(0.0);
+            assertThat(gaugeValues("peers.unreachable")).containsExactly(0.0);
         });
 
         other.close();
@@ -106,7 +106,7 @@ class ObservedInstancesTests {
                 .toList();
     }
 
-    private List<Double> values(String gauge) {
+    private List<Double> gaugeValues(String gauge) {
         return observer
                 .getBean(MeterRegistry.class)
                 .find("coordination." + gauge)

@@ -57,14 +57,14 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
  */
 final class Bank {
 
-    private static final Map<Database, Bank> STARTED = new EnumMap<>(Database.class);
+    private static final Map<Database, Bank> INSTANCES = new EnumMap<>(Database.class);
     private static final AtomicLong IDS = new AtomicLong();
 
     /** The statements run by the application, excluding those of the other instance. */
     final List<String> statements = new CopyOnWriteArrayList<>();
 
     final HikariDataSource pool;
-    final EntityManager entities;
+    final EntityManager entityManager;
     Service service;
     DistributedLockManager locks;
     ConfigurableApplicationContext application;
@@ -73,11 +73,11 @@ final class Bank {
      * The entity manager of the second persistence unit. Its pool has a single connection without auto-commit, and it
      * uses batch fetching.
      */
-    final EntityManager secondUnit;
+    final EntityManager secondEntityManager;
 
     private final EntityManagerFactory first;
     private final EntityManagerFactory second;
-    private final EntityManagerFactory otherInstance;
+    private final EntityManagerFactory otherInstanceFactory;
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -99,7 +99,7 @@ final class Bank {
     static class Service {
         @WithLock(name = "wallet", key = "#p0")
         @Transactional
-        public void locked(long id, Runnable work) {
+        public void runLocked(long id, Runnable work) {
             work.run();
         }
 
@@ -111,7 +111,7 @@ final class Bank {
 
         @WithLock(name = "audit")
         @Transactional
-        public void audited(Runnable work) {
+        public void runAudited(Runnable work) {
             work.run();
         }
 
@@ -127,12 +127,12 @@ final class Bank {
     static final class CloseApplications implements AfterAllCallback {
         @Override
         public void afterAll(ExtensionContext context) {
-            STARTED.values().forEach(bank -> bank.application.close());
+            INSTANCES.values().forEach(bank -> bank.application.close());
         }
     }
 
-    static Bank on(Database database) {
-        Bank bank = STARTED.computeIfAbsent(database, Bank::new);
+    static Bank forDatabase(Database database) {
+        Bank bank = INSTANCES.computeIfAbsent(database, Bank::new);
         if (!bank.application.isActive()) {
             bank.start();
         }
@@ -143,11 +143,11 @@ final class Bank {
         pool = database.pool(4);
         HikariDataSource secondPool = database.pool(1);
         secondPool.setAutoCommit(false);
-        otherInstance = unit(database.pool(2), Map.of("hibernate.hbm2ddl.auto", "update"));
-        first = recordedUnit(pool, Map.of("hibernate.cache.region.factory_class", new InMemoryRegionFactory()));
-        second = recordedUnit(secondPool, Map.of("hibernate.default_batch_fetch_size", 16));
-        entities = SharedEntityManagerCreator.createSharedEntityManager(first);
-        secondUnit = SharedEntityManagerCreator.createSharedEntityManager(second);
+        otherInstanceFactory = entityManagerFactory(database.pool(2), Map.of("hibernate.hbm2ddl.auto", "update"));
+        first = createRecordingFactory(pool, Map.of("hibernate.cache.region.factory_class", new InMemoryRegionFactory()));
+        second = createRecordingFactory(secondPool, Map.of("hibernate.default_batch_fetch_size", 16));
+        entityManager = SharedEntityManagerCreator.createSharedEntityManager(first);
+        secondEntityManager = SharedEntityManagerCreator.createSharedEntityManager(second);
         start();
     }
 
@@ -165,32 +165,32 @@ final class Bank {
         locks = application.getBean(DistributedLockManager.class);
     }
 
-    EntityManagerFactory recordedUnit(DataSource dataSource, Map<String, Object> settings) {
+    EntityManagerFactory createRecordingFactory(DataSource dataSource, Map<String, Object> settings) {
         Map<String, Object> allSettings = new HashMap<>(settings);
         allSettings.put("hibernate.session_factory.statement_inspector", (StatementInspector) sql -> {
             statements.add(sql);
             return sql;
         });
-        return unit(dataSource, allSettings);
+        return entityManagerFactory(dataSource, allSettings);
     }
 
-    static EntityManagerFactory unit(DataSource dataSource, Map<String, Object> settings) {
-        LocalContainerEntityManagerFactoryBean unit = new LocalContainerEntityManagerFactoryBean();
-        unit.setDataSource(dataSource);
-        unit.setManagedTypes(PersistenceManagedTypes.of(Stream.concat(Model.TYPES.stream(), RareMappings.TYPES.stream())
+    static EntityManagerFactory entityManagerFactory(DataSource dataSource, Map<String, Object> settings) {
+        LocalContainerEntityManagerFactoryBean entityManagerFactory = new LocalContainerEntityManagerFactoryBean();
+        entityManagerFactory.setDataSource(dataSource);
+        entityManagerFactory.setManagedTypes(PersistenceManagedTypes.of(Stream.concat(Model.TYPES.stream(), RareMappings.TYPES.stream())
                 .map(Class::getName)
                 .toArray(String[]::new)));
-        unit.setSharedCacheMode(SharedCacheMode.ENABLE_SELECTIVE);
-        unit.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
-        unit.setJpaPropertyMap(settings);
-        unit.getJpaPropertyMap().put("hibernate.type.json_format_mapper", new RareMappings.Json());
-        unit.afterPropertiesSet();
-        return Objects.requireNonNull(unit.getObject());
+        entityManagerFactory.setSharedCacheMode(SharedCacheMode.ENABLE_SELECTIVE);
+        entityManagerFactory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+        entityManagerFactory.setJpaPropertyMap(settings);
+        entityManagerFactory.getJpaPropertyMap().put("hibernate.type.json_format_mapper", new RareMappings.JsonFormatMapper());
+        entityManagerFactory.afterPropertiesSet();
+        return Objects.requireNonNull(entityManagerFactory.getObject());
     }
 
-    private static WebMvcConfigurer openInView(EntityManagerFactory unit) {
+    private static WebMvcConfigurer openInView(EntityManagerFactory entityManagerFactory) {
         OpenEntityManagerInViewInterceptor interceptor = new OpenEntityManagerInViewInterceptor();
-        interceptor.setEntityManagerFactory(unit);
+        interceptor.setEntityManagerFactory(entityManagerFactory);
         return new WebMvcConfigurer() {
             @Override
             public void addInterceptors(InterceptorRegistry registry) {
@@ -204,12 +204,12 @@ final class Bank {
     }
 
     /** Runs the code in a controller, and rethrows any exception. */
-    void request(Executable controller) throws Exception {
+    void runInRequest(Executable handler) throws Exception {
         long id = newId();
         CompletableFuture<Boolean> outcome = new CompletableFuture<>();
         application.getBean(TestController.class).requests.put(id, () -> {
             try {
-                controller.execute();
+                handler.execute();
                 outcome.complete(true);
             } catch (Throwable failure) {
                 outcome.completeExceptionally(failure);
@@ -227,12 +227,12 @@ final class Bank {
     }
 
     /** Runs and commits a transaction as another instance would. */
-    void onOtherInstance(Consumer<EntityManager> work) {
-        otherInstance.runInTransaction(work);
+    void runOnOtherInstance(Consumer<EntityManager> work) {
+        otherInstanceFactory.runInTransaction(work);
     }
 
     /** Acquires and releases a lock, without a transaction. */
-    void lock() {
+    void acquireAndReleaseLock() {
         try {
             locks.acquire(Resource.of("wallet", "any")).close();
         } catch (InterruptedException e) {
@@ -251,13 +251,13 @@ final class Bank {
     }
 
     /** Creates a wallet, lets {@code initializer} populate it, saves it, and returns its id. */
-    long wallet(Consumer<Model.Wallet> content) {
+    long wallet(Consumer<Model.Wallet> initializer) {
         Model.Wallet wallet = new Model.Wallet();
         wallet.id = newId();
         wallet.address = new Model.Address();
         wallet.address.city = "Oslo";
-        content.accept(wallet);
-        onOtherInstance(other -> {
+        initializer.accept(wallet);
+        runOnOtherInstance(other -> {
             if (wallet.customer != null) {
                 other.persist(wallet.customer);
             }
@@ -272,14 +272,14 @@ final class Bank {
 
     /** Changes or checks the committed state of a wallet. */
     void withCommittedWallet(long id, Consumer<Model.Wallet> work) {
-        onOtherInstance(other -> work.accept(other.find(Model.Wallet.class, id)));
+        runOnOtherInstance(other -> work.accept(other.find(Model.Wallet.class, id)));
     }
 
-    Model.Wallet find(long id) {
-        return entities.find(Model.Wallet.class, id);
+    Model.Wallet findWallet(long id) {
+        return entityManager.find(Model.Wallet.class, id);
     }
 
-    static Model.Payment pay(Model.Wallet wallet, int amount) {
+    static Model.Payment addPayment(Model.Wallet wallet, int amount) {
         Model.Payment payment = new Model.Payment();
         payment.id = newId();
         payment.amount = amount;

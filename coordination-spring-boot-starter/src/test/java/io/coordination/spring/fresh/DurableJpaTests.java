@@ -48,10 +48,10 @@ class DurableJpaTests {
     static class Shop {
 
         private final List<Long> refunds = new CopyOnWriteArrayList<>();
-        private final EntityManager entities;
+        private final EntityManager entityManager;
 
-        Shop(EntityManagerFactory unit) {
-            entities = SharedEntityManagerCreator.createSharedEntityManager(unit);
+        Shop(EntityManagerFactory entityManagerFactory) {
+            entityManager = SharedEntityManagerCreator.createSharedEntityManager(entityManagerFactory);
         }
 
         /**
@@ -62,9 +62,9 @@ class DurableJpaTests {
         @WithLock(name = "wallet", key = "#wallet")
         @Transactional
         public long open(long call, long wallet) {
-            Model.Wallet opened = new Model.Wallet();
-            opened.id = wallet;
-            entities.persist(opened);
+            Model.Wallet newWallet = new Model.Wallet();
+            newWallet.id = wallet;
+            entityManager.persist(newWallet);
             return wallet;
         }
 
@@ -80,52 +80,52 @@ class DurableJpaTests {
     @ParameterizedTest
     @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
     void verdictIsCommittedAtomicallyWithEntities(Database database) throws Exception {
-        ExecutorService threads = Executors.newFixedThreadPool(20);
+        ExecutorService executor = Executors.newFixedThreadPool(20);
         try (HikariDataSource pool = database.pool(2);
-                EntityManagerFactory unit = Bank.unit(pool, Map.of("hibernate.hbm2ddl.auto", "update"));
-                ConfigurableApplicationContext application = start(pool, unit)) {
+                EntityManagerFactory entityManagerFactory = Bank.entityManagerFactory(pool, Map.of("hibernate.hbm2ddl.auto", "update"));
+                ConfigurableApplicationContext application = start(pool, entityManagerFactory)) {
             Shop shop = application.getBean(Shop.class);
             TransactionTemplate transaction = application.getBean(TransactionTemplate.class);
-            long first = IDS.incrementAndGet();
-            assertThat(shop.open(first, first)).isEqualTo(first);
-            assertThat(shop.open(first, first)).as("the stored result").isEqualTo(first);
+            long firstId = IDS.incrementAndGet();
+            assertThat(shop.open(firstId, firstId)).isEqualTo(firstId);
+            assertThat(shop.open(firstId, firstId)).as("the stored result").isEqualTo(firstId);
 
-            long failing = IDS.incrementAndGet();
+            long failingId = IDS.incrementAndGet();
             assertThatExceptionOfType(DataIntegrityViolationException.class)
-                    .isThrownBy(() -> shop.open(failing, first));
-            assertThat(shop.refunds()).containsExactly(failing);
-            assertThat(shop.open(failing, failing)).as("the id is free again").isEqualTo(failing);
+                    .isThrownBy(() -> shop.open(failingId, firstId));
+            assertThat(shop.refunds()).containsExactly(failingId);
+            assertThat(shop.open(failingId, failingId)).as("the id is free again").isEqualTo(failingId);
 
             List<Callable<Long>> calls = LongStream.generate(IDS::incrementAndGet)
                     .limit(60)
                     .<Callable<Long>>mapToObj(id -> () -> transaction.execute(status -> shop.open(id, id)))
                     .toList();
-            for (Future<Long> call : threads.invokeAll(calls)) {
+            for (Future<Long> call : executor.invokeAll(calls)) {
                 assertThat(shop.open(call.get(), call.get())).isEqualTo(call.get());
             }
 
-            long rolledBack = IDS.incrementAndGet();
+            long rolledBackId = IDS.incrementAndGet();
             transaction.executeWithoutResult(status -> {
-                shop.open(rolledBack, rolledBack);
+                shop.open(rolledBackId, rolledBackId);
                 status.setRollbackOnly();
             });
             DurableOperations durable = application.getBean(DurableOperations.class);
-            Awaitility.await().untilAsserted(() -> assertThat(shop.refunds()).containsExactly(failing, rolledBack));
+            Awaitility.await().untilAsserted(() -> assertThat(shop.refunds()).containsExactly(failingId, rolledBackId));
             assertThat(durable.status().storedResults()).isEqualTo(61);
             assertThat(durable.stuck(1)).isEmpty();
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
     }
 
-    private static ConfigurableApplicationContext start(DataSource pool, EntityManagerFactory unit) {
+    private static ConfigurableApplicationContext start(DataSource pool, EntityManagerFactory entityManagerFactory) {
         return new SpringApplicationBuilder(App.class)
                 .web(WebApplicationType.NONE)
                 .registerShutdownHook(false)
                 .initializers((GenericApplicationContext beans) -> {
                     beans.registerBean(DataSource.class, () -> pool, bean -> bean.setDestroyMethodName(""));
-                    beans.registerBean(EntityManagerFactory.class, () -> unit, bean -> bean.setDestroyMethodName(""));
-                    beans.registerBean(JpaTransactionManager.class, () -> new JpaTransactionManager(unit));
+                    beans.registerBean(EntityManagerFactory.class, () -> entityManagerFactory, bean -> bean.setDestroyMethodName(""));
+                    beans.registerBean(JpaTransactionManager.class, () -> new JpaTransactionManager(entityManagerFactory));
                 })
                 .run("--coordination.jdbc.initialize-schema=always", "--coordination.operations.concurrency=32");
     }

@@ -31,10 +31,10 @@ class FreshCollectionsTests {
     private final long id;
 
     FreshCollectionsTests(Database database) {
-        bank = Bank.on(database);
+        bank = Bank.forDatabase(database);
         id = bank.wallet(wallet -> {
-            Bank.pay(wallet, 1);
-            Bank.pay(wallet, 2);
+            Bank.addPayment(wallet, 1);
+            Bank.addPayment(wallet, 2);
             wallet.tags.addAll(List.of("a", "b"));
             wallet.limits.putAll(Map.of("day", 1, "week", 2));
             wallet.steps.addAll(List.of(new Step("a"), new Step("b")));
@@ -42,8 +42,8 @@ class FreshCollectionsTests {
         });
     }
 
-    private Wallet loaded() {
-        Wallet wallet = bank.find(id);
+    private Wallet loadWalletWithCollections() {
+        Wallet wallet = bank.findWallet(id);
         List.of(wallet.payments, wallet.tags, wallet.limits, wallet.steps, wallet.address.phones)
                 .forEach(Hibernate::initialize);
         return wallet;
@@ -51,27 +51,27 @@ class FreshCollectionsTests {
 
     @Test
     void refreshedCollectionsCanBeChangedAndSaved() throws Exception {
-        bank.request(() -> {
-            Wallet wallet = loaded();
-            Set<String> argument = wallet.tags;
+        bank.runInRequest(() -> {
+            Wallet wallet = loadWalletWithCollections();
+            Set<String> tags = wallet.tags;
             bank.withCommittedWallet(id, other -> {
                 other.balance = 10;
                 other.payments.remove(0);
-                Bank.pay(other, 3);
+                Bank.addPayment(other, 3);
                 other.tags.remove("a");
                 other.tags.add("c");
                 other.limits.putAll(Map.of("day", 2, "week", 1));
                 Collections.reverse(other.steps);
                 other.address.phones.add("2");
             });
-            bank.service.locked(id, () -> {
+            bank.service.runLocked(id, () -> {
                 assertThat(wallet.payments).extracting(Payment::amount).containsExactly(2, 3);
                 assertThat(wallet.limits).isEqualTo(Map.of("day", 2, "week", 1));
                 assertThat(wallet.steps).extracting(Step::name).containsExactly("b", "a");
                 assertThat(wallet.payments).noneMatch(HibernateProxy.class::isInstance);
                 wallet.payments.remove(1);
-                Bank.pay(wallet, 4);
-                argument.add("d");
+                Bank.addPayment(wallet, 4);
+                tags.add("d");
                 wallet.steps.add(new Step("c"));
                 wallet.address.phones.add("3");
             });
@@ -86,18 +86,18 @@ class FreshCollectionsTests {
 
     @Test
     void sortedCollectionGetsItsNewOrder() throws Exception {
-        bank.request(() -> {
-            Wallet wallet = loaded();
+        bank.runInRequest(() -> {
+            Wallet wallet = loadWalletWithCollections();
             bank.withCommittedWallet(id, other -> other.payments.get(0).amount = 3);
-            bank.lock();
+            bank.acquireAndReleaseLock();
             assertThat(wallet.payments).extracting(Payment::amount).containsExactly(2, 3);
         });
     }
 
     @Test
     void rereadingCausesNoWrite() throws Exception {
-        bank.request(() -> {
-            loaded();
+        bank.runInRequest(() -> {
+            loadWalletWithCollections();
             bank.withCommittedWallet(id, other -> {
                 other.balance = 10;
                 other.payments.clear();
@@ -105,18 +105,18 @@ class FreshCollectionsTests {
                 other.steps.remove(0);
             });
             bank.statements.clear();
-            bank.service.locked(id, () -> {});
+            bank.service.runLocked(id, () -> {});
             assertThat(bank.statements).allMatch(sql -> sql.startsWith("select"));
         });
     }
 
     @Test
     void iterationSurvivesCollectionRefresh() throws Exception {
-        bank.request(() -> {
-            Wallet wallet = loaded();
+        bank.runInRequest(() -> {
+            Wallet wallet = loadWalletWithCollections();
             for (Payment payment : wallet.payments) {
-                bank.withCommittedWallet(id, other -> Bank.pay(other, 100));
-                bank.service.locked(payment.id, () -> payment.amount += 10);
+                bank.withCommittedWallet(id, other -> Bank.addPayment(other, 100));
+                bank.service.runLocked(payment.id, () -> payment.amount += 10);
             }
             assertThat(wallet.payments).hasSize(4);
         });
@@ -128,12 +128,12 @@ class FreshCollectionsTests {
 
     @Test
     void changedCollectionsSurviveRefreshOfTheirOwner() throws Exception {
-        bank.request(() -> {
-            Wallet wallet = bank.find(id);
-            Bank.pay(wallet, 3);
+        bank.runInRequest(() -> {
+            Wallet wallet = bank.findWallet(id);
+            Bank.addPayment(wallet, 3);
             wallet.tags.remove("a");
             bank.withCommittedWallet(id, other -> other.balance = 10);
-            bank.service.locked(id, () -> wallet.balance++);
+            bank.service.runLocked(id, () -> wallet.balance++);
         });
         bank.withCommittedWallet(id, wallet -> {
             assertThat(wallet.balance).isEqualTo(11);
@@ -144,10 +144,10 @@ class FreshCollectionsTests {
 
     @Test
     void replacedCollectionIsSaved() throws Exception {
-        bank.request(() -> {
-            bank.find(id).tags = new HashSet<>(Set.of("z"));
+        bank.runInRequest(() -> {
+            bank.findWallet(id).tags = new HashSet<>(Set.of("z"));
             bank.withCommittedWallet(id, other -> other.balance = 10);
-            bank.service.locked(id, () -> {});
+            bank.service.runLocked(id, () -> {});
         });
         bank.withCommittedWallet(id, wallet -> assertThat(wallet.tags).containsOnly("z"));
     }
@@ -155,23 +155,23 @@ class FreshCollectionsTests {
     @Test
     void versionStillProtectsChangedCollection() throws Exception {
         Customer saved = Bank.customer("Ann");
-        bank.onOtherInstance(other -> other.persist(saved));
-        bank.request(() -> {
-            bank.entities.find(Customer.class, saved.id).roles.add("buyer");
-            bank.onOtherInstance(
+        bank.runOnOtherInstance(other -> other.persist(saved));
+        bank.runInRequest(() -> {
+            bank.entityManager.find(Customer.class, saved.id).roles.add("buyer");
+            bank.runOnOtherInstance(
                     other -> other.find(Customer.class, saved.id).roles.add("seller"));
-            assertThatThrownBy(() -> bank.service.locked(saved.id, () -> {}))
+            assertThatThrownBy(() -> bank.service.runLocked(saved.id, () -> {}))
                     .isInstanceOf(OptimisticLockingFailureException.class);
         });
     }
 
     @Test
     void filtersApply() throws Exception {
-        bank.request(() -> {
-            bank.entities.unwrap(Session.class).enableFilter("large").setParameter("least", 2);
-            Wallet wallet = loaded();
-            bank.withCommittedWallet(id, other -> Bank.pay(other, 3));
-            bank.lock();
+        bank.runInRequest(() -> {
+            bank.entityManager.unwrap(Session.class).enableFilter("large").setParameter("least", 2);
+            Wallet wallet = loadWalletWithCollections();
+            bank.withCommittedWallet(id, other -> Bank.addPayment(other, 3));
+            bank.acquireAndReleaseLock();
             assertThat(wallet.payments).extracting(Payment::amount).containsExactly(2, 3);
         });
     }

@@ -36,17 +36,17 @@ class FreshEntitiesTests {
     private final Bank bank;
 
     FreshEntitiesTests(Database database) {
-        bank = Bank.on(database);
+        bank = Bank.forDatabase(database);
     }
 
     @Test
     void entityPassedAsArgumentIsRefreshedAndSaved() throws Exception {
         long id = bank.wallet();
-        bank.request(() -> {
-            Wallet argument = bank.find(id);
+        bank.runInRequest(() -> {
+            Wallet argument = bank.findWallet(id);
             bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
-            bank.service.locked(id, () -> argument.balance++);
-            assertThat(bank.find(id)).isSameAs(argument);
+            bank.service.runLocked(id, () -> argument.balance++);
+            assertThat(bank.findWallet(id)).isSameAs(argument);
         });
         bank.withCommittedWallet(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
     }
@@ -55,9 +55,9 @@ class FreshEntitiesTests {
     void outerTransactionWithoutOpenInViewSeesFreshData() {
         long id = bank.wallet();
         bank.inTransaction(() -> {
-            bank.find(id);
+            bank.findWallet(id);
             bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
-            bank.service.locked(id, () -> bank.find(id).balance++);
+            bank.service.runLocked(id, () -> bank.findWallet(id).balance++);
         });
         bank.withCommittedWallet(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
     }
@@ -65,15 +65,15 @@ class FreshEntitiesTests {
     @Test
     void embeddablesAndAssociationsAreRefreshed() throws Exception {
         long id = bank.wallet(wallet -> wallet.customer = Bank.customer("Ann"));
-        bank.request(() -> {
-            Wallet wallet = bank.find(id);
-            bank.onOtherInstance(other -> {
+        bank.runInRequest(() -> {
+            Wallet wallet = bank.findWallet(id);
+            bank.runOnOtherInstance(other -> {
                 Wallet current = other.find(Wallet.class, id);
                 current.address.city = "Rome";
                 current.customer = other.merge(Bank.customer("Bob"));
                 addCard(current);
             });
-            bank.service.locked(id, () -> {});
+            bank.service.runLocked(id, () -> {});
             assertThat(wallet.address.city).isEqualTo("Rome");
             assertThat(wallet.customer.name()).isEqualTo("Bob");
             assertThat(wallet.card.wallet).isSameAs(wallet);
@@ -90,13 +90,13 @@ class FreshEntitiesTests {
     void versionAndLargeObjectAreRefreshed() throws Exception {
         Customer saved = Bank.customer("Ann");
         saved.biography = "Born";
-        bank.onOtherInstance(other -> other.persist(saved));
-        bank.request(() -> {
-            bank.inTransaction(() -> bank.entities.find(Customer.class, saved.id));
-            bank.onOtherInstance(other -> other.find(Customer.class, saved.id).biography += ", grew");
-            bank.service.locked(saved.id, () -> bank.entities.find(Customer.class, saved.id).biography += ", paid");
+        bank.runOnOtherInstance(other -> other.persist(saved));
+        bank.runInRequest(() -> {
+            bank.inTransaction(() -> bank.entityManager.find(Customer.class, saved.id));
+            bank.runOnOtherInstance(other -> other.find(Customer.class, saved.id).biography += ", grew");
+            bank.service.runLocked(saved.id, () -> bank.entityManager.find(Customer.class, saved.id).biography += ", paid");
         });
-        bank.onOtherInstance(other ->
+        bank.runOnOtherInstance(other ->
                 assertThat(other.find(Customer.class, saved.id).biography).isEqualTo("Born, grew, paid"));
     }
 
@@ -105,11 +105,11 @@ class FreshEntitiesTests {
         Box saved = new Box();
         saved.hall = Bank.newId();
         SeatId id = new SeatId(saved.hall, 0);
-        bank.onOtherInstance(other -> other.persist(saved));
-        bank.request(() -> {
-            Box box = bank.entities.find(Box.class, id);
-            bank.onOtherInstance(other -> other.find(Box.class, id).chairs = 4);
-            bank.lock();
+        bank.runOnOtherInstance(other -> other.persist(saved));
+        bank.runInRequest(() -> {
+            Box box = bank.entityManager.find(Box.class, id);
+            bank.runOnOtherInstance(other -> other.find(Box.class, id).chairs = 4);
+            bank.acquireAndReleaseLock();
             assertThat(box.chairs).isEqualTo(4);
         });
     }
@@ -117,15 +117,15 @@ class FreshEntitiesTests {
     @Test
     void readOnlyEntityIsRefreshedAndStaysReadOnly() throws Exception {
         long id = bank.wallet(wallet -> wallet.tags.add("old"));
-        bank.request(() -> {
-            Wallet wallet = bank.find(id);
+        bank.runInRequest(() -> {
+            Wallet wallet = bank.findWallet(id);
             Hibernate.initialize(wallet.tags);
-            bank.entities.unwrap(Session.class).setReadOnly(wallet, true);
+            bank.entityManager.unwrap(Session.class).setReadOnly(wallet, true);
             bank.withCommittedWallet(id, other -> {
                 other.balance = 10;
                 other.tags.add("new");
             });
-            bank.service.locked(id, () -> assertThat(wallet.balance++).isEqualTo(10));
+            bank.service.runLocked(id, () -> assertThat(wallet.balance++).isEqualTo(10));
             assertThat(wallet.tags).containsOnly("old", "new");
         });
         bank.withCommittedWallet(id, wallet -> assertThat(wallet.balance).isEqualTo(10));
@@ -135,13 +135,13 @@ class FreshEntitiesTests {
     void proxiesAndCollectionsStayLazy() throws Exception {
         long id = bank.wallet(wallet -> {
             wallet.customer = Bank.customer("Ann");
-            Bank.pay(wallet, 5);
+            Bank.addPayment(wallet, 5);
         });
-        bank.request(() -> {
-            Wallet wallet = bank.find(id);
+        bank.runInRequest(() -> {
+            Wallet wallet = bank.findWallet(id);
             List<Payment> payments = wallet.payments;
             bank.withCommittedWallet(id, other -> other.balance = 10);
-            bank.service.locked(id, () -> wallet.balance++);
+            bank.service.runLocked(id, () -> wallet.balance++);
             assertThat(Hibernate.isInitialized(wallet.customer)).isFalse();
             assertThat(Hibernate.isInitialized(payments)).isFalse();
             assertThat(wallet.customer.name()).isEqualTo("Ann");
@@ -152,31 +152,31 @@ class FreshEntitiesTests {
     @Test
     void loadedProxyIsRefreshedAndKeepsItsIdentity() throws Exception {
         Customer saved = Bank.customer("Ann");
-        bank.onOtherInstance(other -> other.persist(saved));
-        bank.request(() -> {
-            Customer proxy = bank.entities.getReference(Customer.class, saved.id);
+        bank.runOnOtherInstance(other -> other.persist(saved));
+        bank.runInRequest(() -> {
+            Customer proxy = bank.entityManager.getReference(Customer.class, saved.id);
             proxy.name();
-            bank.onOtherInstance(other -> other.find(Customer.class, saved.id).name = "Bob");
-            bank.lock();
+            bank.runOnOtherInstance(other -> other.find(Customer.class, saved.id).name = "Bob");
+            bank.acquireAndReleaseLock();
             assertThat(proxy.name()).isEqualTo("Bob");
-            assertThat(bank.entities.find(Customer.class, saved.id)).isSameAs(proxy);
+            assertThat(bank.entityManager.find(Customer.class, saved.id)).isSameAs(proxy);
         });
     }
 
     @Test
     void deletedEntityIsNotFoundAndCanBeRecreated() throws Exception {
-        long id = bank.wallet(wallet -> Bank.pay(wallet, 5));
-        bank.request(() -> {
-            Wallet deleted = bank.find(id);
+        long id = bank.wallet(wallet -> Bank.addPayment(wallet, 5));
+        bank.runInRequest(() -> {
+            Wallet deleted = bank.findWallet(id);
             Hibernate.initialize(deleted.payments);
-            bank.onOtherInstance(other -> other.remove(other.find(Wallet.class, id)));
-            bank.service.locked(id, () -> assertThat(bank.find(id)).isNull());
+            bank.runOnOtherInstance(other -> other.remove(other.find(Wallet.class, id)));
+            bank.service.runLocked(id, () -> assertThat(bank.findWallet(id)).isNull());
             assertThat(deleted.tags).isEmpty();
-            bank.service.locked(id, () -> {
+            bank.service.runLocked(id, () -> {
                 Wallet recreated = new Wallet();
                 recreated.id = id;
                 recreated.balance = 3;
-                bank.entities.persist(recreated);
+                bank.entityManager.persist(recreated);
             });
         });
         bank.withCommittedWallet(id, wallet -> {
@@ -188,36 +188,36 @@ class FreshEntitiesTests {
     @Test
     void changingDeletedEntityFails() throws Exception {
         long id = bank.wallet();
-        bank.request(() -> {
-            Wallet argument = bank.find(id);
-            bank.onOtherInstance(other -> other.remove(other.find(Wallet.class, id)));
-            assertThatThrownBy(() -> bank.service.locked(id, () -> argument.balance++))
+        bank.runInRequest(() -> {
+            Wallet argument = bank.findWallet(id);
+            bank.runOnOtherInstance(other -> other.remove(other.find(Wallet.class, id)));
+            assertThatThrownBy(() -> bank.service.runLocked(id, () -> argument.balance++))
                     .isInstanceOf(OptimisticLockingFailureException.class);
         });
     }
 
     @Test
     void pendingChangesAreKeptAndNotFlushed() {
-        long parent = bank.wallet(wallet -> Bank.pay(wallet, 5));
+        long parent = bank.wallet(wallet -> Bank.addPayment(wallet, 5));
         long changed = bank.wallet();
         long removed = bank.wallet();
         long withNewCard = bank.wallet();
         Customer persisted = Bank.customer("Ann");
         bank.inTransaction(() -> {
-            bank.find(parent).payments.get(0).amount = 6;
-            bank.find(changed).balance = 7;
-            addCard(bank.find(withNewCard));
-            bank.entities.remove(bank.find(removed));
-            bank.entities.persist(persisted);
+            bank.findWallet(parent).payments.get(0).amount = 6;
+            bank.findWallet(changed).balance = 7;
+            addCard(bank.findWallet(withNewCard));
+            bank.entityManager.remove(bank.findWallet(removed));
+            bank.entityManager.persist(persisted);
             List.of(parent, changed, withNewCard)
                     .forEach(id -> bank.withCommittedWallet(id, wallet -> wallet.balance = 10));
             bank.statements.clear();
-            bank.lock();
+            bank.acquireAndReleaseLock();
             assertThat(bank.statements).allMatch(sql -> sql.startsWith("select"));
-            assertThat(bank.find(parent).balance).isEqualTo(10);
-            assertThat(bank.find(withNewCard).balance).isEqualTo(10);
+            assertThat(bank.findWallet(parent).balance).isEqualTo(10);
+            assertThat(bank.findWallet(withNewCard).balance).isEqualTo(10);
         });
-        bank.onOtherInstance(other -> {
+        bank.runOnOtherInstance(other -> {
             assertThat(other.find(Wallet.class, parent).payments)
                     .extracting(Payment::amount)
                     .containsExactly(6);
@@ -231,8 +231,8 @@ class FreshEntitiesTests {
     @Test
     void entityIsRefreshedAfterItsChangesWereSaved() throws Exception {
         long id = bank.wallet();
-        bank.request(() -> {
-            Wallet wallet = bank.find(id);
+        bank.runInRequest(() -> {
+            Wallet wallet = bank.findWallet(id);
             bank.inTransaction(() -> {
                 wallet.tags = new HashSet<>(Set.of("replaced"));
                 addCard(wallet);
@@ -241,7 +241,7 @@ class FreshEntitiesTests {
                 other.balance = 10;
                 other.tags.add("added");
             });
-            bank.service.locked(id, () -> wallet.balance++);
+            bank.service.runLocked(id, () -> wallet.balance++);
             assertThat(wallet.tags).containsOnly("replaced", "added");
         });
         bank.withCommittedWallet(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
@@ -253,12 +253,12 @@ class FreshEntitiesTests {
             wallet.note = new Note();
             wallet.note.text = "old";
         });
-        bank.request(() -> {
-            Wallet wallet = bank.find(id);
+        bank.runInRequest(() -> {
+            Wallet wallet = bank.findWallet(id);
             Model.Address address = wallet.address;
             Note note = wallet.note;
             bank.withCommittedWallet(id, other -> other.balance = 10);
-            bank.service.locked(id, () -> {
+            bank.service.runLocked(id, () -> {
                 wallet.balance++;
                 address.city = "Rome";
                 note.text = "new";
@@ -273,11 +273,11 @@ class FreshEntitiesTests {
     @Test
     void optimisticLockStillFails() {
         Customer saved = Bank.customer("Ann");
-        bank.onOtherInstance(other -> other.persist(saved));
+        bank.runOnOtherInstance(other -> other.persist(saved));
         assertThatThrownBy(() -> bank.inTransaction(() -> {
-                    bank.entities.find(Customer.class, saved.id, LockModeType.OPTIMISTIC);
-                    bank.onOtherInstance(other -> other.find(Customer.class, saved.id).name = "Bob");
-                    bank.lock();
+                    bank.entityManager.find(Customer.class, saved.id, LockModeType.OPTIMISTIC);
+                    bank.runOnOtherInstance(other -> other.find(Customer.class, saved.id).name = "Bob");
+                    bank.acquireAndReleaseLock();
                 }))
                 .isInstanceOf(OptimisticLockingFailureException.class);
     }
@@ -286,13 +286,13 @@ class FreshEntitiesTests {
     void lockedRowIsNotRevertedToSnapshot() {
         long first = bank.wallet();
         Customer saved = Bank.customer("Ann");
-        bank.onOtherInstance(other -> other.persist(saved));
+        bank.runOnOtherInstance(other -> other.persist(saved));
         bank.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, () -> {
-            bank.find(first);
-            bank.onOtherInstance(other -> other.find(Customer.class, saved.id).name = "Bob");
-            Customer customer = bank.entities.find(Customer.class, saved.id, LockModeType.PESSIMISTIC_WRITE);
+            bank.findWallet(first);
+            bank.runOnOtherInstance(other -> other.find(Customer.class, saved.id).name = "Bob");
+            Customer customer = bank.entityManager.find(Customer.class, saved.id, LockModeType.PESSIMISTIC_WRITE);
             Hibernate.initialize(customer.roles);
-            bank.lock();
+            bank.acquireAndReleaseLock();
             assertThat(customer.name).isEqualTo("Bob");
         });
     }
@@ -301,13 +301,13 @@ class FreshEntitiesTests {
     void secondLevelCacheIsBypassed() throws Exception {
         Rate saved = new Rate();
         saved.id = Bank.newId();
-        bank.onOtherInstance(other -> other.persist(saved));
-        bank.entities.find(Rate.class, saved.id);
-        bank.onOtherInstance(other -> other.find(Rate.class, saved.id).percent = 5);
-        bank.request(() -> {
-            Rate rate = bank.entities.find(Rate.class, saved.id);
+        bank.runOnOtherInstance(other -> other.persist(saved));
+        bank.entityManager.find(Rate.class, saved.id);
+        bank.runOnOtherInstance(other -> other.find(Rate.class, saved.id).percent = 5);
+        bank.runInRequest(() -> {
+            Rate rate = bank.entityManager.find(Rate.class, saved.id);
             assertThat(rate.percent).as("from the cache").isZero();
-            bank.lock();
+            bank.acquireAndReleaseLock();
             assertThat(rate.percent).isEqualTo(5);
         });
     }
@@ -315,13 +315,13 @@ class FreshEntitiesTests {
     @Test
     void everyPersistenceUnitIsRefreshedWithoutAutoCommit() throws Exception {
         long id = bank.wallet();
-        bank.request(() -> {
-            List<Wallet> wallets = List.of(bank.find(id), bank.secondUnit.find(Wallet.class, id));
+        bank.runInRequest(() -> {
+            List<Wallet> wallets = List.of(bank.findWallet(id), bank.secondEntityManager.find(Wallet.class, id));
             bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
-            bank.lock();
+            bank.acquireAndReleaseLock();
             assertThat(wallets).allMatch(wallet -> wallet.balance == 10);
             // PostgreSQL rejects this call inside an open transaction
-            bank.secondUnit.unwrap(Session.class).doWork(connection -> connection.setReadOnly(false));
+            bank.secondEntityManager.unwrap(Session.class).doWork(connection -> connection.setReadOnly(false));
         });
     }
 
@@ -329,19 +329,19 @@ class FreshEntitiesTests {
     void entityListenersCanAcquireLocks() throws Exception {
         Audited saved = new Audited();
         saved.id = Bank.newId();
-        bank.onOtherInstance(other -> other.persist(saved));
-        bank.request(() -> {
-            Audited.LISTENER.set(bank::lock);
+        bank.runOnOtherInstance(other -> other.persist(saved));
+        bank.runInRequest(() -> {
+            Audited.LISTENER.set(bank::acquireAndReleaseLock);
             try {
-                Audited audited = bank.entities.find(Audited.class, saved.id);
-                bank.onOtherInstance(other ->
+                Audited audited = bank.entityManager.find(Audited.class, saved.id);
+                bank.runOnOtherInstance(other ->
                         other.createQuery("update Audited set visits = 10").executeUpdate());
-                bank.service.locked(saved.id, () -> audited.visits++);
+                bank.service.runLocked(saved.id, () -> audited.visits++);
             } finally {
                 Audited.LISTENER.remove();
             }
         });
-        bank.onOtherInstance(
+        bank.runOnOtherInstance(
                 other -> assertThat(other.find(Audited.class, saved.id).visits).isEqualTo(11));
     }
 
@@ -349,16 +349,16 @@ class FreshEntitiesTests {
     void rowDeletedDuringRereadIsNotFound() throws Exception {
         Audited saved = new Audited();
         saved.id = Bank.newId();
-        bank.onOtherInstance(other -> other.persist(saved));
-        bank.request(() -> {
-            Audited audited = bank.entities.find(Audited.class, saved.id);
-            bank.onOtherInstance(other -> other.find(Audited.class, saved.id).visits = 10);
+        bank.runOnOtherInstance(other -> other.persist(saved));
+        bank.runInRequest(() -> {
+            Audited audited = bank.entityManager.find(Audited.class, saved.id);
+            bank.runOnOtherInstance(other -> other.find(Audited.class, saved.id).visits = 10);
             Audited.LISTENER.set(() -> {
                 Audited.LISTENER.remove();
-                bank.onOtherInstance(other -> other.remove(other.find(Audited.class, saved.id)));
+                bank.runOnOtherInstance(other -> other.remove(other.find(Audited.class, saved.id)));
             });
-            bank.lock();
-            assertThat(bank.entities.find(Audited.class, saved.id)).isNull();
+            bank.acquireAndReleaseLock();
+            assertThat(bank.entityManager.find(Audited.class, saved.id)).isNull();
             assertThatThrownBy(() -> bank.inTransaction(() -> audited.visits++))
                     .isInstanceOf(OptimisticLockingFailureException.class);
         });

@@ -38,7 +38,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 @ExtendWith(Bank.CloseApplications.class)
 class LockEntryPointTests {
 
-    private final Bank bank = Bank.on(Database.POSTGRESQL);
+    private final Bank bank = Bank.forDatabase(Database.POSTGRESQL);
 
     private interface LockInvoker {
         void run(Bank bank, long id, Runnable work) throws Exception;
@@ -46,7 +46,7 @@ class LockEntryPointTests {
 
     @SuppressWarnings({"try", "ImmutableEnumChecker"})
     enum EntryPoint {
-        ANNOTATION((bank, id, work) -> bank.service.locked(id, work)),
+        ANNOTATION((bank, id, work) -> bank.service.runLocked(id, work)),
         ANNOTATED_OPERATION((bank, id, work) -> bank.service.operation(id, work)),
         RUN((bank, id, work) -> bank.locks.run(resource(id), lease -> work.run())),
         CALL((bank, id, work) -> bank.locks.call(resource(id), LockOptions.defaults(), lease -> {
@@ -120,12 +120,12 @@ class LockEntryPointTests {
 
     @ParameterizedTest
     @EnumSource
-    void depositAddsToPreviousHoldersDeposit(EntryPoint entryPoint) throws Exception {
+    void depositSeesPreviousHoldersChange(EntryPoint entryPoint) throws Exception {
         long id = bank.wallet();
-        bank.request(() -> {
-            bank.find(id);
+        bank.runInRequest(() -> {
+            bank.findWallet(id);
             bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
-            entryPoint.invoker.run(bank, id, () -> bank.inTransaction(() -> bank.find(id).balance++));
+            entryPoint.invoker.run(bank, id, () -> bank.inTransaction(() -> bank.findWallet(id).balance++));
         });
         bank.withCommittedWallet(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
     }
@@ -133,10 +133,10 @@ class LockEntryPointTests {
     @Test
     void leaderSeesDataCommittedBeforeItsTerm() throws Exception {
         long id = bank.wallet();
-        bank.request(() -> {
+        bank.runInRequest(() -> {
             InstanceCoordinator coordinator = bank.application.getBean(InstanceCoordinator.class);
             coordinator.pause().toCompletableFuture().get();
-            Wallet wallet = bank.find(id);
+            Wallet wallet = bank.findWallet(id);
             bank.withCommittedWallet(id, other -> other.balance = 10);
             coordinator.start();
             await().atMost(Duration.ofMinutes(1)).until(() -> coordinator.isLeader("bank"));
@@ -150,10 +150,10 @@ class LockEntryPointTests {
         int requests = bank.pool.getMaximumPoolSize();
         CyclicBarrier readBarrier = new CyclicBarrier(requests);
         Callable<Boolean> deposit = () -> {
-            bank.request(() -> {
-                bank.find(id);
+            bank.runInRequest(() -> {
+                bank.findWallet(id);
                 readBarrier.await(1, TimeUnit.MINUTES);
-                bank.service.locked(id, () -> bank.find(id).balance++);
+                bank.service.runLocked(id, () -> bank.findWallet(id).balance++);
             });
             return true;
         };
@@ -169,12 +169,12 @@ class LockEntryPointTests {
     }
 
     @Test
-    void reentryReadsNothing() throws Exception {
+    void reentrantLockRunsNoQueries() throws Exception {
         long id = bank.wallet();
-        bank.request(() -> bank.service.locked(id, () -> {
-            bank.find(id);
+        bank.runInRequest(() -> bank.service.runLocked(id, () -> {
+            bank.findWallet(id);
             bank.statements.clear();
-            bank.service.locked(id, () -> assertThat(bank.statements).isEmpty());
+            bank.service.runLocked(id, () -> assertThat(bank.statements).isEmpty());
         }));
     }
 

@@ -13,25 +13,25 @@ import org.mybatis.spring.transaction.SpringManagedTransactionFactory;
 @ExtendWith(Bank.CloseApplications.class)
 class MyBatisTests {
 
-    interface Wallets {
+    interface WalletMapper {
         @Select("select balance from Wallet where id = #{id}")
         int balance(long id);
     }
 
     @Test
     void repeatedQueryInOuterTransactionIsFreshInsideLock() {
-        Bank bank = Bank.on(Database.POSTGRESQL);
+        Bank bank = Bank.forDatabase(Database.POSTGRESQL);
         long id = bank.wallet();
         var configuration = new org.apache.ibatis.session.Configuration(
                 new Environment("bank", new SpringManagedTransactionFactory(), bank.pool));
-        configuration.addMapper(Wallets.class);
-        Wallets wallets =
-                new SqlSessionTemplate(new SqlSessionFactoryBuilder().build(configuration)).getMapper(Wallets.class);
+        configuration.addMapper(WalletMapper.class);
+        WalletMapper mapper =
+                new SqlSessionTemplate(new SqlSessionFactoryBuilder().build(configuration)).getMapper(WalletMapper.class);
         bank.inTransaction(() -> {
-            wallets.balance(id);
+            mapper.balance(id);
             bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
-            assertThat(wallets.balance(id)).as("from the cache").isZero();
-            bank.service.locked(id, () -> assertThat(wallets.balance(id)).isEqualTo(10));
+            assertThat(mapper.balance(id)).as("from the cache").isZero();
+            bank.service.runLocked(id, () -> assertThat(mapper.balance(id)).isEqualTo(10));
         });
     }
 }

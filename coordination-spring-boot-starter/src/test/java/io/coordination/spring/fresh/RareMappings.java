@@ -106,7 +106,7 @@ final class RareMappings {
     }
 
     /** A JSON mapper, because Hibernate 7.2 does not detect Jackson 3. */
-    static class Json implements FormatMapper {
+    static class JsonFormatMapper implements FormatMapper {
         @Override
         public <T> T fromString(CharSequence text, JavaType<T> type, WrapperOptions options) {
             return JsonMapper.shared().readValue(text.toString(), type.getJavaTypeClass());

@@ -22,23 +22,23 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith({Bank.CloseApplications.class, OutputCaptureExtension.class})
 class RareMappingsTests {
 
-    private final Bank bank = Bank.on(Database.POSTGRESQL);
-    private final Shop saved = new Shop();
+    private final Bank bank = Bank.forDatabase(Database.POSTGRESQL);
+    private final Shop savedShop = new Shop();
 
     @BeforeEach
     void saveShop() {
-        saved.code = "shop " + Bank.newId();
-        saved.ownBrand = new Brand();
-        extend(saved, 1);
-        bank.onOtherInstance(other -> {
-            other.persist(saved);
+        savedShop.code = "shop " + Bank.newId();
+        savedShop.ownBrand = new Brand();
+        addElements(savedShop, 1);
+        bank.runOnOtherInstance(other -> {
+            other.persist(savedShop);
             Licence licence = new Licence();
-            licence.shop = saved;
+            licence.shop = savedShop;
             other.persist(licence);
         });
     }
 
-    private static void extend(Shop shop, int number) {
+    private static void addElements(Shop shop, int number) {
         Stock stock = new Stock();
         stock.id.shop = shop;
         stock.id.article = number;
@@ -49,20 +49,20 @@ class RareMappingsTests {
         shop.tills.add(new Position(number, number));
     }
 
-    private static List<Collection<?>> collections(Shop shop) {
+    private static List<Collection<?>> collectionsOf(Shop shop) {
         return List.of(shop.stocks, shop.shelves, shop.brands, shop.doors, shop.tills);
     }
 
-    private Licence loaded() {
-        Licence licence = bank.entities.find(Licence.class, saved.id);
-        collections(licence.shop).forEach(Hibernate::initialize);
+    private Licence loadLicence() {
+        Licence licence = bank.entityManager.find(Licence.class, savedShop.id);
+        collectionsOf(licence.shop).forEach(Hibernate::initialize);
         return licence;
     }
 
     @Test
     void unchangedEntitiesAreNotModified(CapturedOutput log) throws Exception {
-        bank.request(() -> {
-            Shop shop = loaded().shop;
+        bank.runInRequest(() -> {
+            Shop shop = loadLicence().shop;
             Position till = shop.tills.iterator().next();
             Instant updated = shop.updated;
             bank.locks.run(Resource.named("shop"), lease -> {});
@@ -75,11 +75,11 @@ class RareMappingsTests {
 
     @Test
     void allAttributesAreRefreshedAndCanBeChanged(CapturedOutput log) throws Exception {
-        bank.request(() -> {
-            Licence licence = loaded();
+        bank.runInRequest(() -> {
+            Licence licence = loadLicence();
             Shop shop = licence.shop;
-            bank.onOtherInstance(other -> {
-                Shop current = other.find(Shop.class, saved.id);
+            bank.runOnOtherInstance(other -> {
+                Shop current = other.find(Shop.class, savedShop.id);
                 current.sales = 10;
                 current.code += " renamed";
                 current.logo = new byte[] {2};
@@ -88,29 +88,29 @@ class RareMappingsTests {
                 current.ownBrand = new Brand();
                 current.shelves.get(0).boxes = 10;
                 current.stocks.get(0).pieces = 10;
-                extend(current, 2);
-                other.remove(other.find(Licence.class, saved.id));
+                addElements(current, 2);
+                other.remove(other.find(Licence.class, savedShop.id));
             });
-            bank.service.locked(saved.id, () -> {
+            bank.service.runLocked(savedShop.id, () -> {
                 assertThat(List.of(shop.doubled, (int) shop.logo[0], shop.hours.opens, shop.position.x()))
                         .containsExactly(20, 2, 8, 3);
                 assertThat(shop.code).endsWith("renamed");
-                assertThat(shop.ownBrand.id).isNotEqualTo(saved.ownBrand.id);
-                assertThat(collections(shop)).allMatch(collection -> collection.size() == 2);
+                assertThat(shop.ownBrand.id).isNotEqualTo(savedShop.ownBrand.id);
+                assertThat(collectionsOf(shop)).allMatch(collection -> collection.size() == 2);
                 assertThat(shop.stocks).allMatch(stock -> stock.id.shop == shop);
-                assertThat(bank.entities.find(Licence.class, saved.id)).isNull();
+                assertThat(bank.entityManager.find(Licence.class, savedShop.id)).isNull();
                 shop.sales++;
                 shop.shelves.get(0).boxes++;
                 shop.stocks.forEach(stock -> stock.pieces++);
-                extend(shop, 3);
+                addElements(shop, 3);
             });
-            bank.service.locked(saved.id, () -> {});
+            bank.service.runLocked(savedShop.id, () -> {});
         });
-        bank.onOtherInstance(other -> {
-            Shop shop = other.find(Shop.class, saved.id);
+        bank.runOnOtherInstance(other -> {
+            Shop shop = other.find(Shop.class, savedShop.id);
             assertThat(List.of(shop.sales, shop.shelves.get(0).boxes)).containsOnly(11);
             assertThat(shop.stocks).extracting(stock -> stock.pieces).containsOnly(11, 1, 0);
-            assertThat(collections(shop)).allMatch(collection -> collection.size() == 3);
+            assertThat(collectionsOf(shop)).allMatch(collection -> collection.size() == 3);
             assertThat(shop.floors).containsExactly(1);
         });
         assertThat(log).doesNotContain("may read stale data");

@@ -29,12 +29,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @ExtendWith({Bank.CloseApplications.class, OutputCaptureExtension.class})
 class RefreshCostTests {
 
-    private final Bank bank = Bank.on(Database.POSTGRESQL);
+    private final Bank bank = Bank.forDatabase(Database.POSTGRESQL);
 
     /** Inserts rates, and returns their ids in order. */
     private List<Long> rates(int count) {
         List<Long> ids = Stream.generate(Bank::newId).limit(count).toList();
-        bank.onOtherInstance(
+        bank.runOnOtherInstance(
                 other -> other.createNativeQuery("insert into Rate (id, percent) select generate_series(?1, ?2), 0")
                         .setParameter(1, ids.get(0))
                         .setParameter(2, ids.get(count - 1))
@@ -42,29 +42,29 @@ class RefreshCostTests {
         return ids;
     }
 
-    private List<Rate> load(List<Long> ids) {
-        return bank.entities
+    private List<Rate> loadRates(List<Long> ids) {
+        return bank.entityManager
                 .createQuery("from Rate where id between ?1 and ?2 order by id", Rate.class)
                 .setParameter(1, ids.get(0))
                 .setParameter(2, ids.get(ids.size() - 1))
                 .getResultList();
     }
 
-    private void raiseRates() {
-        bank.onOtherInstance(other ->
+    private void incrementAllRates() {
+        bank.runOnOtherInstance(other ->
                 other.createQuery("update Rate set percent = percent + 1").executeUpdate());
     }
 
     @Test
     void emptyContextUsesNoConnection() throws Exception {
-        bank.request(() -> {
-            bank.lock();
-            assertThat(isConnected(bank.entities)).isFalse();
+        bank.runInRequest(() -> {
+            bank.acquireAndReleaseLock();
+            assertThat(isConnected(bank.entityManager)).isFalse();
         });
     }
 
-    private static boolean isConnected(EntityManager entities) {
-        return entities.unwrap(SessionImplementor.class)
+    private static boolean isConnected(EntityManager entityManager) {
+        return entityManager.unwrap(SessionImplementor.class)
                 .getJdbcCoordinator()
                 .getLogicalConnection()
                 .isPhysicallyConnected();
@@ -73,14 +73,14 @@ class RefreshCostTests {
     @ParameterizedTest
     @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
     void eachTypeAndCollectionAttributeCostsOneStatement(Database database) throws Exception {
-        Bank bank = Bank.on(database);
-        List<Long> ids = Stream.generate(() -> bank.wallet(wallet -> Bank.pay(wallet, 1)))
+        Bank bank = Bank.forDatabase(database);
+        List<Long> ids = Stream.generate(() -> bank.wallet(wallet -> Bank.addPayment(wallet, 1)))
                 .limit(20)
                 .toList();
-        bank.request(() -> {
-            ids.forEach(id -> Hibernate.initialize(bank.find(id).payments));
+        bank.runInRequest(() -> {
+            ids.forEach(id -> Hibernate.initialize(bank.findWallet(id).payments));
             bank.statements.clear();
-            bank.lock();
+            bank.acquireAndReleaseLock();
             assertThat(bank.statements)
                     .as("wallets, their collections, payments")
                     .hasSize(3);
@@ -90,31 +90,31 @@ class RefreshCostTests {
     @Test
     void sessionStillReleasesConnectionBetweenTransactions() {
         long id = bank.wallet();
-        try (EntityManagerFactory unit = bank.recordedUnit(
+        try (EntityManagerFactory factory = bank.createRecordingFactory(
                         bank.pool,
                         Map.of(
                                 "hibernate.connection.handling_mode",
                                 "DELAYED_ACQUISITION_AND_RELEASE_AFTER_TRANSACTION"));
-                EntityManager entities = unit.createEntityManager()) {
-            Wallet wallet = entities.find(Wallet.class, id);
+                EntityManager entityManager = factory.createEntityManager()) {
+            Wallet wallet = entityManager.find(Wallet.class, id);
             bank.withCommittedWallet(id, other -> other.balance = 10);
-            TransactionSynchronizationManager.bindResource(unit, new EntityManagerHolder(entities));
+            TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(entityManager));
             try {
-                bank.lock();
+                bank.acquireAndReleaseLock();
             } finally {
-                TransactionSynchronizationManager.unbindResource(unit);
+                TransactionSynchronizationManager.unbindResource(factory);
             }
             assertThat(wallet.balance).isEqualTo(10);
-            assertThat(isConnected(entities)).isFalse();
+            assertThat(isConnected(entityManager)).isFalse();
         }
     }
 
     @Test
     void keyEntityAndNewestAreRefreshedBeyondLimit(CapturedOutput log) throws Exception {
         List<Long> ids = rates(1_002);
-        bank.request(() -> {
-            List<Rate> rates = load(ids);
-            raiseRates();
+        bank.runInRequest(() -> {
+            List<Rate> rates = loadRates(ids);
+            incrementAllRates();
             bank.locks.run(Resource.of("rate", ids.get(0).toString()), lease -> {});
             assertThat(rates).filteredOn(rate -> rate.percent == 0).containsExactly(rates.get(1), rates.get(2));
         });
@@ -124,11 +124,11 @@ class RefreshCostTests {
     @Test
     void longLoopOfLocksRereadsFewerEntities(CapturedOutput log) throws Exception {
         List<Long> ids = rates(1_000);
-        bank.request(() -> {
-            List<Rate> rates = load(ids);
-            IntStream.range(0, 20).forEach(round -> bank.lock());
+        bank.runInRequest(() -> {
+            List<Rate> rates = loadRates(ids);
+            IntStream.range(0, 20).forEach(round -> bank.acquireAndReleaseLock());
             assertThat(log).doesNotContain("too large");
-            raiseRates();
+            incrementAllRates();
             bank.locks.run(Resource.of("rate", ids.get(0).toString()), lease -> {});
             assertThat(rates).filteredOn(rate -> rate.percent == 1).hasSize(50).contains(rates.get(0));
         });

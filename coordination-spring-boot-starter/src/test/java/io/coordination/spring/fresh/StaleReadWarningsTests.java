@@ -35,26 +35,26 @@ import org.springframework.transaction.support.TransactionTemplate;
 @ExtendWith({Bank.CloseApplications.class, OutputCaptureExtension.class})
 class StaleReadWarningsTests {
 
-    private static final String WARNING = "may read stale data";
-    private static final String SNAPSHOT = "may already have taken its snapshot";
+    private static final String STALE_DATA_WARNING = "may read stale data";
+    private static final String SNAPSHOT_WARNING = "may already have taken its snapshot";
 
-    private final Bank bank = Bank.on(Database.MARIADB);
+    private final Bank bank = Bank.forDatabase(Database.MARIADB);
     private final long id = bank.wallet();
 
-    private void read() {
-        bank.entities.createQuery("select count(*) from Wallet").getSingleResult();
+    private void executeQuery() {
+        bank.entityManager.createQuery("select count(*) from Wallet").getSingleResult();
     }
 
     @Test
     void changedEntityIsReportedOncePerMethod(CapturedOutput log) throws Exception {
         for (int i = 0; i < 2; i++) {
-            bank.request(() -> {
-                bank.find(id).balance++;
-                payments().first();
+            bank.runInRequest(() -> {
+                bank.findWallet(id).balance++;
+                createPaymentsProxy().first();
             });
-            bank.request(() -> {
-                bank.find(id).tags.add("changed");
-                payments().second();
+            bank.runInRequest(() -> {
+                bank.findWallet(id).tags.add("changed");
+                createPaymentsProxy().second();
             });
         }
         assertThat(log)
@@ -73,7 +73,7 @@ class StaleReadWarningsTests {
     }
 
     /** Returns a JDK proxy with application advice around the lock. */
-    private Payments payments() {
+    private Payments createPaymentsProxy() {
         ProxyFactory proxy = new ProxyFactory(new Payments() {});
         proxy.addAdvice((MethodInterceptor) call -> call.proceed());
         proxy.addAdvisors(((Advised) bank.service).getAdvisors());
@@ -83,10 +83,10 @@ class StaleReadWarningsTests {
     @Test
     void changeUnderOuterLockIsReportedOnlyIfRowChanged(CapturedOutput log) throws Exception {
         Resource inner = Resource.named("inner");
-        bank.request(() -> bank.locks.run(Resource.named("outer"), outer -> {
-            bank.find(id).balance++;
+        bank.runInRequest(() -> bank.locks.run(Resource.named("outer"), outer -> {
+            bank.findWallet(id).balance++;
             bank.locks.run(inner, lease -> {});
-            assertThat(log).doesNotContain(WARNING);
+            assertThat(log).doesNotContain(STALE_DATA_WARNING);
             bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
             bank.locks.run(inner, lease -> {});
             assertThat(log).containsOnlyOnce("was changed before the lock");
@@ -97,15 +97,15 @@ class StaleReadWarningsTests {
     void snapshotIsReportedOnceWithAnnotatedMethod(CapturedOutput log) {
         for (int i = 0; i < 2; i++) {
             bank.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, () -> {
-                read();
-                bank.service.audited(() -> {
+                executeQuery();
+                bank.service.runAudited(() -> {
                     // A separate transaction for only part of the work does not solve the problem
                     bank.service.inNewTransaction(id, () -> {});
                 });
             });
         }
         assertThat(log)
-                .containsOnlyOnce(SNAPSHOT)
+                .containsOnlyOnce(SNAPSHOT_WARNING)
                 .contains(
                         Bank.Service.class.getName() + ".audited may read stale data",
                         "REPEATABLE READ",
@@ -115,41 +115,41 @@ class StaleReadWarningsTests {
     @Test
     void snapshotRemediesSuppressWarning(CapturedOutput log) {
         bank.inTransaction(TransactionDefinition.ISOLATION_READ_COMMITTED, () -> {
-            read();
+            executeQuery();
             acquireLock(bank.locks);
         });
         bank.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, () -> {
-            bank.find(id);
+            bank.findWallet(id);
             bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
             bank.service.inNewTransaction(
-                    id, () -> assertThat(bank.find(id).balance).isEqualTo(10));
+                    id, () -> assertThat(bank.findWallet(id).balance).isEqualTo(10));
         });
-        assertThat(log).doesNotContain(WARNING);
+        assertThat(log).doesNotContain(STALE_DATA_WARNING);
     }
 
     @ParameterizedTest
     @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
     void plainJdbcWarnsOnlyAfterTransactionHasRead(Database database, CapturedOutput log) {
-        Bank.on(database); // Creates the tables
+        Bank.forDatabase(database); // Creates the tables
         try (HikariDataSource pool = database.pool(1);
-                DistributedLockManager locks = lockManagerWithNewWarnings()) {
+                DistributedLockManager locks = createLockManager()) {
             pool.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
             TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
             for (int i = 0; i < 2; i++) {
                 transaction.executeWithoutResult(status -> acquireLock(locks));
             }
-            assertThat(log).doesNotContain(WARNING);
+            assertThat(log).doesNotContain(STALE_DATA_WARNING);
             transaction.executeWithoutResult(status -> {
                 new JdbcTemplate(pool).queryForList("select id from Wallet");
                 acquireLock(locks);
             });
-            assertThat(log).containsOnlyOnce(SNAPSHOT).contains("StaleReadWarningsTests.acquireLock may read");
+            assertThat(log).containsOnlyOnce(SNAPSHOT_WARNING).contains("StaleReadWarningsTests.acquireLock may read");
         }
     }
 
-    private static DistributedLockManager lockManagerWithNewWarnings() {
+    private static DistributedLockManager createLockManager() {
         return new LockManagerBuilder()
-                .workListener(new TransactionSnapshots(new StaleReadWarnings()))
+                .workListener(new TransactionSnapshotChecker(new StaleReadWarnings()))
                 .build();
     }
 
@@ -166,7 +166,7 @@ class StaleReadWarningsTests {
         try (HikariDataSource pool = Database.MARIADB.pool(1)) {
             new TransactionTemplate(new JdbcTransactionManager(new LazyConnectionDataSourceProxy(pool)))
                     .executeWithoutResult(status -> {
-                        bank.lock();
+                        bank.acquireAndReleaseLock();
                         assertThat(pool.getHikariPoolMXBean().getActiveConnections())
                                 .isZero();
                     });
@@ -175,14 +175,14 @@ class StaleReadWarningsTests {
 
     @Test
     void failedOuterTransactionDoesNotAffectRequiresNew() {
-        Bank postgres = Bank.on(Database.POSTGRESQL);
+        Bank postgres = Bank.forDatabase(Database.POSTGRESQL);
         long wallet = postgres.wallet();
         assertThatThrownBy(() -> postgres.inTransaction(() -> {
-                    postgres.find(wallet);
+                    postgres.findWallet(wallet);
                     try {
-                        postgres.entities.createNativeQuery("select 1 / 0").getSingleResult();
+                        postgres.entityManager.createNativeQuery("select 1 / 0").getSingleResult();
                     } finally {
-                        postgres.service.inNewTransaction(wallet, () -> postgres.find(wallet).balance = -1);
+                        postgres.service.inNewTransaction(wallet, () -> postgres.findWallet(wallet).balance = -1);
                     }
                 }))
                 .hasMessageContaining("by zero");
@@ -192,9 +192,9 @@ class StaleReadWarningsTests {
 
     @Test
     void databaseFailureEndsCallAndReleasesLock() throws Exception {
-        bank.request(() -> {
-            bank.find(id);
-            bank.entities.unwrap(Session.class).doWork(connection -> connection.abort(Runnable::run));
+        bank.runInRequest(() -> {
+            bank.findWallet(id);
+            bank.entityManager.unwrap(Session.class).doWork(connection -> connection.abort(Runnable::run));
             assertThatThrownBy(() -> bank.locks.run(Resource.named("failing"), lease -> {}))
                     .isInstanceOf(PersistenceException.class);
             assertThat(bank.locks.status(Resource.named("failing")).map(LockStatus::held))
@@ -206,10 +206,10 @@ class StaleReadWarningsTests {
     void uncopyableEntityIsReportedAndOthersAreFresh(CapturedOutput log) throws Exception {
         Audited saved = new Audited();
         saved.id = Bank.newId();
-        bank.onOtherInstance(other -> other.persist(saved));
-        bank.request(() -> {
-            Wallet wallet = bank.find(id);
-            bank.entities.find(Audited.class, saved.id);
+        bank.runOnOtherInstance(other -> other.persist(saved));
+        bank.runInRequest(() -> {
+            Wallet wallet = bank.findWallet(id);
+            bank.entityManager.find(Audited.class, saved.id);
             bank.withCommittedWallet(id, other -> other.balance = 10);
             Audited.LISTENER.set(() -> {
                 Audited.LISTENER.remove();

@@ -28,7 +28,7 @@ class CronTimesTests {
     /** All times and offsets in these tests are multiples of this step. */
     private static final Duration STEP = Duration.ofMinutes(15);
 
-    private static final Map<String, Predicate<LocalDateTime>> TIMES_OF_DAY = Map.of(
+    private static final Map<String, Predicate<LocalDateTime>> TIME_OF_DAY_EXPRESSIONS = Map.of(
             "0 30 2 * * *", time -> time.getHour() == 2 && time.getMinute() == 30,
             "0 45 1 * * *", time -> time.getHour() == 1 && time.getMinute() == 45,
             "@daily", time -> time.getHour() == 0 && time.getMinute() == 0,
@@ -39,7 +39,7 @@ class CronTimesTests {
             "0 0 0-22 * * *", time -> time.getHour() <= 22 && time.getMinute() == 0,
             "0 15 2 * * SUN", time -> isSunday(time) && time.getHour() == 2 && time.getMinute() == 15);
 
-    private static final Map<String, Predicate<LocalDateTime>> EVERY_HOUR = Map.of(
+    private static final Map<String, Predicate<LocalDateTime>> HOURLY_EXPRESSIONS = Map.of(
             "@hourly", time -> time.getMinute() == 0,
             "0 0 * * * *", time -> time.getMinute() == 0,
             "0 30 0-23 * * *", time -> time.getMinute() == 30,
@@ -75,10 +75,10 @@ class CronTimesTests {
 
         assertThat(transitions).hasSizeGreaterThan(1);
         for (Instant transition : transitions) {
-            TIMES_OF_DAY.forEach(
-                    (cron, matches) -> compare(cron, zone, transition, firstReached(matches, zone, transition)));
-            EVERY_HOUR.forEach(
-                    (cron, matches) -> compare(cron, zone, transition, matchingInstants(matches, zone, transition)));
+            TIME_OF_DAY_EXPRESSIONS.forEach(
+                    (cron, matches) -> assertNextTimesMatch(cron, zone, transition, firstReachedInstants(matches, zone, transition)));
+            HOURLY_EXPRESSIONS.forEach(
+                    (cron, matches) -> assertNextTimesMatch(cron, zone, transition, matchingInstants(matches, zone, transition)));
         }
     }
 
@@ -96,14 +96,14 @@ class CronTimesTests {
     }
 
     /** Returns the instants at which the local time first reaches or passes a matching time. */
-    private static NavigableSet<Instant> firstReached(
+    private static NavigableSet<Instant> firstReachedInstants(
             Predicate<LocalDateTime> matches, ZoneId zone, Instant transition) {
         List<Instant> steps = steps(transition, Duration.ofDays(9));
         NavigableSet<Instant> times = new TreeSet<>();
-        LocalDateTime unreached = LocalDateTime.ofInstant(steps.get(0), zone);
+        LocalDateTime nextLocalTime = LocalDateTime.ofInstant(steps.get(0), zone);
         for (Instant time : steps) {
-            for (; !unreached.isAfter(LocalDateTime.ofInstant(time, zone)); unreached = unreached.plus(STEP)) {
-                if (matches.test(unreached)) {
+            for (; !nextLocalTime.isAfter(LocalDateTime.ofInstant(time, zone)); nextLocalTime = nextLocalTime.plus(STEP)) {
+                if (matches.test(nextLocalTime)) {
                     times.add(time);
                 }
             }
@@ -111,7 +111,7 @@ class CronTimesTests {
         return times;
     }
 
-    private static void compare(String expression, ZoneId zone, Instant transition, NavigableSet<Instant> expected) {
+    private static void assertNextTimesMatch(String expression, ZoneId zone, Instant transition, NavigableSet<Instant> expected) {
         Schedule.Cron cron = CronTimes.of(expression, zone, ZoneOffset.UTC);
         for (Instant step : steps(transition, Duration.ofHours(4))) {
             for (Instant after : List.of(step.minusSeconds(1), step.minusMillis(1), step, step.plusMillis(1))) {

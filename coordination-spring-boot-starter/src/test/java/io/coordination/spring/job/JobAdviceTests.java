@@ -75,17 +75,17 @@ class JobAdviceTests {
         /** Simulates a feature toggle that is off for the first two calls of each method. */
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-        static Advisor switches() {
+        static Advisor featureToggleAdvisor() {
             Map<Method, Integer> calls = new ConcurrentHashMap<>();
-            return outerAdvisor(
+            return createOuterAdvisor(
                     "switched*", call -> calls.merge(call.getMethod(), 1, Integer::sum) > 2 ? call.proceed() : null);
         }
 
         /** Decorates the result with operators, as the timers and circuit breakers of other libraries do. */
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-        static Advisor operators() {
-            return outerAdvisor(
+        static Advisor decoratingAdvisor() {
+            return createOuterAdvisor(
                     "decorated*", call -> ((Mono<?>) call.proceed()).hide().timeout(Duration.ofHours(1)));
         }
 
@@ -95,16 +95,16 @@ class JobAdviceTests {
          */
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-        static Advisor deferring() {
-            return outerAdvisor("deferred*", call -> {
+        static Advisor deferringAdvisor() {
+            return createOuterAdvisor("deferred*", call -> {
                 Mono<?> inner = (Mono<?>) call.proceed();
                 return Mono.defer(() -> inner);
             });
         }
 
-        private static Advisor outerAdvisor(String methods, MethodInterceptor advice) {
+        private static Advisor createOuterAdvisor(String methodNamePattern, MethodInterceptor advice) {
             NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor(advice);
-            advisor.setMappedName(methods);
+            advisor.setMappedName(methodNamePattern);
             advisor.setClassFilter(RecordingBean.class::isAssignableFrom);
             advisor.setOrder(0);
             return advisor;
@@ -180,7 +180,7 @@ class JobAdviceTests {
         }
 
         private Mono<Boolean> failOnRelease(String job) {
-            return record(job).then(Mono.fromFuture(runs.released(job))).then(Mono.error(new IllegalStateException()));
+            return record(job).then(Mono.fromFuture(runs.whenReleased(job))).then(Mono.error(new IllegalStateException()));
         }
 
         @Daily("mono")
@@ -243,8 +243,8 @@ class JobAdviceTests {
     @ParameterizedTest
     @ValueSource(strings = {"async", "operation", "mono", "flux", "decoratedMono", "deferredMono", "monoOperation"})
     void runHasTickAndLastsUntilWorkCompletes(String job) {
-        JobTick tick = runs.await(job, 1).get(0).tick();
-        runs.awaitMore("monoAtARate", 1);
+        JobTick tick = runs.awaitRuns(job, 1).get(0).tick();
+        runs.awaitMoreRuns("monoAtARate", 1);
         JobRun running = instance.status(job).running();
         runs.release(job);
 
@@ -257,7 +257,7 @@ class JobAdviceTests {
     @ParameterizedTest
     @ValueSource(strings = {"retried", "asyncRetried", "retriedOperation", "retriedMono"})
     void retryAttemptsCountAsOneRun(String job) {
-        List<RecordedRuns.Run> attempts = runs.await(job, 2);
+        List<RecordedRuns.Run> attempts = runs.awaitRuns(job, 2);
         List<JobRun> history = instance.awaitHistory(job, 1);
         assertThat(history).extracting(JobRun::outcome).containsExactly(JobRun.Outcome.SUCCEEDED);
         assertThat(attempts)
@@ -279,7 +279,7 @@ class JobAdviceTests {
     @ValueSource(strings = {"switched", "switchedAsync"})
     void jobContinuesAfterOuterAdviceSkippedIt(String job) {
         List<JobRun> history = instance.awaitHistory(job, 2);
-        assertThat(runs.ticks(job))
+        assertThat(runs.tickTimes(job))
                 .containsAll(history.stream().map(run -> run.tick().time()).toList());
     }
 
@@ -287,7 +287,7 @@ class JobAdviceTests {
     @ValueSource(strings = {"monoAtARate", "fluxWithADelay"})
     void eachTickResubscribes(String job) {
         assertThat(instance.awaitHistory(job, 3)).extracting(JobRun::outcome).containsOnly(JobRun.Outcome.SUCCEEDED);
-        assertThat(runs.ticks(job)).doesNotHaveDuplicates();
+        assertThat(runs.tickTimes(job)).doesNotHaveDuplicates();
     }
 
     @Test

@@ -92,13 +92,13 @@ class JobCallTests {
             throw new UnsupportedOperationException();
         }
 
-        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = EVERY_SECOND)
         @SchedulerLock(name = "held", minimumHold = "1h")
         public void held() {
             recorder.record("held");
         }
 
-        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = EVERY_SECOND)
         @SchedulerLock(name = "busyCron")
         public void busyCron() {
             recorder.record("busyCron");
@@ -110,13 +110,13 @@ class JobCallTests {
             recorder.record("busyRate");
         }
 
-        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = EVERY_SECOND)
         @SchedulerLock(name = "long")
         public void longRun() throws Exception {
             recorder.recordAndWait("long");
         }
 
-        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = EVERY_SECOND)
         @SchedulerLock(name = "longWithCatchUp", catchUp = 1_000)
         public void longRunWithCatchUp() throws Exception {
             recorder.recordAndWait("longWithCatchUp");
@@ -135,7 +135,7 @@ class JobCallTests {
     @Test
     void runningJobSkipsDirectCallsAndCoalescesRequests() throws Exception {
         instance.jobs().runNow("running");
-        runs.await("running", 1);
+        runs.awaitRuns("running", 1);
         bean.running();
         instance.jobs().runNow("running");
         instance.jobs().runNow("running");
@@ -143,7 +143,7 @@ class JobCallTests {
 
         runs.release("running");
         instance.awaitHistory("running", 2);
-        runs.awaitMore("frequent", 3);
+        runs.awaitMoreRuns("frequent", 3);
         assertThat(instance.history("running"))
                 .extracting(run -> run.tick().cause(), JobRun::outcome)
                 .containsExactly(
@@ -183,7 +183,7 @@ class JobCallTests {
     @Test
     void exceptionsReachErrorHandlerAndHistory() {
         for (Class<?> type : List.of(IllegalStateException.class, IOException.class, AssertionError.class)) {
-            assertThat(instance.status("flaky").keepsFailing()).isFalse();
+            assertThat(instance.status("flaky").isFailingRepeatedly()).isFalse();
             assertThat(instance.runNow("flaky"))
                     .extracting(JobRun::outcome, JobRun::failure)
                     .containsExactly(JobRun.Outcome.FAILED, type.getName());
@@ -191,7 +191,7 @@ class JobCallTests {
                     .map(NestedExceptionUtils::getMostSpecificCause)
                     .anyMatch(type::isInstance));
         }
-        assertThat(instance.status("flaky").keepsFailing()).isTrue();
+        assertThat(instance.status("flaky").isFailingRepeatedly()).isTrue();
 
         JobRun success = instance.runNow("flaky");
         assertThat(instance.status("flaky"))
@@ -201,12 +201,12 @@ class JobCallTests {
 
     @Test
     void historyKeepsLast20RunsWithoutRetryingFailures() {
-        runs.await("frequent", 25);
+        runs.awaitRuns("frequent", 25);
         List<JobRun> history = instance.history("frequent");
         assertThat(history).hasSize(20).allMatch(run -> run.tick().attempt() == 1);
         List<Instant> ticks = history.stream().map(run -> run.tick().time()).toList();
-        assertThat(runs.ticks("frequent")).doesNotHaveDuplicates().containsSequence(ticks);
-        assertThat(ticks).doesNotContain(runs.ticks("frequent").get(0));
+        assertThat(runs.tickTimes("frequent")).doesNotHaveDuplicates().containsSequence(ticks);
+        assertThat(ticks).doesNotContain(runs.tickTimes("frequent").get(0));
     }
 
     @Test
@@ -222,20 +222,20 @@ class JobCallTests {
     @Test
     void busyLockSkipsCronTickButDelaysFixedRate() throws InterruptedException {
         DistributedLockManager locks = instance.bean(DistributedLockManager.class);
-        Lease rate = locks.acquire(Resource.named("busyRate"));
+        Lease rateLease = locks.acquire(Resource.named("busyRate"));
         Lease cron = locks.acquire(Resource.named("busyCron"));
-        int before = runs.runsOf("busyRate").size();
+        int runsBefore = runs.runsOf("busyRate").size();
         eventually(() -> assertThat(instance.history("busyCron")).anyMatch(JobCallTests::isSkipped));
-        assertThat(runs.runsOf("busyRate")).hasSize(before);
-        rate.close();
+        assertThat(runs.runsOf("busyRate")).hasSize(runsBefore);
+        rateLease.close();
         cron.close();
 
-        runs.awaitMore("busyRate", 1);
-        runs.awaitMore("busyCron", 1);
+        runs.awaitMoreRuns("busyRate", 1);
+        runs.awaitMoreRuns("busyCron", 1);
         assertThat(instance.history("busyRate")).noneMatch(JobCallTests::isSkipped);
         assertThat(instance.history("busyCron"))
                 .filteredOn(JobCallTests::isSkipped)
-                .noneMatch(run -> runs.ticks("busyCron").contains(run.tick().time()));
+                .noneMatch(run -> runs.tickTimes("busyCron").contains(run.tick().time()));
     }
 
     private static boolean isSkipped(JobRun run) {
@@ -246,18 +246,18 @@ class JobCallTests {
     void cronTicksDuringLongRunAreSkippedWithoutCatchUp() {
         List<String> jobs = List.of("long", "longWithCatchUp");
         for (String job : jobs) {
-            runs.await(job, 1);
+            runs.awaitRuns(job, 1);
             eventually(() ->
                     assertThat(instance.status(job).running().duration()).isGreaterThan(Duration.ofMillis(2_100)));
         }
         jobs.forEach(runs::release);
-        runs.await("long", 2);
-        runs.await("longWithCatchUp", 3);
+        runs.awaitRuns("long", 2);
+        runs.awaitRuns("longWithCatchUp", 3);
 
-        List<Instant> skipping = runs.ticks("long");
-        assertThat(skipping.get(1)).isAfter(skipping.get(0).plusSeconds(2));
-        Instant first = runs.ticks("longWithCatchUp").get(0);
-        assertThat(runs.ticks("longWithCatchUp")).startsWith(first, first.plusSeconds(1), first.plusSeconds(2));
+        List<Instant> ticksWithoutCatchUp = runs.tickTimes("long");
+        assertThat(ticksWithoutCatchUp.get(1)).isAfter(ticksWithoutCatchUp.get(0).plusSeconds(2));
+        Instant first = runs.tickTimes("longWithCatchUp").get(0);
+        assertThat(runs.tickTimes("longWithCatchUp")).startsWith(first, first.plusSeconds(1), first.plusSeconds(2));
         assertThat(runs.runsOf("longWithCatchUp").get(1).tick().cause()).isEqualTo(JobTick.Cause.CATCH_UP);
     }
 }

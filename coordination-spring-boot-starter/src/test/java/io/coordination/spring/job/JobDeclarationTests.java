@@ -162,13 +162,13 @@ class JobDeclarationTests {
 
     static class Billing extends RecordingBean {
 
-        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = EVERY_SECOND)
         @SchedulerLock(name = "billing")
         public void bill() {
             recorder.record("bill");
         }
 
-        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = EVERY_SECOND)
         @SchedulerLock(name = "billing")
         public void remind() {
             recorder.record("remind");
@@ -214,16 +214,16 @@ class JobDeclarationTests {
     /** A scope with a single bean that, like Spring Cloud's refresh scope, destroys the bean when it is removed. */
     static class RefreshScope extends SimpleThreadScope {
 
-        private Runnable destruction = () -> {};
+        private Runnable destructionCallback = () -> {};
 
         @Override
         public void registerDestructionCallback(String name, Runnable callback) {
-            destruction = callback;
+            destructionCallback = callback;
         }
 
         @Override
         public Object remove(String name) {
-            destruction.run();
+            destructionCallback.run();
             return super.remove(name);
         }
     }
@@ -267,7 +267,7 @@ class JobDeclarationTests {
         }
 
         @Bean
-        SchedulingConfigurer tasksInCode(Schedules schedules) {
+        SchedulingConfigurer programmaticTasks(Schedules schedules) {
             return tasks -> tasks.addFixedRateTask(schedules::registered, Duration.ofDays(1));
         }
     }
@@ -299,7 +299,7 @@ class JobDeclarationTests {
 
     @Test
     void noTickRunsDuringInitialDelay() {
-        runs.await("composed", 1);
+        runs.awaitRuns("composed", 1);
         JobStatus delayed = instance.status("delayed");
         assertThat(delayed.schedules()).containsExactly("fixedDelay PT2H");
         assertThat(Duration.between(Instant.now(), delayed.nextRun()))
@@ -316,7 +316,7 @@ class JobDeclarationTests {
     @ParameterizedTest
     @ValueSource(strings = {"oneTime", "atEachStart", "withLock", "unlocked", "registered"})
     void otherScheduledCallsAreNotTicks(String task) {
-        assertThat(runs.await(task, 1).get(0).tick()).isNull();
+        assertThat(runs.awaitRuns(task, 1).get(0).tick()).isNull();
         assertThat(instance.jobs().names()).doesNotContain(task);
     }
 
@@ -331,7 +331,7 @@ class JobDeclarationTests {
 
     @Test
     void methodsSharingALockBothRunInEachTick() {
-        eventually(() -> assertThat(runs.ticks("bill").stream().filter(runs.ticks("remind")::contains))
+        eventually(() -> assertThat(runs.tickTimes("bill").stream().filter(runs.tickTimes("remind")::contains))
                 .hasSizeGreaterThanOrEqualTo(2));
         for (String job : List.of("billing (Billing.bill)", "billing (Billing.remind)")) {
             assertThat(instance.awaitHistory(job, 1))
@@ -343,7 +343,7 @@ class JobDeclarationTests {
     @Test
     void lazyBeanRegistersJobWhenCreated() {
         List<String> announced = new CopyOnWriteArrayList<>();
-        instance.jobs().onJob(announced::add);
+        instance.jobs().addJobListener(announced::add);
         assertThat(announced).contains("composed").doesNotContain("late");
         instance.bean(Late.class);
         assertRanOnceAsJob("late", "late");
@@ -353,16 +353,16 @@ class JobDeclarationTests {
     @Test
     void refreshedBeanTakesOverJob() {
         String first = instance.bean(Replaceable.class).toString();
-        runs.await(first, 1);
+        runs.awaitRuns(first, 1);
         instance.context().getBeanFactory().destroyScopedBean("replaceable");
         assertThat(instance.jobs().names()).doesNotContain("replaceable");
 
         String second = instance.bean(Replaceable.class).toString();
-        runs.await(second, 2);
+        runs.awaitRuns(second, 2);
         assertThat(instance.jobs().names())
                 .filteredOn(name -> name.startsWith("replaceable"))
                 .containsExactly("replaceable");
-        assertThat(runs.ticks(first)).allMatch(runs.ticks(second).get(0)::isAfter);
+        assertThat(runs.tickTimes(first)).allMatch(runs.tickTimes(second).get(0)::isAfter);
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** One running instance of an application with jobs. */
-record JobInstance(String node, ConfigurableApplicationContext context) {
+record JobInstance(String nodeId, ConfigurableApplicationContext context) {
 
     <T> T bean(Class<T> type) {
         return context.getBean(type);

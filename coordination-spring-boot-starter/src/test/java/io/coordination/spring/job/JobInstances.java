@@ -44,15 +44,15 @@ final class JobInstances implements AutoCloseable {
     final RecordedRuns runs = new RecordedRuns();
 
     private final String application = "shop-" + UUID.randomUUID();
-    private final List<ConfigurableApplicationContext> started = new ArrayList<>();
-    private final List<Wire> wires = new ArrayList<>();
+    private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+    private final List<Wire> proxies = new ArrayList<>();
 
     /**
      * Starts an instance with the store LOCAL, H2, POSTGRESQL, MARIADB, MYSQL or REDIS. Its node id is the next letter
      * of the alphabet.
      */
     JobInstance start(String store, List<Class<?>> beans, String... properties) {
-        String node = String.valueOf((char) ('a' + started.size()));
+        String nodeId = String.valueOf((char) ('a' + contexts.size()));
         SpringApplicationBuilder builder = new SpringApplicationBuilder(beans.toArray(Class<?>[]::new))
                 .sources(Scheduling.class)
                 .web(WebApplicationType.NONE)
@@ -60,7 +60,7 @@ final class JobInstances implements AutoCloseable {
                 .logStartupInfo(false)
                 .properties(
                         "spring.application.name=" + application,
-                        "coordination.node-id=" + node,
+                        "coordination.node-id=" + nodeId,
                         "coordination.jdbc.initialize-schema=always",
                         "spring.task.scheduling.pool.size=4")
                 .initializers(context -> context.getBeanFactory().registerSingleton("runs", runs));
@@ -76,18 +76,18 @@ final class JobInstances implements AutoCloseable {
                         .properties("coordination.store=jdbc", "spring.datasource.url=" + JobDatabases.url(store));
         }
         ConfigurableApplicationContext context = builder.properties(properties).run();
-        started.add(context);
-        return new JobInstance(node, context);
+        contexts.add(context);
+        return new JobInstance(nodeId, context);
     }
 
     /**
      * Returns a TCP proxy to a server on this machine, which a test can disconnect. The proxy is closed after the
      * instances.
      */
-    Wire wireTo(int port) {
-        Wire wire = new Wire(0, port);
-        wires.add(wire);
-        return wire;
+    Wire createProxy(int port) {
+        Wire proxy = new Wire(0, port);
+        proxies.add(proxy);
+        return proxy;
     }
 
     static void eventually(ThrowingRunnable assertion) {
@@ -102,9 +102,9 @@ final class JobInstances implements AutoCloseable {
     @Override
     public void close() {
         runs.releaseAll();
-        wires.forEach(Wire::heal);
-        started.forEach(ConfigurableApplicationContext::close);
-        wires.forEach(Wire::close);
+        proxies.forEach(Wire::heal);
+        contexts.forEach(ConfigurableApplicationContext::close);
+        proxies.forEach(Wire::close);
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -120,7 +120,7 @@ final class JobInstances implements AutoCloseable {
     static class Scheduling {
 
         @Bean
-        ThreadPoolTaskSchedulerCustomizer clockAndErrors(Environment environment, RecordedRuns runs) {
+        ThreadPoolTaskSchedulerCustomizer schedulerCustomizer(Environment environment, RecordedRuns runs) {
             Duration skew = environment.getProperty("clock.skew", Duration.class, Duration.ZERO);
             String date = environment.getProperty("clock.date");
             Duration offset = date == null ? skew : Duration.between(Instant.now(), Instant.parse(date));

@@ -92,11 +92,11 @@ class JobLifecycleTests {
     void shutdownStoresOutcomesAndTreatsFailureAsCrash(String store) {
         JobInstance first = instances.start(
                 store, List.of(InProgressJobs.class, ReleaseAtShutdown.class), "spring.task.execution.mode=force");
-        List.of("succeeding", "async", "retried", "lost").forEach(job -> runs.await(job, 1));
+        List.of("succeeding", "async", "retried", "lost").forEach(job -> runs.awaitRuns(job, 1));
         first.context().close();
 
         JobInstance second = instances.start(store, List.of(InProgressJobs.class));
-        Instant tick = runs.ticks("retried").get(0);
+        Instant tick = runs.tickTimes("retried").get(0);
         assertThat(second.awaitHistory("retried", 2))
                 .extracting(JobRun::tick, JobRun::instance, JobRun::outcome)
                 .containsExactly(
@@ -120,12 +120,12 @@ class JobLifecycleTests {
         }
     }
 
-    private void assertOnlyRunsOn(JobInstance instance, String job) {
+    private void assertRunsOnlyOn(JobInstance instance, String job) {
         int before = runs.runsOf(job).size();
-        runs.awaitMore(job, 5);
+        runs.awaitMoreRuns(job, 5);
         assertThat(runs.runsOf(job).stream().skip(before))
                 .extracting(RecordedRuns.Run::instance)
-                .containsOnly(instance.node());
+                .containsOnly(instance.nodeId());
     }
 
     @Test
@@ -133,16 +133,16 @@ class JobLifecycleTests {
         JobInstance first = instances.start("H2", List.of(Frequent.class));
         JobInstance second = instances.start("H2", List.of(Frequent.class));
         first.context().pause();
-        assertOnlyRunsOn(second, "frequent");
+        assertRunsOnlyOn(second, "frequent");
 
         first.context().restart();
         second.context().stop();
-        assertOnlyRunsOn(first, "frequent");
+        assertRunsOnlyOn(first, "frequent");
 
         second.context().start();
         first.context().close();
-        assertOnlyRunsOn(second, "frequent");
-        assertThat(runs.ticks("frequent")).doesNotHaveDuplicates();
+        assertRunsOnlyOn(second, "frequent");
+        assertThat(runs.tickTimes("frequent")).doesNotHaveDuplicates();
     }
 
     static class LeaderOnlyJob extends RecordingBean {
@@ -159,14 +159,14 @@ class JobLifecycleTests {
     void onlyLeaderRunsLeaderOnlyJob() {
         List<Class<?>> beans = List.of(JobInstances.FullAutoConfiguration.class, LeaderOnlyJob.class);
         JobInstance leader = instances.start("H2", beans, "coordination.election.groups.jobs.priority=0");
-        runs.await("led", 1);
+        runs.awaitRuns("led", 1);
         JobInstance follower = instances.start("H2", beans, "coordination.election.groups.jobs.priority=0");
-        assertOnlyRunsOn(leader, "led");
-        assertThat(follower.history("led")).extracting(JobRun::instance).containsOnly(leader.node());
+        assertRunsOnlyOn(leader, "led");
+        assertThat(follower.history("led")).extracting(JobRun::instance).containsOnly(leader.nodeId());
 
         leader.context().close();
-        assertOnlyRunsOn(follower, "led");
-        assertThat(runs.ticks("led")).doesNotHaveDuplicates();
+        assertRunsOnlyOn(follower, "led");
+        assertThat(runs.tickTimes("led")).doesNotHaveDuplicates();
     }
 
     static class Hanging extends RecordingBean {
@@ -181,10 +181,10 @@ class JobLifecycleTests {
     @Test
     void runExceedingMaximumHoldCountsAsCrashed() {
         instances.start("H2", List.of(Hanging.class));
-        JobTick tick = runs.await("hanging", 1).get(0).tick();
+        JobTick tick = runs.awaitRuns("hanging", 1).get(0).tick();
         JobInstance second = instances.start("H2", List.of(Hanging.class));
 
-        assertThat(runs.await("hanging", 2).get(1))
+        assertThat(runs.awaitRuns("hanging", 2).get(1))
                 .extracting(RecordedRuns.Run::instance, RecordedRuns.Run::tick)
                 .containsExactly("b", new JobTick(tick.time(), tick.cause(), 2));
         assertThat(second.history("hanging").get(0))

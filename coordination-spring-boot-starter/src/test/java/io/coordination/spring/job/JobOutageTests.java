@@ -38,25 +38,25 @@ class JobOutageTests {
     /** The leases are short, because a lock whose release was lost remains held until its lease expires. */
     static class Jobs extends RecordingBean {
 
-        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = EVERY_SECOND)
         @SchedulerLock(name = "skipping", lease = "4s")
         public void skipping() {
             recorder.record("skipping");
         }
 
-        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = EVERY_SECOND)
         @SchedulerLock(name = "failing", lease = "4s", onStoreFailure = OnStoreFailure.FAIL)
         public void failing() {
             recorder.record("failing");
         }
 
-        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = EVERY_SECOND)
         @SchedulerLock(name = "proceeding", lease = "4s", onStoreFailure = OnStoreFailure.PROCEED)
         public void proceeding() {
             recorder.record("proceeding");
         }
 
-        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = EVERY_SECOND)
         @SchedulerLock(name = "catchingUp", lease = "4s", catchUp = 1_000)
         public void catchingUp() {
             recorder.record("catchingUp");
@@ -73,44 +73,44 @@ class JobOutageTests {
     @ParameterizedTest
     @ValueSource(strings = {"POSTGRESQL", "REDIS"})
     void jobsFollowOutagePolicyAndResumeAfterwards(String store, CapturedOutput output) {
-        Wire wire;
-        String address;
+        Wire proxy;
+        String addressProperty;
         if (store.equals("REDIS")) {
-            wire = instances.wireTo(RealRedis.connections().getPort());
-            address = "redis.port=" + wire.port();
+            proxy = instances.createProxy(RealRedis.connections().getPort());
+            addressProperty = "redis.port=" + proxy.port();
         } else {
             String url = JobDatabases.url(store);
             int port = URI.create(url.substring("jdbc:".length())).getPort();
-            wire = instances.wireTo(port);
-            address = "spring.datasource.url=" + url.replace(":" + port, ":" + wire.port());
+            proxy = instances.createProxy(port);
+            addressProperty = "spring.datasource.url=" + url.replace(":" + port, ":" + proxy.port());
         }
-        instances.start(store, List.of(Jobs.class), address);
-        JobInstance second = instances.start(store, List.of(Jobs.class), address);
-        runs.awaitMore("catchingUp", 1);
+        instances.start(store, List.of(Jobs.class), addressProperty);
+        JobInstance second = instances.start(store, List.of(Jobs.class), addressProperty);
+        runs.awaitMoreRuns("catchingUp", 1);
         eventually(() -> assertThat(second.jobs().statuses()).allMatch(job -> job.running() == null));
 
-        wire.cut();
-        Instant cut = Instant.now();
+        proxy.cut();
+        Instant disconnectedAt = Instant.now();
         eventually(() -> assertThat(output).contains("The job skipping was skipped"));
         eventually(() -> assertThat(runs.errors).hasAtLeastOneElementOfType(JobNotStartedException.class));
         eventually(() -> assertThat(ticksOf("a", "proceeding")).containsAnyElementsOf(ticksOf("b", "proceeding")));
         for (String job : List.of("skipping", "failing", "catchingUp")) {
-            assertThat(runs.ticks(job)).as(job).noneMatch(tick -> tick.isAfter(cut.plusMillis(100)));
+            assertThat(runs.tickTimes(job)).as(job).noneMatch(tick -> tick.isAfter(disconnectedAt.plusMillis(100)));
         }
 
-        wire.heal();
-        Instant healed = Instant.now();
+        proxy.heal();
+        Instant reconnectedAt = Instant.now();
         for (String job : List.of("skipping", "failing", "catchingUp")) {
-            eventually(() -> assertThat(runs.ticks(job)).as(job).anyMatch(healed::isBefore));
-            assertThat(runs.ticks(job)).as(job).doesNotHaveDuplicates();
+            eventually(() -> assertThat(runs.tickTimes(job)).as(job).anyMatch(reconnectedAt::isBefore));
+            assertThat(runs.tickTimes(job)).as(job).doesNotHaveDuplicates();
         }
-        List<Instant> ticks = runs.ticks("catchingUp");
+        List<Instant> ticks = runs.tickTimes("catchingUp");
         assertThat(ticks)
                 .isEqualTo(Stream.iterate(ticks.get(0), tick -> tick.plusSeconds(1))
                         .limit(ticks.size())
                         .toList());
         eventually(() -> assertThat(second.history("proceeding"))
-                .anyMatch(run -> run.tick().time().isAfter(healed) && run.outcome() == JobRun.Outcome.SUCCEEDED));
+                .anyMatch(run -> run.tick().time().isAfter(reconnectedAt) && run.outcome() == JobRun.Outcome.SUCCEEDED));
     }
 
     static class Frequent extends RecordingBean {
@@ -128,7 +128,7 @@ class JobOutageTests {
         JobInstance instance =
                 instances.start("POSTGRESQL", List.of(Frequent.class), "spring.datasource.hikari.maximum-pool-size=1");
         try (Connection onlyConnection = instance.bean(DataSource.class).getConnection()) {
-            runs.awaitMore("frequent", 3);
+            runs.awaitMoreRuns("frequent", 3);
             assertThat(instance.history("frequent")).isNotEmpty();
         }
     }

@@ -48,7 +48,7 @@ class JobSchedulerTests {
             recorder.record("delay");
         }
 
-        @Scheduled(cron = EACH_SECOND, scheduler = "reports")
+        @Scheduled(cron = EVERY_SECOND, scheduler = "reports")
         @SchedulerLock(name = "cron")
         public void cron() {
             recorder.record("cron");
@@ -79,10 +79,10 @@ class JobSchedulerTests {
         }
     }
 
-    private void assertRunsOn(String job, String threads, JobInstance instance) {
+    private void assertRunsOn(String job, String threadNamePrefix, JobInstance instance) {
         instance.awaitHistory(job, 1);
-        assertThat(runs.runsOf(job)).isNotEmpty().allMatch(run -> run.thread().startsWith(threads));
-        assertThat(runs.ticks(job)).doesNotHaveDuplicates();
+        assertThat(runs.runsOf(job)).isNotEmpty().allMatch(run -> run.thread().startsWith(threadNamePrefix));
+        assertThat(runs.tickTimes(job)).doesNotHaveDuplicates();
     }
 
     @Test
@@ -144,15 +144,15 @@ class JobSchedulerTests {
 
     @Test
     void restartCatchesUpLatestTicksOldestFirst() {
-        JobInstance before = instances.start(
+        JobInstance firstInstance = instances.start(
                 "H2", List.of(Nightly.class), "clock.date=2131-03-15T12:00:00Z", "changed.cron=0 0 4 * * *");
-        assertThat(runs.await("march", 1).get(0).tick().time()).asString().startsWith("2131-03-15T12:");
-        assertThat(before.status("withCatchUp").nextRun()).isEqualTo("2131-03-16T01:30:00Z");
-        before.context().close();
+        assertThat(runs.awaitRuns("march", 1).get(0).tick().time()).asString().startsWith("2131-03-15T12:");
+        assertThat(firstInstance.status("withCatchUp").nextRun()).isEqualTo("2131-03-16T01:30:00Z");
+        firstInstance.context().close();
 
-        JobInstance after = instances.start(
+        JobInstance restartedInstance = instances.start(
                 "H2", List.of(Nightly.class), "clock.date=2131-03-26T12:00:00Z", "changed.cron=0 0 5 * * *");
-        after.awaitHistory("withCatchUp", 3);
+        restartedInstance.awaitHistory("withCatchUp", 3);
         // Daylight saving time starts on the 25th
         assertThat(runs.runsOf("withCatchUp"))
                 .extracting(RecordedRuns.Run::tick)
@@ -161,7 +161,7 @@ class JobSchedulerTests {
                         .toList());
         assertThat(runs.runsOf("lost")).isEmpty();
         assertThat(runs.runsOf("changed")).isEmpty();
-        assertThat(after.jobs().statuses())
+        assertThat(restartedInstance.jobs().statuses())
                 .filteredOn(status -> !status.name().equals("march"))
                 .extracting(JobStatus::name, JobStatus::overdue)
                 .containsExactly(tuple("changed", false), tuple("lost", true), tuple("withCatchUp", false));

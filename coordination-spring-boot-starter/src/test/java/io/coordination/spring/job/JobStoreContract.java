@@ -45,23 +45,23 @@ public abstract class JobStoreContract {
         store = store();
     }
 
-    private static Change change(String job, long expected, String state, String history) {
-        return new Change(job, expected, new Row(expected + 1, state), history);
+    private static Change change(String job, long expectedVersion, String state, String history) {
+        return new Change(job, expectedVersion, new Row(expectedVersion + 1, state), history);
     }
 
-    private boolean write(long expected, String state, String history) {
-        return store.replace(List.of(change(job, expected, state, history))).contains(job);
+    private boolean write(long expectedVersion, String state, String history) {
+        return store.replace(List.of(change(job, expectedVersion, state, history))).contains(job);
     }
 
-    private Map<String, Row> rows(String... jobs) {
-        return store.read(List.of(jobs)).rows();
+    private Map<String, Row> rows(String... jobNames) {
+        return store.read(List.of(jobNames)).rows();
     }
 
     private String history(String name) {
         return store.histories(List.of(name)).getOrDefault(name, "");
     }
 
-    private List<String> jobs(int count) {
+    private List<String> jobNames(int count) {
         return IntStream.range(0, count).mapToObj(number -> job + "-" + number).toList();
     }
 
@@ -98,9 +98,9 @@ public abstract class JobStoreContract {
         assertThat(rows(job)).isEmpty();
         write(0, "first", "1\n");
         write(1, "second", "2\n");
-        for (long expected : new long[] {0, 1, 3, -1}) {
-            assertThat(write(expected, "wrong", "lost\n"))
-                    .as("version %d", expected)
+        for (long expectedVersion : new long[] {0, 1, 3, -1}) {
+            assertThat(write(expectedVersion, "wrong", "lost\n"))
+                    .as("version %d", expectedVersion)
                     .isFalse();
         }
         assertThat(rows(job)).isEqualTo(Map.of(job, new Row(2, "second")));
@@ -125,7 +125,7 @@ public abstract class JobStoreContract {
     }
 
     @Test
-    void historyIsTruncatedAtOldestEnd() {
+    void historyTruncationDropsOldestEntries() {
         String fullHistory = "";
         for (int version = 0; version < 6; version++) {
             String line = Integer.toString(version).repeat(1_200) + "\n";
@@ -137,7 +137,7 @@ public abstract class JobStoreContract {
 
     @Test
     void batchWritesOnlyChangesWithMatchingVersion() {
-        List<String> names = jobs(5);
+        List<String> names = jobNames(5);
         store.replace(names.subList(0, 3).stream()
                 .map(name -> change(name, 0, "old", ""))
                 .toList());
@@ -159,7 +159,7 @@ public abstract class JobStoreContract {
 
     @Test
     void thousandJobsAreWrittenAndReadInOneCall() {
-        List<String> names = jobs(1_000);
+        List<String> names = jobNames(1_000);
         List<Change> first =
                 names.stream().map(name -> change(name, 0, name, name)).toList();
         assertThat(store.replace(first)).isEqualTo(Set.copyOf(names));
@@ -209,7 +209,7 @@ public abstract class JobStoreContract {
     @Test
     void exactlyOneThreadWinsEachVersion() throws Exception {
         List<JobStore> instances = List.of(store, store(), store());
-        for (String name : jobs(5)) {
+        for (String name : jobNames(5)) {
             String expectedHistory = "";
             for (int round = 0; round < 3; round++) {
                 long version = round;
@@ -229,7 +229,7 @@ public abstract class JobStoreContract {
     @Test
     void batchesInDifferentOrdersWriteEachJobOnce() throws Exception {
         List<JobStore> instances = List.of(store, store(), store());
-        List<String> names = jobs(20);
+        List<String> names = jobNames(20);
         for (int round = 0; round < 3; round++) {
             long version = round;
             List<Set<String>> results = runConcurrently(instances, (instance, thread) -> {
@@ -251,24 +251,24 @@ public abstract class JobStoreContract {
     /** Runs the call on several threads per instance. Returns the results, indexed by thread number. */
     private static List<Set<String>> runConcurrently(
             List<JobStore> instances, BiFunction<JobStore, Integer, Set<String>> call) throws Exception {
-        CyclicBarrier start = new CyclicBarrier(THREADS);
+        CyclicBarrier startBarrier = new CyclicBarrier(THREADS);
         List<Callable<Set<String>>> calls = new ArrayList<>();
         for (int number = 0; number < THREADS; number++) {
             int thread = number;
             calls.add(() -> {
-                start.await();
+                startBarrier.await();
                 return call.apply(instances.get(thread % instances.size()), thread);
             });
         }
-        ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+        ExecutorService executor = Executors.newFixedThreadPool(THREADS);
         try {
             List<Set<String>> results = new ArrayList<>();
-            for (Future<Set<String>> result : threads.invokeAll(calls, 1, TimeUnit.MINUTES)) {
+            for (Future<Set<String>> result : executor.invokeAll(calls, 1, TimeUnit.MINUTES)) {
                 results.add(result.get());
             }
             return results;
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
     }
 }

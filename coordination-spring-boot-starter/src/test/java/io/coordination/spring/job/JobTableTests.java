@@ -59,23 +59,23 @@ class JobTableTests {
         }
     }
 
-    private JobInstance start(Class<?> beans, String user, String property) {
+    private JobInstance start(Class<?> beanClass, String user, String property) {
         return instances.start(
-                "H2", List.of(beans), "spring.datasource.url=" + url, "spring.datasource.username=" + user, property);
+                "H2", List.of(beanClass), "spring.datasource.url=" + url, "spring.datasource.username=" + user, property);
     }
 
-    private void create(String script) {
+    private void runScript(String script) {
         new ResourceDatabasePopulator(new ClassPathResource(script)).execute(database);
     }
 
-    private List<String> tables() {
+    private List<String> tableNames() {
         return jdbc.queryForList(
                 "select lower(table_name) from information_schema.tables where table_schema = 'PUBLIC'", String.class);
     }
 
     @Test
     void missingTableCausesLocalSchedulingAndOneWarning(CapturedOutput output) {
-        create(LockTable.SCRIPT);
+        runScript(LockTable.SCRIPT);
         start(Jobs.class, "sa", "coordination.jdbc.initialize-schema=never");
         JobInstance second = start(Jobs.class, "sa", "coordination.jdbc.initialize-schema=never");
 
@@ -88,19 +88,19 @@ class JobTableTests {
                 .contains("minimumHold", "coordination_job", "R__coordination_tables.sql");
         assertThat(output.getAll().lines().filter(line -> line.contains("R__coordination_tables.sql")))
                 .hasSize(2);
-        assertThat(tables()).doesNotContain("coordination_job");
+        assertThat(tableNames()).doesNotContain("coordination_job");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"delete", "select"})
     void jobsRunWithoutPrivilegesOnTable(String onlyPrivilege) {
-        create(LockTable.SCRIPT);
-        create(JobTable.SCRIPT);
+        runScript(LockTable.SCRIPT);
+        runScript(JobTable.SCRIPT);
         jdbc.execute("create user shop password ''");
         jdbc.execute("grant all on coordination_lock to shop; grant " + onlyPrivilege + " on coordination_job to shop");
         JobInstance instance = start(Jobs.class, "shop", "coordination.jdbc.initialize-schema=never");
 
-        runs.await("frequent", 3);
+        runs.awaitRuns("frequent", 3);
         assertThat(instance.jobs().warning().orElseThrow()).contains("coordination_job", "Grant");
     }
 
@@ -126,7 +126,7 @@ class JobTableTests {
         List<String> job = List.of("invoices");
         store.read(job);
         store.replace(List.of(new JobStore.Change("invoices", 0, new JobStore.Row(1, "in memory"), "")));
-        create(JobTable.SCRIPT);
+        runScript(JobTable.SCRIPT);
 
         time.advance(Duration.ofSeconds(59));
         assertThat(store.read(job).rows()).hasSize(1);
@@ -141,12 +141,12 @@ class JobTableTests {
         JobInstance instance = start(Jobs.class, "sa", "coordination.jdbc.job-table=shop_jobs");
         instance.awaitHistory("held", 1);
         instance.awaitHistory("frequent", 1);
-        assertThat(tables()).doesNotContain("coordination_job");
+        assertThat(tableNames()).doesNotContain("coordination_job");
         assertThat(jdbc.queryForList("select job_name from shop_jobs", String.class))
                 .containsExactlyInAnyOrder("frequent", "held");
 
         jdbc.execute("drop table shop_jobs");
-        runs.awaitMore("frequent", 3);
+        runs.awaitMoreRuns("frequent", 3);
         assertThat(instance.jobs().warning().orElseThrow()).contains("shop_jobs");
     }
 
@@ -177,13 +177,13 @@ class JobTableTests {
     void applicationWithoutJobsGetsNoTableOrThread() {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         JobInstance instance = start(NoJobs.class, "sa", "spring.aop.proxy-target-class=true");
-        runs.await("withLock", 2);
+        runs.awaitRuns("withLock", 2);
 
         assertThat(instance.jobs().statuses()).isEmpty();
         assertThat(instance.jobs().histories()).isEmpty();
         assertThat(instance.jobs().warning()).isEmpty();
         assertThat(instance.bean(NoJobs.class).scheduler()).isInstanceOf(TaskSchedulerRouter.class);
-        assertThat(tables()).contains("coordination_lock").doesNotContain("coordination_job");
+        assertThat(tableNames()).contains("coordination_lock").doesNotContain("coordination_job");
         assertThat(Thread.getAllStackTraces().keySet())
                 .noneMatch(
                         thread -> !before.contains(thread) && thread.getName().startsWith("coordination-jobs"));

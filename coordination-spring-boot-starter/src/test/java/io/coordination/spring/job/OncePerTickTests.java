@@ -26,7 +26,7 @@ class OncePerTickTests {
 
     static class Jobs extends RecordingBean {
 
-        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = EVERY_SECOND)
         @SchedulerLock(name = "cron")
         public void cron() {
             recorder.record("cron");
@@ -44,7 +44,7 @@ class OncePerTickTests {
             recorder.record("delay");
         }
 
-        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = EVERY_SECOND)
         @Scheduled(cron = "*/1 * * * * *", zone = "Asia/Tokyo")
         @SchedulerLock(name = "twoCrons")
         public void twoCrons() {
@@ -59,7 +59,7 @@ class OncePerTickTests {
         }
 
         @Scheduled(fixedRate = 200)
-        @Scheduled(cron = EACH_SECOND)
+        @Scheduled(cron = EVERY_SECOND)
         @SchedulerLock(name = "slow")
         public void slow() throws Exception {
             recorder.recordAndWait("slow");
@@ -73,24 +73,24 @@ class OncePerTickTests {
                 .map(skew -> instances.start(store, List.of(Jobs.class), "clock.skew=" + skew))
                 .toList();
         JobInstance last = started.get(2);
-        runs.awaitMore("cron", 2);
+        runs.awaitMoreRuns("cron", 2);
 
-        assertThat(runs.await("slow", 1)).as("runs never overlap").hasSize(1);
+        assertThat(runs.awaitRuns("slow", 1)).as("runs never overlap").hasSize(1);
         assertThat(last.status("slow").running())
                 .extracting(JobRun::instance, JobRun::outcome)
                 .containsExactly(runs.runsOf("slow").get(0).instance(), JobRun.Outcome.RUNNING);
         runs.release("slow");
         started.subList(0, 2).forEach(instance -> instance.context().close());
-        Stream.of("rate", "delay", "slow").forEach(job -> runs.awaitMore(job, 2));
+        Stream.of("rate", "delay", "slow").forEach(job -> runs.awaitMoreRuns(job, 2));
 
         assertThat(runs.runsOf("daily")).as("one run for each schedule").hasSize(2);
         for (String job : List.of("cron", "twoCrons")) {
-            assertThat(runs.ticks(job))
+            assertThat(runs.tickTimes(job))
                     .isSorted()
                     .doesNotHaveDuplicates()
                     .allMatch(tick -> tick.toEpochMilli() % 1_000 == 0);
         }
-        List<Instant> ticks = runs.ticks("rate");
+        List<Instant> ticks = runs.tickTimes("rate");
         for (int i = 1; i < ticks.size(); i++) {
             assertThat(ticks.get(i)).isAfterOrEqualTo(ticks.get(i - 1).plus(PERIOD));
         }

@@ -32,7 +32,7 @@ class PeerJobStoreContractTests extends JobStoreContract {
     private final Scheduler slowScheduler = new SystemScheduler(slowTime);
     private final List<PeerChannel> channels = new ArrayList<>();
     private final List<JobStore> stores = new ArrayList<>();
-    private int opened;
+    private int openedStores;
 
     PeerJobStoreContractTests() {
         InMemoryNetwork network = new InMemoryNetwork(time, scheduler, Duration.ZERO, 1_000_000_000);
@@ -53,7 +53,7 @@ class PeerJobStoreContractTests extends JobStoreContract {
 
     @Override
     protected JobStore store() {
-        return stores.get(opened++ % stores.size());
+        return stores.get(openedStores++ % stores.size());
     }
 
     @AfterEach

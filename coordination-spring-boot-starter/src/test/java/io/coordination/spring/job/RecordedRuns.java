@@ -26,7 +26,7 @@ final class RecordedRuns {
 
     private final Queue<Run> recorded = new ConcurrentLinkedQueue<>();
     private final Map<String, CompletableFuture<Boolean>> gates = new ConcurrentHashMap<>();
-    private volatile boolean isAllReleased;
+    private volatile boolean areAllReleased;
 
     void add(Run run) {
         recorded.add(run);
@@ -37,38 +37,38 @@ final class RecordedRuns {
     }
 
     /** Returns the times of the ticks, in the order of the runs. */
-    List<Instant> ticks(String job) {
+    List<Instant> tickTimes(String job) {
         return runsOf(job).stream()
                 .map(run -> Objects.requireNonNull(run.tick(), () -> "A call has no tick: " + run)
                         .time())
                 .toList();
     }
 
-    List<Run> await(String job, int count) {
+    List<Run> awaitRuns(String job, int count) {
         eventually(() -> assertThat(runsOf(job)).as(job).hasSizeGreaterThanOrEqualTo(count));
         return runsOf(job);
     }
 
     /** Waits for the given number of additional runs, which lets a frequent job serve as a clock. */
-    void awaitMore(String job, int count) {
-        await(job, runsOf(job).size() + count);
+    void awaitMoreRuns(String job, int count) {
+        awaitRuns(job, runsOf(job).size() + count);
     }
 
     /** Returns a future that completes when the test lets the job continue, or when the test ends. */
-    CompletableFuture<Boolean> released(String job) {
+    CompletableFuture<Boolean> whenReleased(String job) {
         CompletableFuture<Boolean> gate = gates.computeIfAbsent(job, name -> new CompletableFuture<>());
-        if (isAllReleased) {
+        if (areAllReleased) {
             gate.complete(true);
         }
         return gate;
     }
 
     void release(String job) {
-        released(job).complete(true);
+        whenReleased(job).complete(true);
     }
 
     void releaseAll() {
-        isAllReleased = true;
+        areAllReleased = true;
         gates.keySet().forEach(this::release);
     }
 }

@@ -32,6 +32,6 @@ final class Recorder {
     /** Records the call, and blocks until the test lets the job continue. */
     void recordAndWait(String job) throws InterruptedException, ExecutionException {
         record(job);
-        runs.released(job).get();
+        runs.whenReleased(job).get();
     }
 }

@@ -33,7 +33,7 @@ class ShedLockJobTests {
     @Configuration(proxyBeanMethods = false)
     @EnableAsync
     @EnableSchedulerLock(defaultLockAtMostFor = "1m")
-    static class TwoProviders {
+    static class TwoProvidersConfiguration {
 
         @Bean
         LockProvider ours(DistributedLockManager locks) {
@@ -98,30 +98,30 @@ class ShedLockJobTests {
     }
 
     @Test
-    void methodsUsingAdapterAreJobs() {
-        List<Class<?>> beans = List.of(TwoProviders.class, Jobs.class);
+    void methodsUsingAdapterAreRegisteredAsJobs() {
+        List<Class<?>> beans = List.of(TwoProvidersConfiguration.class, Jobs.class);
         instances.start("H2", beans, "job.name=rate");
         JobInstance second = instances.start("H2", beans, "job.name=rate");
         assertThat(second.jobs().names()).containsExactly("async", "direct", "failing", "held", "rate");
 
         for (String job : List.of("rate", "async")) {
-            runs.awaitMore(job, 5);
-            assertThat(runs.ticks(job)).doesNotHaveDuplicates();
+            runs.awaitMoreRuns(job, 5);
+            assertThat(runs.tickTimes(job)).doesNotHaveDuplicates();
             assertThat(second.history(job)).extracting(JobRun::outcome).containsOnly(JobRun.Outcome.SUCCEEDED);
         }
         assertThat(second.awaitHistory("failing", 1))
                 .extracting(JobRun::failure)
                 .containsExactly(IllegalStateException.class.getName());
         assertThat(runs.runsOf("failing")).hasSize(1);
-        assertThat(runs.await("held", 1)).hasSize(1);
+        assertThat(runs.awaitRuns("held", 1)).hasSize(1);
 
         second.bean(Jobs.class).direct();
         assertThat(second.history("direct")).isEmpty();
-        assertThat(runs.await("elsewhere", 2))
+        assertThat(runs.awaitRuns("elsewhere", 2))
                 .extracting(RecordedRuns.Run::instance)
                 .containsExactly("a", "b");
         for (String task : List.of("direct", "expression", "elsewhere")) {
-            assertThat(runs.await(task, 1)).extracting(RecordedRuns.Run::tick).containsOnlyNulls();
+            assertThat(runs.awaitRuns(task, 1)).extracting(RecordedRuns.Run::tick).containsOnlyNulls();
         }
     }
 
@@ -150,7 +150,7 @@ class ShedLockJobTests {
     @Test
     void methodKeepsLockWhenShedLockWrapsScheduler() {
         instances.start("LOCAL", List.of(SchedulerProxyConfiguration.class, LockAssertingJob.class));
-        runs.await("called", 2);
+        runs.awaitRuns("called", 2);
         assertThat(runs.runsOf("locked")).isNotEmpty();
     }
 }

@@ -31,7 +31,7 @@ public final class FakeSynchronizer implements CrossInstanceSynchronizer {
     private final List<Subscriber<?>> subscribers = new CopyOnWriteArrayList<>();
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private volatile MessagesStatus status = status(State.NEW);
-    private long published;
+    private long publishedCount;
 
     /** Returns the recorded calls in order: {@code subscribe <name>}, {@code start}, {@code close}. */
     public List<String> calls() {
@@ -51,7 +51,7 @@ public final class FakeSynchronizer implements CrossInstanceSynchronizer {
 
     /** Delivers the payload to all subscribers of the topic. An exception from a subscriber is propagated. */
     public void deliver(String topic, Object payload) throws Exception {
-        deliver(new MessageId(SELF, ++published), topic, payload);
+        deliver(new MessageId(SELF, ++publishedCount), topic, payload);
     }
 
     public void deliver(MessageId id, String topic, Object payload) throws Exception {
@@ -81,7 +81,7 @@ public final class FakeSynchronizer implements CrossInstanceSynchronizer {
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
         try {
             deliver(topic, payload);
-            return CompletableFuture.completedFuture(new MessageId(SELF, published));
+            return CompletableFuture.completedFuture(new MessageId(SELF, publishedCount));
         } catch (Exception e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -42,11 +42,11 @@ import tools.jackson.databind.jsontype.TypeSerializer;
 class GenericPayloadsTests {
 
     /** Reads and writes generic containers the way release 0.2 does. */
-    private static final JsonMapper PLAIN = JsonMapper.shared();
+    private static final JsonMapper PLAIN_MAPPER = JsonMapper.shared();
 
-    private final PayloadCodec codec = jacksonVersion().payloads();
+    private final PayloadCodec codec = jacksonVersion().payloadCodec();
     private final List<PayloadCodec> readers =
-            Arrays.stream(JacksonVersion.values()).map(JacksonVersion::payloads).toList();
+            Arrays.stream(JacksonVersion.values()).map(JacksonVersion::payloadCodec).toList();
 
     JacksonVersion jacksonVersion() {
         return JacksonVersion.JACKSON_3;
@@ -71,10 +71,10 @@ class GenericPayloadsTests {
     @ParameterizedTest
     @MethodSource("subtypes")
     void subtypeRoundTripsInEveryContainer(Class<?> declared, Object value) throws Exception {
-        TypedPayload bare = new TypedPayload(value, declared);
-        for (TypedPayload outer : bare.inEveryContainer()) {
+        TypedPayload unwrapped = new TypedPayload(value, declared);
+        for (TypedPayload outer : unwrapped.wrapInEveryContainer()) {
             assertRoundTrip(outer);
-            for (TypedPayload nested : outer.inEveryContainer()) {
+            for (TypedPayload nested : outer.wrapInEveryContainer()) {
                 assertRoundTrip(nested);
             }
         }
@@ -95,8 +95,8 @@ class GenericPayloadsTests {
     @Test
     void plainMapperReadsEveryContainer() throws Exception {
         for (TypedPayload payload :
-                new TypedPayload(new ObjectWrapped.One(1), ObjectWrapped.class).inEveryContainer()) {
-            assertThat(PLAIN.<Object>readValue(json(payload.value()), PLAIN.constructType(payload.type())))
+                new TypedPayload(new ObjectWrapped.One(1), ObjectWrapped.class).wrapInEveryContainer()) {
+            assertThat(PLAIN_MAPPER.<Object>readValue(json(payload.value()), PLAIN_MAPPER.constructType(payload.type())))
                     .usingRecursiveComparison()
                     .isEqualTo(payload.value());
         }
@@ -114,19 +114,19 @@ class GenericPayloadsTests {
     @Test
     void containerCanMixSubtypesAndPlainValues() throws Exception {
         Pair<List<Payment>, String> pair = new Pair<>(List.of(new Card("17"), Cash.EURO), "red");
-        Type declared = generic(Pair.class, generic(List.class, Payment.class), String.class);
+        Type declared = genericType(Pair.class, genericType(List.class, Payment.class), String.class);
 
         assertThat(codec.read(codec.write(pair), declared)).isEqualTo(pair);
     }
 
     @Test
     void typeNamesFromMixInsAreWritten() throws Exception {
-        PayloadCodec mixed = jacksonVersion()
-                .payloads(
+        PayloadCodec codecWithMixIn = jacksonVersion()
+                .payloadCodec(
                         mapper -> mapper.addMixIn(Plain.class, PlainMixIn.class),
                         builder -> builder.addMixIn(Plain.class, PlainMixIn.class));
 
-        assertThat(new String(mixed.write(new Envelope<>(new Plain(1))), UTF_8))
+        assertThat(new String(codecWithMixIn.write(new Envelope<>(new Plain(1))), UTF_8))
                 .isEqualTo("{\"body\":{\"@type\":\"plain\",\"number\":1}}");
     }
 
@@ -158,15 +158,15 @@ class GenericPayloadsTests {
     void listenerWithItsOwnTypeIgnoresTheTypeId() throws Exception {
         record ListenerCard(String number) {}
 
-        assertThat(codec.read(codec.write(new Envelope<>(new Card("17"))), generic(Envelope.class, ListenerCard.class)))
+        assertThat(codec.read(codec.write(new Envelope<>(new Card("17"))), genericType(Envelope.class, ListenerCard.class)))
                 .isEqualTo(new Envelope<>(new ListenerCard("17")));
     }
 
     String plainJson(Object payload) throws Exception {
-        return PLAIN.writeValueAsString(payload);
+        return PLAIN_MAPPER.writeValueAsString(payload);
     }
 
-    private static Type generic(Class<?> container, Type... arguments) {
+    private static Type genericType(Class<?> container, Type... arguments) {
         return ResolvableType.forClassWithGenerics(
                         container,
                         Arrays.stream(arguments).map(ResolvableType::forType).toArray(ResolvableType[]::new))
@@ -180,7 +180,7 @@ class GenericPayloadsTests {
     /** A payload and the type that its listener declares. */
     record TypedPayload(Object value, Type type) {
 
-        List<TypedPayload> inEveryContainer() {
+        List<TypedPayload> wrapInEveryContainer() {
             Page<Object> page = new Page<>();
             page.items = List.of(value);
             Extras<Object> extras = new Extras<>();
@@ -201,11 +201,11 @@ class GenericPayloadsTests {
                     wrapIn(Set.class, Set.of(value)),
                     wrapIn(Optional.class, Optional.of(value)),
                     new TypedPayload(array, (GenericArrayType) () -> type),
-                    new TypedPayload(Map.of("one", value), generic(Map.class, String.class, type)));
+                    new TypedPayload(Map.of("one", value), genericType(Map.class, String.class, type)));
         }
 
         private TypedPayload wrapIn(Class<?> container, Object payload) {
-            return new TypedPayload(payload, generic(container, type));
+            return new TypedPayload(payload, genericType(container, type));
         }
     }
 
@@ -306,10 +306,10 @@ class GenericPayloadsTests {
 
         @Override
         public void serializeWithType(
-                Voucher voucher, JsonGenerator json, SerializationContext context, TypeSerializer ids) {
-            var id = ids.writeTypePrefix(json, context, ids.typeId(voucher, JsonToken.START_OBJECT));
+                Voucher voucher, JsonGenerator json, SerializationContext context, TypeSerializer typeSerializer) {
+            var id = typeSerializer.writeTypePrefix(json, context, typeSerializer.typeId(voucher, JsonToken.START_OBJECT));
             json.writeStringProperty("code", voucher.code());
-            ids.writeTypeSuffix(json, context, id);
+            typeSerializer.writeTypeSuffix(json, context, id);
         }
     }
 

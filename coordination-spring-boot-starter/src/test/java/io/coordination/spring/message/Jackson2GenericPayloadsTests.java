@@ -30,11 +30,11 @@ class Jackson2GenericPayloadsTests extends GenericPayloadsTests {
 
         @Override
         public void serializeWithType(
-                Voucher voucher, JsonGenerator json, SerializerProvider context, TypeSerializer ids)
+                Voucher voucher, JsonGenerator json, SerializerProvider context, TypeSerializer typeSerializer)
                 throws IOException {
-            var id = ids.writeTypePrefix(json, ids.typeId(voucher, JsonToken.START_OBJECT));
+            var id = typeSerializer.writeTypePrefix(json, typeSerializer.typeId(voucher, JsonToken.START_OBJECT));
             json.writeStringField("code", voucher.code());
-            ids.writeTypeSuffix(json, id);
+            typeSerializer.writeTypeSuffix(json, id);
         }
     }
 

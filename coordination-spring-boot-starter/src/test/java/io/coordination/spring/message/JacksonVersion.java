@@ -14,12 +14,12 @@ enum JacksonVersion {
     JACKSON_2,
     JACKSON_3;
 
-    PayloadCodec payloads() {
-        return payloads(mapper -> mapper, builder -> builder);
+    PayloadCodec payloadCodec() {
+        return payloadCodec(mapper -> mapper, builder -> builder);
     }
 
     /** Creates a codec with the settings that apply to this version. */
-    PayloadCodec payloads(
+    PayloadCodec payloadCodec(
             UnaryOperator<ObjectMapper> jackson2Settings, UnaryOperator<JsonMapper.Builder> jackson3Settings) {
         return this == JACKSON_2
                 ? new JsonPayloads(Jackson2Mapper.of(jackson2Settings.apply(new ObjectMapper())))
@@ -27,7 +27,7 @@ enum JacksonVersion {
                         jackson3Settings.apply(JsonMapper.builder()).build());
     }
 
-    ValueCodec journal() {
+    ValueCodec valueCodec() {
         return new JsonValueCodec(
                 this == JACKSON_2 ? Jackson2Mapper.of(new ObjectMapper()) : Jackson3Mapper.of(new JsonMapper()));
     }

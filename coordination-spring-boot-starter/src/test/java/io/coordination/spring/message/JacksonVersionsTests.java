@@ -56,16 +56,16 @@ import tools.jackson.databind.json.JsonMapper;
 /** Verifies that each Jackson version reads the output of both versions. */
 class JacksonVersionsTests {
 
-    private static final Instant AT = Instant.parse("2026-01-02T03:04:05.123456789Z");
+    private static final Instant INSTANT = Instant.parse("2026-01-02T03:04:05.123456789Z");
 
-    private static final List<PayloadCodec> PAYLOADS =
-            Stream.of(JacksonVersion.values()).map(JacksonVersion::payloads).toList();
-    private static final List<ValueCodec> JOURNALS =
-            Stream.of(JacksonVersion.values()).map(JacksonVersion::journal).toList();
+    private static final List<PayloadCodec> PAYLOAD_CODECS =
+            Stream.of(JacksonVersion.values()).map(JacksonVersion::payloadCodec).toList();
+    private static final List<ValueCodec> VALUE_CODECS =
+            Stream.of(JacksonVersion.values()).map(JacksonVersion::valueCodec).toList();
 
     static Stream<Sample> samples() {
         return Stream.of(
-                sample(AT),
+                sample(INSTANT),
                 sample(Instant.EPOCH),
                 sample(Duration.ofMillis(-90_001)),
                 sample(Period.of(1, 2, 3)),
@@ -82,8 +82,8 @@ class JacksonVersionsTests {
                 sample(DayOfWeek.MONDAY),
                 sample(ChronoUnit.HALF_DAYS),
                 new Sample(ZoneId.of("Europe/Berlin"), ZoneId.class),
-                sample(Date.from(AT)),
-                sample(new Timestamp(AT.toEpochMilli())),
+                sample(Date.from(INSTANT)),
+                sample(new Timestamp(INSTANT.toEpochMilli())),
                 sample(java.sql.Date.valueOf("2026-01-02")),
                 sample(java.sql.Time.valueOf("10:00:00")),
                 sample(Locale.GERMANY),
@@ -105,23 +105,23 @@ class JacksonVersionsTests {
                 sample(EnumSet.of(Status.SOLD), Set.class, Status.class),
                 sample(new EnumMap<>(Map.of(Status.SOLD, 1)), Map.class, Status.class, Integer.class),
                 sample(Map.of(Month.MARCH, 1), Map.class, Month.class, Integer.class),
-                sample(Map.of(AT, 1), Map.class, Instant.class, Integer.class),
+                sample(Map.of(INSTANT, 1), Map.class, Instant.class, Integer.class),
                 sample(Map.of(Locale.GERMANY, 1), Map.class, Locale.class, Integer.class),
-                sample(new Optionals(Optional.of(AT), Optional.empty(), OptionalInt.of(1))),
+                sample(new Optionals(Optional.of(INSTANT), Optional.empty(), OptionalInt.of(1))),
                 sample(new Empty()),
                 sample(new WithoutProperties()),
                 sample(new ByConstructor("A-12", 7)),
                 sample(Bean.filled()),
                 new Sample(new Shape.Circle(2), Shape.class),
-                sample(new Deducing(new Inferred.Left(1), List.of(new Inferred.Right(2)))));
+                sample(new DeducedTypeHolder(new Inferred.Left(1), List.of(new Inferred.Right(2)))));
     }
 
     @ParameterizedTest
     @MethodSource("samples")
     void payloadRoundTripsAcrossVersions(Sample sample) throws Exception {
-        for (PayloadCodec writer : PAYLOADS) {
+        for (PayloadCodec writer : PAYLOAD_CODECS) {
             byte[] json = writer.write(sample.value());
-            for (PayloadCodec reader : PAYLOADS) {
+            for (PayloadCodec reader : PAYLOAD_CODECS) {
                 assertMatches(reader.read(json, sample.type()), sample, new String(json, UTF_8));
             }
         }
@@ -140,10 +140,10 @@ class JacksonVersionsTests {
     void argumentRoundTripsWithTheSameFingerprint(Sample sample) {
         List<Object> values = List.of(sample.value());
         List<Type> types = List.of(sample.type());
-        for (ValueCodec writer : JOURNALS) {
+        for (ValueCodec writer : VALUE_CODECS) {
             writer.requireReadable(sample.type());
             String json = writer.write(values, types);
-            for (ValueCodec reader : JOURNALS) {
+            for (ValueCodec reader : VALUE_CODECS) {
                 assertMatches(reader.read(json, types).get(0), sample, json);
                 assertThat(reader.fingerprint(reader.read(json, types)))
                         .as(json)
@@ -160,24 +160,24 @@ class JacksonVersionsTests {
     @Test
     void jackson3WithJackson2DefaultsMatchesJackson2() throws Exception {
         record Due(Month month, Instant at, Duration within, Status status) {}
-        Due due = new Due(Month.MARCH, AT, Duration.ofMillis(1_500), Status.SOLD);
+        Due due = new Due(Month.MARCH, INSTANT, Duration.ofMillis(1_500), Status.SOLD);
         Mapper mapper =
                 Jackson3Mapper.of(JsonMapper.builderWithJackson2Defaults().build());
         PayloadCodec jackson3 = new JsonPayloads(mapper);
-        PayloadCodec jackson2 = JacksonVersion.JACKSON_2.payloads();
+        PayloadCodec jackson2 = JacksonVersion.JACKSON_2.payloadCodec();
 
         assertThat(jackson2.read(jackson3.write(due), Due.class)).isEqualTo(due);
         assertThat(jackson3.read(jackson2.write(due), Due.class)).isEqualTo(due);
         assertThat(new JsonValueCodec(mapper).fingerprint(List.of(due)))
-                .isEqualTo(JacksonVersion.JACKSON_2.journal().fingerprint(List.of(due)));
+                .isEqualTo(JacksonVersion.JACKSON_2.valueCodec().fingerprint(List.of(due)));
     }
 
     @Test
     void calendarHasTheSameFingerprintInBothVersions() {
-        Calendar calendar = new Calendar.Builder().setInstant(AT.toEpochMilli()).build();
+        Calendar calendar = new Calendar.Builder().setInstant(INSTANT.toEpochMilli()).build();
 
-        assertThat(JOURNALS.stream()
-                        .map(journal -> journal.fingerprint(List.of(calendar)))
+        assertThat(VALUE_CODECS.stream()
+                        .map(valueCodec -> valueCodec.fingerprint(List.of(calendar)))
                         .distinct())
                 .hasSize(1);
     }
@@ -185,7 +185,7 @@ class JacksonVersionsTests {
     @ParameterizedTest
     @EnumSource
     void alternativeEnumSpellingIsRecognized(JacksonVersion version) throws Exception {
-        PayloadCodec lenient = version.payloads(
+        PayloadCodec lenient = version.payloadCodec(
                 mapper -> mapper.enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE),
                 builder -> builder.enable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE));
 
@@ -197,7 +197,7 @@ class JacksonVersionsTests {
 
     @Test
     void exactPropertyNameWinsOverAlternativeSpelling() throws Exception {
-        for (PayloadCodec reader : PAYLOADS) {
+        for (PayloadCodec reader : PAYLOAD_CODECS) {
             assertThat(reader.read("{\"eTag\": \"second\"}".getBytes(UTF_8), SimilarNames.class))
                     .extracting("first", "second")
                     .containsExactly(null, "second");
@@ -307,7 +307,7 @@ class JacksonVersionsTests {
         record Right(int right) implements Inferred {}
     }
 
-    record Deducing(
+    record DeducedTypeHolder(
             @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION) Inferred one,
             @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION) List<Inferred> several) {}
 }

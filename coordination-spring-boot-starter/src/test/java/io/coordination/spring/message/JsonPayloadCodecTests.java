@@ -24,7 +24,7 @@ import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 
 class JsonPayloadCodecTests {
 
-    private final PayloadCodec codec = jacksonVersion().payloads();
+    private final PayloadCodec codec = jacksonVersion().payloadCodec();
 
     JacksonVersion jacksonVersion() {
         return JacksonVersion.JACKSON_3;
@@ -59,12 +59,12 @@ class JsonPayloadCodecTests {
     @Test
     void unknownPropertiesAreIgnoredAndMissingOnesAreNull() throws Exception {
         // Jackson 2 fails on unknown properties by default
-        PayloadCodec strict = jacksonVersion()
-                .payloads(
+        PayloadCodec strictCodec = jacksonVersion()
+                .payloadCodec(
                         mapper -> mapper, builder -> builder.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
-        byte[] newer = "{\"name\": \"A-12\", \"colour\": \"red\"}".getBytes(StandardCharsets.UTF_8);
+        byte[] newerPayload = "{\"name\": \"A-12\", \"colour\": \"red\"}".getBytes(StandardCharsets.UTF_8);
 
-        assertThat(strict.read(newer, Seat.class)).isEqualTo(new Seat("A-12", null));
+        assertThat(strictCodec.read(newerPayload, Seat.class)).isEqualTo(new Seat("A-12", null));
     }
 
     @Test
@@ -82,19 +82,19 @@ class JsonPayloadCodecTests {
 
     @Test
     void otherMapperSettingsArePreserved() throws Exception {
-        PayloadCodec snake = jacksonVersion()
-                .payloads(
+        PayloadCodec snakeCaseCodec = jacksonVersion()
+                .payloadCodec(
                         mapper -> mapper.setPropertyNamingStrategy(
                                 com.fasterxml.jackson.databind.PropertyNamingStrategies.SNAKE_CASE),
                         builder -> builder.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE));
 
-        assertThat(new String(snake.write(new Row(7)), StandardCharsets.UTF_8)).isEqualTo("{\"row_number\":7}");
+        assertThat(new String(snakeCaseCodec.write(new Row(7)), StandardCharsets.UTF_8)).isEqualTo("{\"row_number\":7}");
     }
 
     @Test
     void classNamesInPayloadsAreNotResolved() throws Exception {
-        PayloadCodec typed = jacksonVersion()
-                .payloads(
+        PayloadCodec defaultTypingCodec = jacksonVersion()
+                .payloadCodec(
                         mapper -> mapper.activateDefaultTyping(
                                 LaissezFaireSubTypeValidator.instance, ObjectMapper.DefaultTyping.NON_FINAL_AND_ENUMS),
                         builder -> builder.activateDefaultTyping(
@@ -102,11 +102,11 @@ class JsonPayloadCodecTests {
                                         .allowIfSubType(Object.class)
                                         .build(),
                                 DefaultTyping.NON_FINAL_AND_ENUMS));
-        String row = Row.class.getName();
-        byte[] wrapped = ("[\"" + row + "\", {\"rowNumber\": 7}]").getBytes(StandardCharsets.UTF_8);
+        String rowClassName = Row.class.getName();
+        byte[] wrapped = ("[\"" + rowClassName + "\", {\"rowNumber\": 7}]").getBytes(StandardCharsets.UTF_8);
         byte[] annotated = codec.write(new Named(7));
 
-        assertThat(typed.read(wrapped, Object.class)).isEqualTo(List.of(row, Map.of("rowNumber", 7)));
+        assertThat(defaultTypingCodec.read(wrapped, Object.class)).isEqualTo(List.of(rowClassName, Map.of("rowNumber", 7)));
         assertThat(new String(annotated, StandardCharsets.UTF_8)).contains(Named.class.getName());
         assertThatThrownBy(() -> codec.read(annotated, NamedByClass.class)).isInstanceOf(failureType());
     }

@@ -30,7 +30,7 @@ import org.springframework.core.ResolvableType;
 
 class JsonValueCodecTests {
 
-    private final ValueCodec codec = jacksonVersion().journal();
+    private final ValueCodec codec = jacksonVersion().valueCodec();
 
     JacksonVersion jacksonVersion() {
         return JacksonVersion.JACKSON_3;
@@ -59,7 +59,7 @@ class JsonValueCodecTests {
 
     record NewVersion(Set<String> seats, long id, @Nullable String note) {}
 
-    private static Type generic(Class<?> type, Class<?> argument) {
+    private static Type genericType(Class<?> type, Class<?> argument) {
         return ResolvableType.forClassWithGenerics(type, argument).getType();
     }
 
@@ -76,10 +76,10 @@ class JsonValueCodecTests {
                 Arguments.of(ZonedDateTime.parse("2026-03-01T10:00+01:00[Europe/Berlin]"), ZonedDateTime.class),
                 Arguments.of(new byte[] {0, -1}, byte[].class),
                 Arguments.of(new Card("1"), Payment.class),
-                Arguments.of(List.of(new Card("1")), generic(List.class, Payment.class)),
-                Arguments.of(Optional.empty(), generic(Optional.class, String.class)),
-                Arguments.of(Optional.of(new Card("1")), generic(Optional.class, Payment.class)),
-                Arguments.of(Set.of("z", "b", "k", "a"), generic(Set.class, String.class)));
+                Arguments.of(List.of(new Card("1")), genericType(List.class, Payment.class)),
+                Arguments.of(Optional.empty(), genericType(Optional.class, String.class)),
+                Arguments.of(Optional.of(new Card("1")), genericType(Optional.class, Payment.class)),
+                Arguments.of(Set.of("z", "b", "k", "a"), genericType(Set.class, String.class)));
     }
 
     @ParameterizedTest
@@ -105,9 +105,9 @@ class JsonValueCodecTests {
 
     @Test
     void recordWithUnreadableComponentIsRejectedUpFront() {
-        codec.requireReadable(generic(Tree.class, Payment.class));
+        codec.requireReadable(genericType(Tree.class, Payment.class));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> codec.requireReadable(generic(Tree.class, Runnable.class)))
+                .isThrownBy(() -> codec.requireReadable(genericType(Tree.class, Runnable.class)))
                 .withMessageContaining("java.lang.Runnable");
     }
 

@@ -41,7 +41,7 @@ class MixedTypesInTopicTests {
 
     private static Set<String> notifiedListeners(String json, JacksonVersion version) {
         Set<String> notified = ConcurrentHashMap.newKeySet();
-        try (var messages = new SynchronizerBuilder(new ProcessId("a", 1), version.payloads()).build()) {
+        try (var messages = new SynchronizerBuilder(new ProcessId("a", 1), version.payloadCodec()).build()) {
             for (Class<?> type : List.of(Placed.class, Cancelled.class, AnyOrder.class, Map.class)) {
                 messages.subscribe(Subscriber.of("orders", type, message -> notified.add(type.getSimpleName()))
                         .withName(type.getName()));

@@ -17,10 +17,10 @@ import reactor.core.publisher.Mono;
 
 class AdvisedManagerTests {
 
-    private final List<String> called = new CopyOnWriteArrayList<>();
+    private final List<String> calledMethods = new CopyOnWriteArrayList<>();
 
     @Test
-    void aspectOnTheManagerSeesASingleLockAsAcquire() {
+    void singleLockIsAcquiredThroughAdvisedAcquireMethod() {
         LockContext.with(Reports.class)
                 .withConfiguration(AutoConfigurations.of(CoordinationOperationsAutoConfiguration.class))
                 .withInitializer(context -> context.getBeanFactory().addBeanPostProcessor(new AdvisingPostProcessor()))
@@ -31,7 +31,7 @@ class AdvisedManagerTests {
                     reports.operation();
                     reports.reactive().block();
 
-                    assertThat(called)
+                    assertThat(calledMethods)
                             .filteredOn(name -> name.startsWith("acquire"))
                             .containsExactly("acquire", "acquire", "acquireAsync");
                 });
@@ -45,7 +45,7 @@ class AdvisedManagerTests {
                 return bean;
             }
             ProxyFactory proxy = new ProxyFactory(bean);
-            proxy.addAdvice((MethodBeforeAdvice) (method, arguments, target) -> called.add(method.getName()));
+            proxy.addAdvice((MethodBeforeAdvice) (method, arguments, target) -> calledMethods.add(method.getName()));
             return proxy.getProxy();
         }
     }

@@ -27,12 +27,12 @@ class AnnotatedMethodHintsTests {
     private static final RuntimeHints hints = new RuntimeHints();
 
     @BeforeAll
-    static void process() {
+    static void runAotProcessing() {
         var context = new AnnotationConfigApplicationContext();
         context.register(Beans.class);
-        var names = new ClassNameGenerator(ClassName.get(Beans.class));
+        var classNameGenerator = new ClassNameGenerator(ClassName.get(Beans.class));
         new ApplicationContextAotGenerator()
-                .processAheadOfTime(context, new DefaultGenerationContext(names, new InMemoryGeneratedFiles(), hints));
+                .processAheadOfTime(context, new DefaultGenerationContext(classNameGenerator, new InMemoryGeneratedFiles(), hints));
     }
 
     @Test

@@ -42,7 +42,7 @@ class AnnotationValidatorTests {
                 "Unreachable.privateMethod(): a private method",
                 "Unreachable.staticMethod(): a static method",
                 "Unreachable.finalMethod(): a final method");
-        assertProblems(lazily(LockContext.with(FinalClass.class)), "FinalClass.run(): the class is final");
+        assertProblems(withLazyInitialization(LockContext.with(FinalClass.class)), "FinalClass.run(): the class is final");
     }
 
     @Test
@@ -50,7 +50,7 @@ class AnnotationValidatorTests {
         ApplicationContextRunner withJdkProxies =
                 LockContext.with(Named.class).withPropertyValues("spring.aop.proxy-target-class=false");
         assertProblems(withJdkProxies, "Named.notInTheInterface(): the bean has an interface-based proxy");
-        assertProblems(lazily(withJdkProxies), "Named.notInTheInterface(): the bean has an interface-based proxy");
+        assertProblems(withLazyInitialization(withJdkProxies), "Named.notInTheInterface(): the bean has an interface-based proxy");
         assertProblems(LockContext.with(Named.class));
         assertProblems(LockContext.with(Desk.class).withPropertyValues("spring.aop.proxy-target-class=false"));
     }
@@ -75,7 +75,7 @@ class AnnotationValidatorTests {
 
     @Test
     void potentiallyValidKeysAreAccepted() {
-        assertProblems(LockContext.with(GoodKeys.class));
+        assertProblems(LockContext.with(ValidKeys.class));
     }
 
     @Test
@@ -111,7 +111,7 @@ class AnnotationValidatorTests {
     }
 
     @Test
-    void skipFromPropertiesIsAlsoValidated() {
+    void skipSettingFromPropertiesIsValidated() {
         assertProblems(
                 LockContext.with(Valid.class).withPropertyValues("coordination.locks.names.valid.when-busy=skip"),
                 "Valid.run(): a skipped call has no value for its return type");
@@ -122,7 +122,7 @@ class AnnotationValidatorTests {
     void lazyAndScopedBeansAreValidatedAtStartup() {
         assertProblems(LockContext.with(LazyBean.class), "LazyBean.closed(): a final method");
         assertProblems(
-                lazily(LockContext.with(Unreachable.class)),
+                withLazyInitialization(LockContext.with(Unreachable.class)),
                 "Unreachable.privateMethod(): a private method",
                 "Unreachable.staticMethod(): a static method",
                 "Unreachable.finalMethod(): a final method");
@@ -138,7 +138,7 @@ class AnnotationValidatorTests {
 
     @Test
     void failureReportListsEveryProblemAndAnAction(CapturedOutput output) {
-        SpringApplication application = new SpringApplication(Broken.class);
+        SpringApplication application = new SpringApplication(InvalidApplication.class);
         org.assertj.core.api.Assertions.assertThatThrownBy(() -> application.run(
                         "--spring.main.web-application-type=none",
                         "--spring.main.lazy-initialization=true",
@@ -157,11 +157,11 @@ class AnnotationValidatorTests {
 
     @Test
     void listenersAreNotifiedOfEachNameOnce() {
-        LockContext.with(Valid.class, Names.class, GoodKeys.class)
-                .run(app -> assertThat(app.getBean(Names.class).names).containsExactly("good", "valid"));
+        LockContext.with(Valid.class, RecordingNameListener.class, ValidKeys.class)
+                .run(app -> assertThat(app.getBean(RecordingNameListener.class).names).containsExactly("good", "valid"));
     }
 
-    private static ApplicationContextRunner lazily(ApplicationContextRunner runner) {
+    private static ApplicationContextRunner withLazyInitialization(ApplicationContextRunner runner) {
         return runner.withInitializer(app -> app.addBeanFactoryPostProcessor(
                 new org.springframework.boot.LazyInitializationBeanFactoryPostProcessor()));
     }
@@ -268,7 +268,7 @@ class AnnotationValidatorTests {
         void decremented(Order order) {}
     }
 
-    static class GoodKeys {
+    static class ValidKeys {
 
         @WithLock(name = "good", key = "#order.address.city.length()")
         void deep(Order order) {}
@@ -418,9 +418,9 @@ class AnnotationValidatorTests {
 
     @EnableAutoConfiguration
     @Import({Unreachable.class, LazyBean.class})
-    static class Broken {}
+    static class InvalidApplication {}
 
-    static class Names implements LockNameListener {
+    static class RecordingNameListener implements LockNameListener {
 
         final List<String> names = new ArrayList<>();
 

@@ -63,7 +63,7 @@ class DefaultNamesTests {
     }
 
     @Test
-    void sharedDefaultNameThatOnlyDelaysLogsAWarning(CapturedOutput output) {
+    void sharedDefaultNameLogsWarningIfCallsOnlyWait(CapturedOutput output) {
         LockContext.with(Billing.Waits.class, Shipping.Waits.class)
                 .run(app -> assertThat(app).hasNotFailed());
         assertThat(output).containsOnlyOnce("default name \"Waits.run\"").contains("one waits while the other runs");

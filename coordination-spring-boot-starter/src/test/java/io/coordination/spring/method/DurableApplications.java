@@ -24,7 +24,7 @@ import org.springframework.context.support.GenericApplicationContext;
 final class DurableApplications implements AutoCloseable {
 
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
-    private final List<ConfigurableApplicationContext> started = new ArrayList<>();
+    private final List<ConfigurableApplicationContext> startedContexts = new ArrayList<>();
 
     @Configuration(proxyBeanMethods = false)
     @ImportAutoConfiguration({
@@ -54,12 +54,12 @@ final class DurableApplications implements AutoCloseable {
                         "coordination.operations.shutdown.timeout=1ms")
                 .properties(properties)
                 .run();
-        started.add(application);
+        startedContexts.add(application);
         return application;
     }
 
     @Override
     public void close() {
-        started.forEach(ConfigurableApplicationContext::close);
+        startedContexts.forEach(ConfigurableApplicationContext::close);
     }
 }

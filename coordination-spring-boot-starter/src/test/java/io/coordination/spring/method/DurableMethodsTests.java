@@ -49,7 +49,7 @@ class DurableMethodsTests {
     static class Steps {
 
         final CallLog calls;
-        private final CompletableFuture<String> never = new CompletableFuture<>();
+        private final CompletableFuture<String> neverCompleted = new CompletableFuture<>();
 
         Steps(CallLog calls) {
             this.calls = calls;
@@ -58,7 +58,7 @@ class DurableMethodsTests {
         @AtomicOperation(name = "stage", id = "#order.id", rollback = "undo", durable = true)
         public CompletableFuture<String> stage(Order order) {
             calls.entries.add("stage " + order.id());
-            return order.id() < 0 ? never : CompletableFuture.supplyAsync(() -> "staged");
+            return order.id() < 0 ? neverCompleted : CompletableFuture.supplyAsync(() -> "staged");
         }
 
         @AtomicOperation(name = "mono", id = "#order.id", rollback = "undo", durable = true)
@@ -91,19 +91,19 @@ class DurableMethodsTests {
 
         @AtomicOperation
         @Transactional
-        public void notDurable(Order order, Runnable remainingWork) {
+        public void runNonDurable(Order order, Runnable remainingWork) {
             steps.step(order);
             remainingWork.run();
         }
 
         @AtomicOperation
-        public CompletableFuture<String> hangs(Order order) {
+        public CompletableFuture<String> runStepAndHang(Order order) {
             steps.step(order);
             return new CompletableFuture<>();
         }
 
         @AtomicOperation(name = "saga", durable = true)
-        public void withPlainStep(Order order) {
+        public void runNonDurableStep(Order order) {
             steps.plain(order);
         }
     }
@@ -132,10 +132,10 @@ class DurableMethodsTests {
     }
 
     @Test
-    void nextApplicationUndoesAsyncMethodsAndNestedSteps() {
+    void restartRollsBackAsyncMethodsAndNestedSteps() {
         ConfigurableApplicationContext first = start(SHORT_LEASE, "coordination.operations.concurrency=8");
         Object unused = first.getBean(Steps.class).stage(order(-1));
-        unused = first.getBean(Outer.class).hangs(order(3));
+        unused = first.getBean(Outer.class).runStepAndHang(order(3));
         // Closing the context would cancel the Mono, which would then be rolled back in this application
         first.getBean(DurableOperations.class).stopRecovery();
         unused = first.getBean(Steps.class).mono(order(-2)).subscribe(value -> {}, failure -> {});
@@ -152,24 +152,24 @@ class DurableMethodsTests {
     }
 
     @Test
-    void plainOperationRecordsStepOutcomesInItsTransaction() {
+    void nonDurableOperationRecordsStepsInItsTransaction() {
         ConfigurableApplicationContext application = start();
         Outer outer = application.getBean(Outer.class);
         JdbcTemplate jdbc = application.getBean(JdbcTemplate.class);
-        List<Long> endsBeforeCommit = new ArrayList<>();
-        outer.notDurable(
+        List<Long> endRowCountsBeforeCommit = new ArrayList<>();
+        outer.runNonDurable(
                 order(1),
                 () -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                     @Override
                     public void beforeCommit(boolean readOnly) {
-                        endsBeforeCommit.add(
+                        endRowCountsBeforeCommit.add(
                                 jdbc.queryForObject("select count(*) from coordination_operation_end", Long.class));
                     }
                 }));
-        assertThat(endsBeforeCommit).as("end rows of the step and the root").containsExactly(2L);
+        assertThat(endRowCountsBeforeCommit).as("end rows of the step and the root").containsExactly(2L);
 
         assertThatIllegalStateException()
-                .isThrownBy(() -> outer.notDurable(order(2), () -> {
+                .isThrownBy(() -> outer.runNonDurable(order(2), () -> {
                     throw new IllegalStateException();
                 }));
         assertThat(calls(application)).containsExactly("undo step " + order(2) + " receipt 2");
@@ -182,13 +182,13 @@ class DurableMethodsTests {
     @ExtendWith(OutputCaptureExtension.class)
     void nonDurableStepIsReportedOnce(CapturedOutput output) {
         Outer outer = start().getBean(Outer.class);
-        outer.withPlainStep(order(1));
-        outer.withPlainStep(order(2));
+        outer.runNonDurableStep(order(1));
+        outer.runNonDurableStep(order(2));
         assertThat(output).containsOnlyOnce("\"plain\" runs within the durable operation \"saga\", but is not durable");
     }
 
     @Test
-    void programmaticOperationIsUndoneUnderItsFormerName() throws InterruptedException {
+    void programmaticOperationIsRolledBackUnderFormerName() throws InterruptedException {
         ConfigurableApplicationContext first = applications.start(List.of(), SHORT_LEASE);
         DurableOperation<Order, String> pay = first.getBean(DurableOperations.class)
                 .define("pay", Order.class, String.class)
@@ -218,7 +218,7 @@ class DurableMethodsTests {
     }
 
     @Test
-    void hangingRecoveryReleasesTheOnlySlot() throws InterruptedException {
+    void hangingRecoveryReleasesExecutionSlot() throws InterruptedException {
         ConfigurableApplicationContext application = applications.start(List.of(), SHORT_LEASE);
         AtomicOperationExecutor executor = application.getBean(AtomicOperationExecutor.class);
         Semaphore lockedRow = new Semaphore(0);

@@ -14,15 +14,15 @@ final class ListenerContext {
     private ListenerContext() {}
 
     static ApplicationContextRunner with(Class<?>... beans) {
-        return listening(LockContext.with(beans));
+        return withMessaging(LockContext.with(beans));
     }
 
-    static ApplicationContextRunner withDatabaseAnd(Class<?>... beans) {
-        return listening(LockContext.withDatabaseAnd(beans))
+    static ApplicationContextRunner withDatabase(Class<?>... beans) {
+        return withMessaging(LockContext.withDatabaseAnd(beans))
                 .withConfiguration(AutoConfigurations.of(JdbcInboxAutoConfiguration.class));
     }
 
-    private static ApplicationContextRunner listening(ApplicationContextRunner runner) {
+    private static ApplicationContextRunner withMessaging(ApplicationContextRunner runner) {
         return runner.withConfiguration(AutoConfigurations.of(CoordinationMessagesAutoConfiguration.class))
                 .withBean(FakeSynchronizer.class);
     }

@@ -52,15 +52,15 @@ class ListenerMethodTests {
 
     @Test
     void payloadTypeIsResolvedFromTheSubclass() {
-        ListenerContext.with(SeatLog.class).run(app -> {
+        ListenerContext.with(SeatRecorder.class).run(app -> {
             deliver(app, "seats", new Seat("A-12"));
-            assertThat(app.getBean(SeatLog.class).received).containsExactly(new Seat("A-12"));
+            assertThat(app.getBean(SeatRecorder.class).received).containsExactly(new Seat("A-12"));
         });
     }
 
     @Test
     void exceptionFromTheMethodIsPropagated() {
-        ListenerContext.with(Failing.class)
+        ListenerContext.with(FailingListener.class)
                 .run(app -> assertThatThrownBy(() -> deliver(app, "seats", "A-12"))
                         .isInstanceOf(IOException.class)
                         .hasMessage("listener failed"));
@@ -68,7 +68,7 @@ class ListenerMethodTests {
 
     @Test
     void beanAdviceIsApplied() {
-        ListenerContext.withDatabaseAnd(Advised.class, ByInterface.class, ByGenericInterface.class)
+        ListenerContext.withDatabase(AdvisedListener.class, ByInterface.class, ByGenericInterface.class)
                 .withPropertyValues("spring.aop.proxy-target-class=false")
                 .run(app -> {
                     assertThat(AopUtils.isJdkDynamicProxy(app.getBean("listenerMethodTests.ByInterface")))
@@ -100,23 +100,23 @@ class ListenerMethodTests {
 
     @Test
     void lazyApplicationListensFromStartup() {
-        ListenerContext.with(SeatLog.class)
+        ListenerContext.with(SeatRecorder.class)
                 .withInitializer(
                         app -> app.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
                 .run(app -> {
                     deliver(app, "seats", new Seat("A-12"));
-                    assertThat(app.getBean(SeatLog.class).received).containsExactly(new Seat("A-12"));
+                    assertThat(app.getBean(SeatRecorder.class).received).containsExactly(new Seat("A-12"));
                 });
     }
 
     @Test
     void scopedBeanIsResolvedForEachMessage() {
         ListenerContext.with(PerMessage.class).run(app -> {
-            PerMessage.created = 0;
+            PerMessage.instanceCount = 0;
             deliver(app, "seats", "A-12");
             deliver(app, "seats", "A-13");
 
-            assertThat(PerMessage.created).isEqualTo(2);
+            assertThat(PerMessage.instanceCount).isEqualTo(2);
             assertThat(synchronizer(app).subscribers())
                     .extracting(Subscriber::name)
                     .containsExactly("listenerMethodTests.PerMessage.on");
@@ -133,9 +133,9 @@ class ListenerMethodTests {
                     assertThat(withDefaults.topic()).isEqualTo("seats");
                     assertThat(withDefaults.options()).isEqualTo(SubscriberOptions.defaults());
 
-                    Subscriber<?> other = synchronizer(app).subscriber("board of seats");
-                    assertThat(other.topic()).isEqualTo("seats");
-                    assertThat(other.options())
+                    Subscriber<?> customized = synchronizer(app).subscriber("board of seats");
+                    assertThat(customized.topic()).isEqualTo("seats");
+                    assertThat(customized.options())
                             .isEqualTo(SubscriberOptions.defaults()
                                     .withConcurrency(4)
                                     .withAttempts(2)
@@ -150,7 +150,7 @@ class ListenerMethodTests {
 
     @Test
     void exactlyOnceSharesOneTransactionWithTheInbox() {
-        ListenerContext.withDatabaseAnd(Ledger.class).run(app -> {
+        ListenerContext.withDatabase(Ledger.class).run(app -> {
             JdbcTemplate jdbc = app.getBean(JdbcTemplate.class);
             jdbc.execute("create table sale (seat varchar(20))");
 
@@ -183,7 +183,7 @@ class ListenerMethodTests {
         }
 
         @CausalListener("seats")
-        void undeclared(List<Map<String, ?>> seats) {
+        void untypedPayload(List<Map<String, ?>> seats) {
             received.add(seats.get(0));
         }
 
@@ -193,19 +193,19 @@ class ListenerMethodTests {
         }
 
         @CausalListener("seats")
-        public void both(List<Seat> seats, ReceivedMessage<?> message) {
+        public void payloadAndMessage(List<Seat> seats, ReceivedMessage<?> message) {
             assertThat(message.payload()).isSameAs(seats);
             received.add(message);
         }
 
         @CausalListener("seats")
-        protected void bothReversed(ReceivedMessage<List<Seat>> message, List<Seat> seats) {
+        protected void messageAndPayload(ReceivedMessage<List<Seat>> message, List<Seat> seats) {
             assertThat(message.payload()).isSameAs(seats);
             received.add(message);
         }
     }
 
-    static class Log<T> {
+    static class RecordingListener<T> {
 
         final List<T> received = new ArrayList<>();
 
@@ -215,9 +215,9 @@ class ListenerMethodTests {
         }
     }
 
-    static class SeatLog extends Log<Seat> {}
+    static class SeatRecorder extends RecordingListener<Seat> {}
 
-    static class Failing {
+    static class FailingListener {
 
         @CausalListener("seats")
         void on(String seat) throws IOException {
@@ -225,11 +225,11 @@ class ListenerMethodTests {
         }
     }
 
-    static class Advised {
+    static class AdvisedListener {
 
         private final DistributedLockManager locks;
 
-        Advised(DistributedLockManager locks) {
+        AdvisedListener(DistributedLockManager locks) {
             this.locks = locks;
         }
 
@@ -292,10 +292,10 @@ class ListenerMethodTests {
     @Scope(scopeName = ConfigurableBeanFactory.SCOPE_PROTOTYPE, proxyMode = ScopedProxyMode.TARGET_CLASS)
     static class PerMessage {
 
-        static int created;
+        static int instanceCount;
 
         PerMessage() {
-            created++;
+            instanceCount++;
         }
 
         @CausalListener("seats")
@@ -321,7 +321,7 @@ class ListenerMethodTests {
                 concurrency = 4,
                 attempts = 2,
                 timeout = "${seats.timeout}")
-        void other(String seat) {}
+        void customized(String seat) {}
 
         @OnSold(threads = 2)
         void composed(String seat) {}

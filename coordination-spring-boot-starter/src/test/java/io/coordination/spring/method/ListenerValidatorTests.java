@@ -59,7 +59,7 @@ class ListenerValidatorTests {
     @Test
     void methodNotDelegatedByProxyIsReported() {
         assertProblems(
-                ListenerContext.withDatabaseAnd(Closed.class, NotInInterface.class)
+                ListenerContext.withDatabase(Closed.class, NotInInterface.class)
                         .withPropertyValues("spring.aop.proxy-target-class=false"),
                 "Closed.on(String): its proxy does not delegate this method." + " Make the method public and not final",
                 "NotInInterface.on(String): its proxy does not delegate this method");

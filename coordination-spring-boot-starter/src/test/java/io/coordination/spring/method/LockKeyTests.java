@@ -50,11 +50,11 @@ class LockKeyTests {
     @Test
     void keyIsReadFromTheArguments() {
         run(shop -> {
-            assertThat(shop.property(new Order(7, "open"))).isEqualTo("7");
-            assertThat(shop.numbered("a", "b")).isEqualTo("b/a");
+            assertThat(shop.keyFromProperty(new Order(7, "open"))).isEqualTo("7");
+            assertThat(shop.keyFromPositionalArguments("a", "b")).isEqualTo("b/a");
             assertThat(shop.rooted("a")).isEqualTo("rooted-a");
-            assertThat(shop.bean("EU")).isEqualTo("region-EU");
-            assertThat(shop.constant()).isEqualTo("order-1");
+            assertThat(shop.keyFromBean("EU")).isEqualTo("region-EU");
+            assertThat(shop.constantKey()).isEqualTo("order-1");
         });
     }
 
@@ -71,7 +71,7 @@ class LockKeyTests {
         });
     }
 
-    static Map<Supplier<Object>, String> keysOfValues() {
+    static Map<Supplier<Object>, String> expectedKeysByValue() {
         Instant instant = Instant.parse("2027-03-04T22:30:05.123Z");
         Map<Supplier<Object>, String> keys = new LinkedHashMap<>();
         keys.put(() -> "Straße 7", "Straße 7");
@@ -114,17 +114,17 @@ class LockKeyTests {
         Locale locale = Locale.getDefault();
         TimeZone zone = TimeZone.getDefault();
         try {
-            for (Locale language : List.of(Locale.US, Locale.GERMANY, Locale.forLanguageTag("ar-EG-u-nu-arab"))) {
+            for (Locale testLocale : List.of(Locale.US, Locale.GERMANY, Locale.forLanguageTag("ar-EG-u-nu-arab"))) {
                 for (String zoneId : List.of("UTC", "Europe/Berlin", "Asia/Kolkata", "America/Los_Angeles")) {
-                    Locale.setDefault(language);
-                    LocaleContextHolder.setLocale(language);
+                    Locale.setDefault(testLocale);
+                    LocaleContextHolder.setLocale(testLocale);
                     TimeZone.setDefault(TimeZone.getTimeZone(zoneId));
-                    withFormatters(shop -> keysOfValues().forEach((value, key) -> {
+                    withFormatters(shop -> expectedKeysByValue().forEach((value, key) -> {
                         assertThat(shop.any(value.get()))
-                                .as(language + " in " + zoneId)
+                                .as(testLocale + " in " + zoneId)
                                 .isEqualTo(key);
-                        assertThat(shop.joined(value.get()))
-                                .as(language + " in " + zoneId)
+                        assertThat(shop.concatenatedKey(value.get()))
+                                .as(testLocale + " in " + zoneId)
                                 .isEqualTo("no " + key);
                     }));
                 }
@@ -143,7 +143,7 @@ class LockKeyTests {
             assertThat(shop.any(new Ticket(7, state))).isEqualTo("7");
             assertThat(shop.any(new Booking(8L, state))).isEqualTo("8");
             assertThat(shop.any(new Line(9, 2, state))).isEqualTo("2, 9");
-            assertThat(shop.joined(new Ticket(7, state))).isEqualTo("no 7");
+            assertThat(shop.concatenatedKey(new Ticket(7, state))).isEqualTo("no 7");
             assertThatThrownBy(() -> shop.any(new Booking(null, state))).hasMessageContaining("has no id");
         });
         assertThat(output.getOut().lines().filter(line -> line.contains("Shop.any(Object)")))
@@ -173,14 +173,14 @@ class LockKeyTests {
     void placeholdersAreResolved() {
         LockContext.with(Shop.class, Regions.class)
                 .withPropertyValues("shop.region=north")
-                .run(app -> assertThat(app.getBean(Shop.class).configured(7)).isEqualTo("north-7"));
+                .run(app -> assertThat(app.getBean(Shop.class).keyFromPlaceholder(7)).isEqualTo("north-7"));
     }
 
     @Test
     void keyIsCorrectAfterExpressionIsCompiled() {
         run(shop -> {
             for (int i = 0; i < 500; i++) {
-                assertThat(shop.property(new Order(i, "open"))).isEqualTo(String.valueOf(i));
+                assertThat(shop.keyFromProperty(new Order(i, "open"))).isEqualTo(String.valueOf(i));
                 assertThat(shop.any(i % 2 == 0 ? (Object) i : "text" + i)).isEqualTo(i % 2 == 0 ? "" + i : "text" + i);
             }
         });
@@ -207,24 +207,24 @@ class LockKeyTests {
         });
     }
 
-    private static void run(Consumer<Shop> check) {
+    private static void run(Consumer<Shop> assertions) {
         LockContext.with(Shop.class, Regions.class).run(app -> {
             assertThat(app).hasNotFailed();
-            check.accept(app.getBean(Shop.class));
+            assertions.accept(app.getBean(Shop.class));
         });
     }
 
     /** Simulates an application that formats numbers, dates and its own types in the user's locale. */
-    private static void withFormatters(Consumer<Shop> check) {
+    private static void withFormatters(Consumer<Shop> assertions) {
         LockContext.with(Shop.class, Regions.class)
                 .withInitializer(app -> {
-                    var conversion = new DefaultFormattingConversionService();
-                    conversion.addFormatterForFieldType(Number.class, new NumberStyleFormatter());
-                    app.getBeanFactory().setConversionService(conversion);
+                    var conversionService = new DefaultFormattingConversionService();
+                    conversionService.addFormatterForFieldType(Number.class, new NumberStyleFormatter());
+                    app.getBeanFactory().setConversionService(conversionService);
                 })
                 .run(app -> {
                     assertThat(app).hasNotFailed();
-                    check.accept(app.getBean(Shop.class));
+                    assertions.accept(app.getBean(Shop.class));
                 });
     }
 
@@ -311,12 +311,12 @@ class LockKeyTests {
         }
 
         @WithLock(name = "shop", key = "#order.id")
-        String property(Order order) {
+        String keyFromProperty(Order order) {
             return key();
         }
 
         @WithLock(name = "shop", key = "#p1 + '/' + #a0")
-        String numbered(String first, String second) {
+        String keyFromPositionalArguments(String first, String second) {
             return key();
         }
 
@@ -326,22 +326,22 @@ class LockKeyTests {
         }
 
         @WithLock(name = "shop", key = "@region.of(#code)")
-        String bean(String code) {
+        String keyFromBean(String code) {
             return key();
         }
 
         @WithLock(name = "shop", key = "'order-1'")
-        String constant() {
+        String constantKey() {
             return key();
         }
 
         @WithLock(name = "shop", key = "'${shop.region:south}-' + #id")
-        String configured(int id) {
+        String keyFromPlaceholder(int id) {
             return key();
         }
 
         @WithLock(name = "shop", key = "'no ' + #value")
-        String joined(Object value) {
+        String concatenatedKey(Object value) {
             return key();
         }
 

@@ -25,26 +25,26 @@ class LockSettingsTests {
     void namedPropertiesOverrideAnnotationAndGlobalSettings() {
         ConfiguredLocks configured =
                 new ConfiguredLocks(allSettings(ONE_SECOND), Map.of("named", lease(THREE_SECONDS)));
-        assertThat(configured.settings("named", allSettings(TWO_SECONDS)).lease())
+        assertThat(configured.resolveSettings("named", allSettings(TWO_SECONDS)).lease())
                 .isEqualTo(THREE_SECONDS);
-        assertThat(configured.settings("named", allSettings(TWO_SECONDS)).maximumHold())
+        assertThat(configured.resolveSettings("named", allSettings(TWO_SECONDS)).maximumHold())
                 .isEqualTo(TWO_SECONDS);
-        assertThat(configured.settings("other", lease(TWO_SECONDS)).lease()).isEqualTo(TWO_SECONDS);
-        assertThat(configured.settings("other", lease(TWO_SECONDS)).maximumHold())
+        assertThat(configured.resolveSettings("other", lease(TWO_SECONDS)).lease()).isEqualTo(TWO_SECONDS);
+        assertThat(configured.resolveSettings("other", lease(TWO_SECONDS)).maximumHold())
                 .isEqualTo(ONE_SECOND);
-        assertThat(configured.settings("other", LockSettings.NONE)).isEqualTo(allSettings(ONE_SECOND));
+        assertThat(configured.resolveSettings("other", LockSettings.NONE)).isEqualTo(allSettings(ONE_SECOND));
     }
 
     @Test
     void retrySettingsOverrideLessSpecificWait() {
-        LockSettings wait = new LockSettings(null, THREE_SECONDS, null, null, null, null, null, null, null, null);
-        LockSettings retries = new LockSettings(null, null, null, 5, null, null, null, null, null, null);
-        LockSettings interval = new LockSettings(null, null, ONE_SECOND, null, null, null, null, null, null, null);
-        assertThat(retries.withDefaults(wait).waitAtMost()).isNull();
-        assertThat(interval.withDefaults(wait).waitAtMost()).isNull();
-        assertThat(LockSettings.NONE.withDefaults(wait).waitAtMost()).isEqualTo(THREE_SECONDS);
-        assertThat(wait.withDefaults(retries).waitAtMost()).isEqualTo(THREE_SECONDS);
-        assertThat(retries.withDefaults(LockOptions.defaults().withWaitAtMost(THREE_SECONDS))
+        LockSettings withWait = new LockSettings(null, THREE_SECONDS, null, null, null, null, null, null, null, null);
+        LockSettings withRetries = new LockSettings(null, null, null, 5, null, null, null, null, null, null);
+        LockSettings withInterval = new LockSettings(null, null, ONE_SECOND, null, null, null, null, null, null, null);
+        assertThat(withRetries.withDefaults(withWait).waitAtMost()).isNull();
+        assertThat(withInterval.withDefaults(withWait).waitAtMost()).isNull();
+        assertThat(LockSettings.NONE.withDefaults(withWait).waitAtMost()).isEqualTo(THREE_SECONDS);
+        assertThat(withWait.withDefaults(withRetries).waitAtMost()).isEqualTo(THREE_SECONDS);
+        assertThat(withRetries.withDefaults(LockOptions.defaults().withWaitAtMost(THREE_SECONDS))
                         .waitAtMost())
                 .isNull();
     }

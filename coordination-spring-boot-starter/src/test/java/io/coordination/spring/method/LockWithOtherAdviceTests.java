@@ -29,13 +29,13 @@ class LockWithOtherAdviceTests {
 
     @Test
     void asyncMethodAcquiresLockOnExecutorThread() {
-        LockContext.with(WithAsync.class, Worker.class)
+        LockContext.with(AsyncConfiguration.class, Worker.class)
                 .withConfiguration(AutoConfigurations.of(TaskExecutionAutoConfiguration.class))
                 .run(app -> {
                     DistributedLockManager locks = app.getBean(DistributedLockManager.class);
                     CompletableFuture<String> result;
                     try (Lease otherLease = locks.acquire(Resource.named("worker"))) {
-                        result = app.getBean(Worker.class).async();
+                        result = app.getBean(Worker.class).runAsync();
                         await().until(() -> locks.locks().get(0).waiting() == 1);
                         otherLease.ensureHeld();
                         assertThat(result).isNotDone();
@@ -48,8 +48,8 @@ class LockWithOtherAdviceTests {
 
     @Test
     void eachRetryAttemptReacquiresTheLock() {
-        LockContext.with(WithRetry.class, Worker.class).run(app -> {
-            app.getBean(Worker.class).retried();
+        LockContext.with(RetryConfiguration.class, Worker.class).run(app -> {
+            app.getBean(Worker.class).runWithRetries();
             assertThat(app.getBean(Worker.class).tokens()).hasSize(3).doesNotHaveDuplicates();
             assertThat(app.getBean(DistributedLockManager.class).locks()).isEmpty();
         });
@@ -57,25 +57,25 @@ class LockWithOtherAdviceTests {
 
     @Test
     void argumentsAreValidatedBeforeLockIsAcquired() {
-        LockContext.with(Validated.class)
+        LockContext.with(ValidatedService.class)
                 .withConfiguration(AutoConfigurations.of(ValidationAutoConfiguration.class))
                 .run(app -> {
                     DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-                    Validated validated = app.getBean(Validated.class);
-                    assertThat(validated.pay(5)).isEqualTo("paid under \"till\"");
+                    ValidatedService service = app.getBean(ValidatedService.class);
+                    assertThat(service.pay(5)).isEqualTo("paid under \"till\"");
                     try (Lease otherLease = locks.acquire(Resource.named("till"))) {
-                        assertThatThrownBy(() -> validated.pay(-1)).isInstanceOf(ConstraintViolationException.class);
+                        assertThatThrownBy(() -> service.pay(-1)).isInstanceOf(ConstraintViolationException.class);
                         otherLease.ensureHeld();
                     }
                 });
     }
 
     @org.springframework.validation.annotation.Validated
-    static class Validated {
+    static class ValidatedService {
 
         private final DistributedLockManager locks;
 
-        Validated(DistributedLockManager locks) {
+        ValidatedService(DistributedLockManager locks) {
             this.locks = locks;
         }
 
@@ -87,11 +87,11 @@ class LockWithOtherAdviceTests {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAsync
-    static class WithAsync {}
+    static class AsyncConfiguration {}
 
     @Configuration(proxyBeanMethods = false)
     @EnableResilientMethods
-    static class WithRetry {}
+    static class RetryConfiguration {}
 
     static class Worker {
 
@@ -113,14 +113,14 @@ class LockWithOtherAdviceTests {
 
         @Async
         @WithLock("worker")
-        CompletableFuture<String> async() {
+        CompletableFuture<String> runAsync() {
             holders.add(locks.current().orElseThrow().holder().thread());
             return CompletableFuture.completedFuture(Thread.currentThread().getName());
         }
 
         @Retryable(maxRetries = 2, delay = 1)
         @WithLock("worker")
-        void retried() {
+        void runWithRetries() {
             tokens.add(locks.current().orElseThrow().token().value());
             if (tokens.size() < 3) {
                 throw new IllegalStateException("again");

@@ -58,8 +58,8 @@ class LockedOperationTests {
     void lockIsAcquiredOnlyWhenOperationStarts() {
         run((app, sales, locks, executor) -> {
             CompletableFuture<Void> work = new CompletableFuture<>();
-            CompletableFuture<Void> first = sales.unlocked(work);
-            CompletableFuture<Object> second = OperationContexts.onOtherThread(() -> sales.sell("1", () -> "sold"));
+            CompletableFuture<Void> first = sales.runWithoutLock(work);
+            CompletableFuture<Object> second = OperationContexts.callOnOtherThread(() -> sales.sell("1", () -> "sold"));
             await().until(() -> executor.operations().size() == 2);
             assertThat(locks.locks()).isEmpty();
             work.complete(null);
@@ -73,21 +73,21 @@ class LockedOperationTests {
         run((app, sales, locks, executor) -> {
             try (Lease otherLease = locks.acquire(SALE)) {
                 otherLease.ensureHeld();
-                assertThat(OperationContexts.failureOf(
-                                OperationContexts.onOtherThread(() -> sales.sell("1", () -> "ran"))))
+                assertThat(OperationContexts.awaitFailure(
+                                OperationContexts.callOnOtherThread(() -> sales.sell("1", () -> "ran"))))
                         .isInstanceOf(LockNotAcquiredException.class);
-                assertThat(sales.skipped("1", () -> "ran")).isEmpty();
-                assertThat(sales.skippedStage("1", () -> "ran").join()).isEmpty();
-                assertThat(sales.skippedMono("1").blockOptional(Duration.ofSeconds(30)))
+                assertThat(sales.sellOrSkip("1", () -> "ran")).isEmpty();
+                assertThat(sales.sellOrSkipAsync("1", () -> "ran").join()).isEmpty();
+                assertThat(sales.sellOrSkipMono("1").blockOptional(Duration.ofSeconds(30)))
                         .isEmpty();
-                assertThat(sales.skippedFlux("1").collectList().block(Duration.ofSeconds(30)))
+                assertThat(sales.sellOrSkipFlux("1").collectList().block(Duration.ofSeconds(30)))
                         .isEmpty();
                 assertThat(executor.operations()).isEmpty();
             }
-            assertThat(sales.skipped("1", () -> "ran")).contains("ran");
-            assertThat(sales.skippedStage("1", () -> "ran").join()).contains("ran");
-            assertThat(sales.skippedMono("1").block(Duration.ofSeconds(30))).isEqualTo("ran");
-            assertThat(sales.skippedFlux("1").collectList().block(Duration.ofSeconds(30)))
+            assertThat(sales.sellOrSkip("1", () -> "ran")).contains("ran");
+            assertThat(sales.sellOrSkipAsync("1", () -> "ran").join()).contains("ran");
+            assertThat(sales.sellOrSkipMono("1").block(Duration.ofSeconds(30))).isEqualTo("ran");
+            assertThat(sales.sellOrSkipFlux("1").collectList().block(Duration.ofSeconds(30)))
                     .containsExactly("ran");
             assertThat(sales.events()).isEmpty();
         });
@@ -98,8 +98,8 @@ class LockedOperationTests {
         run((app, sales, locks, executor) -> {
             try (Lease otherLease = locks.acquire(Resource.of("sale", "2"))) {
                 otherLease.ensureHeld();
-                assertThat(OperationContexts.failureOf(OperationContexts.onOtherThread(() ->
-                                sales.skipped("1", () -> (String) sales.sell("2", () -> "ran")))))
+                assertThat(OperationContexts.awaitFailure(OperationContexts.callOnOtherThread(() ->
+                                sales.sellOrSkip("1", () -> (String) sales.sell("2", () -> "ran")))))
                         .isInstanceOf(LockNotAcquiredException.class);
             }
         });
@@ -110,12 +110,12 @@ class LockedOperationTests {
         run((app, sales, locks, executor) -> {
             try (Lease otherLease = locks.acquire(Resource.named("quiet"))) {
                 otherLease.ensureHeld();
-                CompletableFuture<Boolean> flag = OperationContexts.onOtherThread(() -> {
+                CompletableFuture<Boolean> interruptFlag = OperationContexts.callOnOtherThread(() -> {
                     Thread.currentThread().interrupt();
                     assertThatThrownBy(sales::quiet).isInstanceOf(CallInterruptedException.class);
                     return Thread.interrupted();
                 });
-                assertThat(flag.join()).isTrue();
+                assertThat(interruptFlag.join()).isTrue();
             }
         });
     }
@@ -123,12 +123,12 @@ class LockedOperationTests {
     @Test
     void monoSeesItsLeaseAndCanReenter() {
         run((app, sales, locks, executor) -> {
-            assertThat(sales.reactive(
+            assertThat(sales.sellReactively(
                                     "1",
                                     () -> Mono.deferContextual(context -> {
                                         assertThat(context.get(Lease.class).resource())
                                                 .isEqualTo(SALE);
-                                        return app.getBean(Office.class).reenter("1");
+                                        return app.getBean(LockingService.class).reenter("1");
                                     }))
                             .block(Duration.ofSeconds(30)))
                     .isEqualTo("re-entered");
@@ -139,10 +139,10 @@ class LockedOperationTests {
     @Test
     void lockedMonoCanNestOperationsWithSameLock() {
         run((app, sales, locks, executor) -> {
-            assertThat(sales.reactive("1", () -> sales.skippedMono("1")).block(Duration.ofSeconds(30)))
+            assertThat(sales.sellReactively("1", () -> sales.sellOrSkipMono("1")).block(Duration.ofSeconds(30)))
                     .isEqualTo("ran");
-            assertThat(app.getBean(Office.class)
-                            .around("1", () -> sales.skippedMono("1"))
+            assertThat(app.getBean(LockingService.class)
+                            .runLockedMono("1", () -> sales.sellOrSkipMono("1"))
                             .block(Duration.ofSeconds(30)))
                     .isEqualTo("ran");
             assertThat(locks.locks()).isEmpty();
@@ -152,7 +152,7 @@ class LockedOperationTests {
     @Test
     void lockedMethodCanCallOperationWithSameLock() {
         run((app, sales, locks, executor) -> {
-            assertThat(app.getBean(Office.class).outer("1", () -> sales.sell("1", () -> "sold")))
+            assertThat(app.getBean(LockingService.class).runLocked("1", () -> sales.sell("1", () -> "sold")))
                     .isEqualTo("sold");
             assertThat(locks.locks()).isEmpty();
         });
@@ -160,9 +160,9 @@ class LockedOperationTests {
 
     @Test
     void lostLeaseCancelsOperationAndPreventsCommit() {
-        OperationContexts.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
+        OperationContexts.withDatabaseAnd(OffsetTimeSource.class, Sales.class).run(app -> {
             Sales sales = createSales(app);
-            JumpingTime time = app.getBean(JumpingTime.class);
+            OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             assertThatThrownBy(() -> sales.sellInTransaction(
                             () -> time.expire(locks.current().orElseThrow())))
@@ -182,7 +182,7 @@ class LockedOperationTests {
         OperationContexts.withDatabaseAnd(Sales.class).run(app -> {
             Sales sales = createSales(app);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-            transaction(app).executeWithoutResult(status -> {
+            transactionTemplate(app).executeWithoutResult(status -> {
                 sales.sellInTransaction(() -> {});
                 assertThat(locks.locks()).hasSize(1);
                 assertThat(locks.current()).map(Lease::resource).contains(Resource.named("sale"));
@@ -198,11 +198,11 @@ class LockedOperationTests {
 
     @Test
     void transactionWithLostLeaseIsNotCommitted() {
-        OperationContexts.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
+        OperationContexts.withDatabaseAnd(OffsetTimeSource.class, Sales.class).run(app -> {
             Sales sales = createSales(app);
-            JumpingTime time = app.getBean(JumpingTime.class);
+            OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-            assertThatThrownBy(() -> transaction(app).executeWithoutResult(status -> {
+            assertThatThrownBy(() -> transactionTemplate(app).executeWithoutResult(status -> {
                         sales.sellInTransaction(() -> {});
                         time.expire(locks.current().orElseThrow());
                     }))
@@ -211,7 +211,7 @@ class LockedOperationTests {
         });
     }
 
-    private interface Check {
+    private interface Scenario {
         void run(
                 AssertableApplicationContext app,
                 Sales sales,
@@ -220,9 +220,9 @@ class LockedOperationTests {
                 throws Exception;
     }
 
-    private static void run(Check check) {
-        OperationContexts.withDatabaseAnd(Sales.class, Office.class)
-                .run(app -> check.run(
+    private static void run(Scenario scenario) {
+        OperationContexts.withDatabaseAnd(Sales.class, LockingService.class)
+                .run(app -> scenario.run(
                         app,
                         app.getBean(Sales.class),
                         app.getBean(DistributedLockManager.class),
@@ -235,19 +235,19 @@ class LockedOperationTests {
         return app.getBean(Sales.class);
     }
 
-    private static TransactionTemplate transaction(AssertableApplicationContext app) {
+    private static TransactionTemplate transactionTemplate(AssertableApplicationContext app) {
         return new TransactionTemplate(app.getBean(PlatformTransactionManager.class));
     }
 
-    static class Office {
+    static class LockingService {
 
         @WithLock(name = "sale", key = "#id")
-        Object outer(String id, Callable<?> body) throws Exception {
+        Object runLocked(String id, Callable<?> body) throws Exception {
             return body.call();
         }
 
         @WithLock(name = "sale", key = "#id")
-        Mono<String> around(String id, Supplier<Mono<String>> body) {
+        Mono<String> runLockedMono(String id, Supplier<Mono<String>> body) {
             return body.get();
         }
 
@@ -285,31 +285,31 @@ class LockedOperationTests {
         }
 
         @AtomicOperation
-        CompletableFuture<Void> unlocked(CompletableFuture<Void> work) {
+        CompletableFuture<Void> runWithoutLock(CompletableFuture<Void> work) {
             return work;
         }
 
         @AtomicOperation(rollback = "undo")
         @WithLock(name = "sale", key = "#id", waitAtMost = "0s", whenBusy = WhenBusy.SKIP)
-        Optional<String> skipped(String id, Callable<String> body) throws Exception {
+        Optional<String> sellOrSkip(String id, Callable<String> body) throws Exception {
             return Optional.of(body.call());
         }
 
         @AtomicOperation(rollback = "undo")
         @WithLock(name = "sale", key = "#id", waitAtMost = "0s", whenBusy = WhenBusy.SKIP)
-        CompletableFuture<Optional<String>> skippedStage(String id, Supplier<String> body) {
+        CompletableFuture<Optional<String>> sellOrSkipAsync(String id, Supplier<String> body) {
             return CompletableFuture.completedFuture(Optional.of(body.get()));
         }
 
         @AtomicOperation(rollback = "undo")
         @WithLock(name = "sale", key = "#id", waitAtMost = "0s", whenBusy = WhenBusy.SKIP)
-        Mono<String> skippedMono(String id) {
+        Mono<String> sellOrSkipMono(String id) {
             return Mono.just("ran");
         }
 
         @AtomicOperation(rollback = "undo")
         @WithLock(name = "sale", key = "#id", waitAtMost = "0s", whenBusy = WhenBusy.SKIP)
-        Flux<String> skippedFlux(String id) {
+        Flux<String> sellOrSkipFlux(String id) {
             return Flux.just("ran");
         }
 
@@ -319,7 +319,7 @@ class LockedOperationTests {
 
         @AtomicOperation
         @WithLock(name = "sale", key = "#id")
-        Mono<String> reactive(String id, Supplier<Mono<String>> body) {
+        Mono<String> sellReactively(String id, Supplier<Mono<String>> body) {
             return body.get();
         }
 

@@ -19,40 +19,40 @@ class NumberKeyTests {
 
     @Test
     void equalNumbersHaveTheSameKey() {
-        run(book -> {
+        run(service -> {
             assertKey(
-                    book,
+                    service,
                     "1.5",
                     decimal("1.5"),
                     decimal("1.50"),
                     1.5,
                     1.5f,
                     Optional.of(decimal("1.500")),
-                    new Level(decimal("1.50")));
-            assertKey(book, "100", decimal("1E+2"), decimal("100.00"), 100, 100L, 100.0, 100f, BigInteger.valueOf(100));
-            assertKey(book, "0", decimal("0.00"), decimal("0E+7"), 0.0, -0.0, -0f, 0);
-            assertKey(book, "-0.1", decimal("-0.10"), -0.1, -0.1f);
-            assertKey(book, "0.0001", decimal("0.00010"), 1e-4);
-            assertKey(book, "1.5E-9", decimal("1.50E-9"), 1.5e-9);
+                    new PriceEntity(decimal("1.50")));
+            assertKey(service, "100", decimal("1E+2"), decimal("100.00"), 100, 100L, 100.0, 100f, BigInteger.valueOf(100));
+            assertKey(service, "0", decimal("0.00"), decimal("0E+7"), 0.0, -0.0, -0f, 0);
+            assertKey(service, "-0.1", decimal("-0.10"), -0.1, -0.1f);
+            assertKey(service, "0.0001", decimal("0.00010"), 1e-4);
+            assertKey(service, "1.5E-9", decimal("1.50E-9"), 1.5e-9);
             assertKey(
-                    book,
+                    service,
                     "2" + "0".repeat(23),
                     decimal("2E+23"),
                     Double.parseDouble("2E23"),
                     new BigInteger("2" + "0".repeat(23)));
-            assertKey(book, "NaN", Double.NaN, Float.NaN);
-            assertKey(book, "0.30000000000000004", 0.1 + 0.2);
-            assertKey(book, "1.50", "1.50");
+            assertKey(service, "NaN", Double.NaN, Float.NaN);
+            assertKey(service, "0.30000000000000004", 0.1 + 0.2);
+            assertKey(service, "1.50", "1.50");
         });
     }
 
     @Test
     void hugeExponentProducesShortKey() {
-        run(book -> {
-            assertKey(book, "1.5E+999999999", decimal("1.5E+999999999"), decimal("150E+999999997"));
-            assertKey(book, "1E-999999999", decimal("1E-999999999"), decimal("1.00E-999999999"));
+        run(service -> {
+            assertKey(service, "1.5E+999999999", decimal("1.5E+999999999"), decimal("150E+999999997"));
+            assertKey(service, "1E-999999999", decimal("1E-999999999"), decimal("1.00E-999999999"));
             assertKey(
-                    book,
+                    service,
                     "1.0E+2147483649",
                     new BigDecimal(BigInteger.TEN, Integer.MIN_VALUE),
                     new BigDecimal(BigInteger.valueOf(100), Integer.MIN_VALUE + 1));
@@ -61,35 +61,35 @@ class NumberKeyTests {
 
     @Test
     void nestedNumbersAreFormattedTheSameWay() {
-        run(book -> {
+        run(service -> {
             BigDecimal price = decimal("1.50");
-            assertKey(book, "Offer[value=1.5]", new Offer(price), new Offer(1.5));
-            assertKey(book, "Offer[value=[1.5, 2]]", new Offer(List.of(price, 2.0)), new Offer(Set.of(price, 2)));
-            assertKey(book, "Offer[value=Optional[1.5]]", new Offer(Optional.of(price)));
-            assertKey(book, "Offer[value={1.5=Offer[value=2]}]", new Offer(Map.of(price, new Offer(2.0))));
-            assertThat(book.keys(List.of(price, 1.5, decimal("1.5")))).containsExactly("1.5");
-            assertThat(book.joined(List.of(price, 2.0, "x"))).isEqualTo("at 1.5,2,x");
-            assertThat(book.joined(new double[] {1, 2.5})).isEqualTo("at 1,2.5");
+            assertKey(service, "Offer[value=1.5]", new Offer(price), new Offer(1.5));
+            assertKey(service, "Offer[value=[1.5, 2]]", new Offer(List.of(price, 2.0)), new Offer(Set.of(price, 2)));
+            assertKey(service, "Offer[value=Optional[1.5]]", new Offer(Optional.of(price)));
+            assertKey(service, "Offer[value={1.5=Offer[value=2]}]", new Offer(Map.of(price, new Offer(2.0))));
+            assertThat(service.keys(List.of(price, 1.5, decimal("1.5")))).containsExactly("1.5");
+            assertThat(service.concatenatedKey(List.of(price, 2.0, "x"))).isEqualTo("at 1.5,2,x");
+            assertThat(service.concatenatedKey(new double[] {1, 2.5})).isEqualTo("at 1,2.5");
         });
     }
 
     @Test
     void customConverterTakesPrecedenceForRecord() {
-        var conversion = new DefaultConversionService();
-        conversion.addConverter(Offer.class, String.class, offer -> "converted");
-        LockContext.with(Book.class)
-                .withInitializer(app -> app.getBeanFactory().setConversionService(conversion))
+        var conversionService = new DefaultConversionService();
+        conversionService.addConverter(Offer.class, String.class, offer -> "converted");
+        LockContext.with(PriceService.class)
+                .withInitializer(app -> app.getBeanFactory().setConversionService(conversionService))
                 .run(app -> {
-                    Book book = app.getBean(Book.class);
-                    assertThat(book.keys(List.of(new Offer(decimal("1.5")), new Offer(decimal("1.50")))))
+                    PriceService service = app.getBean(PriceService.class);
+                    assertThat(service.keys(List.of(new Offer(decimal("1.5")), new Offer(decimal("1.50")))))
                             .containsExactly("converted");
                 });
     }
 
-    private static void assertKey(Book book, String key, Object... values) {
+    private static void assertKey(PriceService service, String key, Object... values) {
         for (Object value : values) {
-            assertThat(book.keys(value)).as("%s", value).containsExactly(key);
-            assertThat(book.joined(value)).as("%s", value).isEqualTo("at " + key);
+            assertThat(service.keys(value)).as("%s", value).containsExactly(key);
+            assertThat(service.concatenatedKey(value)).as("%s", value).isEqualTo("at " + key);
         }
     }
 
@@ -97,18 +97,18 @@ class NumberKeyTests {
         return new BigDecimal(text);
     }
 
-    private static void run(Consumer<Book> check) {
-        LockContext.with(Book.class).run(app -> check.accept(app.getBean(Book.class)));
+    private static void run(Consumer<PriceService> assertions) {
+        LockContext.with(PriceService.class).run(app -> assertions.accept(app.getBean(PriceService.class)));
     }
 
     record Offer(Object value) {}
 
-    record Level(@LockKeyTests.Id BigDecimal price) {}
+    record PriceEntity(@LockKeyTests.Id BigDecimal price) {}
 
-    static class Book {
+    static class PriceService {
         private final DistributedLockManager locks;
 
-        Book(DistributedLockManager locks) {
+        PriceService(DistributedLockManager locks) {
             this.locks = locks;
         }
 
@@ -120,7 +120,7 @@ class NumberKeyTests {
         }
 
         @WithLock(name = "price", key = "'at ' + #value")
-        String joined(Object value) {
+        String concatenatedKey(Object value) {
             return locks.current().orElseThrow().resource().key();
         }
     }

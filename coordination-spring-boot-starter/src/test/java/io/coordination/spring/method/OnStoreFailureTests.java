@@ -24,36 +24,36 @@ class OnStoreFailureTests {
 
     @Test
     void callFailsSkipsOrProceedsAsConfigured() {
-        LockContext.with(Desk.class)
+        LockContext.with(LockedService.class)
                 .withUserConfiguration(FailingStoreConfiguration.class)
                 .run(app -> {
-                    Desk desk = app.getBean(Desk.class);
+                    LockedService service = app.getBean(LockedService.class);
                     assertThatExceptionOfType(LockNotAcquiredException.class)
-                            .isThrownBy(desk::fails)
+                            .isThrownBy(service::fails)
                             .withMessageContaining("the database is unavailable");
-                    assertThat(desk.skips()).isEmpty();
-                    assertThat(desk.proceeds()).isEqualTo("ran");
+                    assertThat(service.skips()).isEmpty();
+                    assertThat(service.proceeds()).isEqualTo("ran");
                 });
     }
 
     @Test
     void propertyOverridesTheAnnotation() {
-        LockContext.with(Desk.class)
+        LockContext.with(LockedService.class)
                 .withUserConfiguration(FailingStoreConfiguration.class)
                 .withPropertyValues("coordination.locks.names.fails.on-store-failure=proceed")
-                .run(app -> assertThat(app.getBean(Desk.class).fails()).isEqualTo("ran"));
+                .run(app -> assertThat(app.getBean(LockedService.class).fails()).isEqualTo("ran"));
     }
 
     @Test
     void operationCannotProceedWithoutItsLock() {
         LockContext.with(ProceedingOperation.class)
-                .run(failed -> assertThat(failed)
+                .run(app -> assertThat(app)
                         .getFailure()
                         .hasStackTraceContaining("onStoreFailure: an operation, a Mono, a Flux or a Flow cannot"
                                 + " run without its lock"));
     }
 
-    static class Desk {
+    static class LockedService {
 
         @WithLock(name = "fails", waitAtMost = "0s")
         public String fails() {

@@ -24,7 +24,7 @@ final class OperationContexts {
     }
 
     /** Runs {@code body} on another thread. */
-    static <T> CompletableFuture<T> onOtherThread(Callable<T> body) {
+    static <T> CompletableFuture<T> callOnOtherThread(Callable<T> body) {
         CompletableFuture<T> result = new CompletableFuture<>();
         Thread thread = new Thread(() -> {
             try {
@@ -38,12 +38,12 @@ final class OperationContexts {
         return result;
     }
 
-    static Throwable failureOf(CompletableFuture<?> future) {
+    static Throwable awaitFailure(CompletableFuture<?> future) {
         try {
             Object unexpected = future.join();
             throw new AssertionError("Expected a failure, but the result was " + unexpected);
-        } catch (CompletionException failed) {
-            return failed.getCause();
+        } catch (CompletionException ex) {
+            return ex.getCause();
         }
     }
 

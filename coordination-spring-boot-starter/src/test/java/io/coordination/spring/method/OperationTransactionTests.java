@@ -1,6 +1,6 @@
 package io.coordination.spring.method;
 
-import static io.coordination.spring.method.OperationContexts.onOtherThread;
+import static io.coordination.spring.method.OperationContexts.callOnOtherThread;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
@@ -30,11 +30,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 class OperationTransactionTests {
 
     private static final List<Named<BiConsumer<AssertableApplicationContext, Runnable>>> TRANSACTIONS = List.of(
-            Named.of("@Transactional", (app, work) -> app.getBean(Office.class).inTransaction(work)),
+            Named.of("@Transactional", (app, work) -> app.getBean(TransactionalService.class).inTransaction(work)),
             Named.of(
                     "a new transaction within another",
-                    (app, work) -> app.getBean(Office.class)
-                            .inTransaction(() -> app.getBean(Office.class).inNewTransaction(work))),
+                    (app, work) -> app.getBean(TransactionalService.class)
+                            .inTransaction(() -> app.getBean(TransactionalService.class).inNewTransaction(work))),
             Named.of(
                     "TransactionTemplate",
                     (app, work) -> new TransactionTemplate(app.getBean(PlatformTransactionManager.class))
@@ -57,11 +57,11 @@ class OperationTransactionTests {
         run(app -> {
             Accounts accounts = app.getBean(Accounts.class);
             AtomicOperationExecutor operations = app.getBean(AtomicOperationExecutor.class);
-            CompletableFuture<?>[] next = new CompletableFuture<?>[1];
+            CompletableFuture<?>[] nextOperation = new CompletableFuture<?>[1];
             transaction.accept(app, () -> {
                 deposit.accept(accounts);
                 deposit.accept(accounts);
-                next[0] = onOtherThread(() -> {
+                nextOperation[0] = callOnOtherThread(() -> {
                     deposit.accept(accounts);
                     return "done";
                 });
@@ -70,7 +70,7 @@ class OperationTransactionTests {
                                 .sum()
                         == 1);
             });
-            next[0].join();
+            nextOperation[0].join();
             assertThat(accounts.amount()).isEqualTo(3);
         });
     }
@@ -79,18 +79,18 @@ class OperationTransactionTests {
     void rollbackRunsInItsOwnTransaction() {
         run(app -> {
             Accounts accounts = app.getBean(Accounts.class);
-            Office office = app.getBean(Office.class);
-            assertThatIllegalStateException().isThrownBy(() -> office.inTransaction(() -> accounts.charge("1", true)));
+            TransactionalService service = app.getBean(TransactionalService.class);
+            assertThatIllegalStateException().isThrownBy(() -> service.inTransaction(() -> accounts.charge("1", true)));
             assertThat(accounts.refunds()).containsExactly("1 because no paper");
 
             assertThatIllegalStateException()
-                    .isThrownBy(() -> office.inTransaction(() -> {
+                    .isThrownBy(() -> service.inTransaction(() -> {
                         accounts.charge("2", false);
                         throw new IllegalStateException("out of stock");
                     }));
             assertThat(accounts.refunds()).hasSize(2).element(1).asString().contains("was rolled back");
 
-            office.inTransaction(() -> accounts.charge("3", false));
+            service.inTransaction(() -> accounts.charge("3", false));
             assertThat(accounts.refunds()).hasSize(2);
         });
     }
@@ -102,14 +102,14 @@ class OperationTransactionTests {
                     Accounts accounts = app.getBean(Accounts.class);
                     assertThatIllegalStateException()
                             .isThrownBy(
-                                    () -> app.getBean(Office.class).inTransaction(() -> accounts.charge("1", true)));
+                                    () -> app.getBean(TransactionalService.class).inTransaction(() -> accounts.charge("1", true)));
                     await().untilAsserted(() -> assertThat(accounts.refunds()).hasSize(1));
                 },
                 "spring.datasource.hikari.maximum-pool-size=1");
     }
 
     private static void run(Consumer<AssertableApplicationContext> test, String... properties) {
-        OperationContexts.withDatabaseAnd(Accounts.class, Office.class)
+        OperationContexts.withDatabaseAnd(Accounts.class, TransactionalService.class)
                 .withPropertyValues(properties)
                 .run(app -> {
                     assertThat(app).hasNotFailed();
@@ -121,7 +121,7 @@ class OperationTransactionTests {
                 });
     }
 
-    static class Office {
+    static class TransactionalService {
 
         @Transactional
         public void inTransaction(Runnable work) {
@@ -161,14 +161,14 @@ class OperationTransactionTests {
 
         @AtomicOperation(rollback = "refund")
         @Transactional
-        public void charge(String order, boolean fails) {
-            if (fails) {
+        public void charge(String order, boolean shouldFail) {
+            if (shouldFail) {
                 throw new IllegalStateException("no paper");
             }
         }
 
         @Transactional
-        public void refund(String order, boolean fails, Throwable cause) {
+        public void refund(String order, boolean shouldFail, Throwable cause) {
             jdbc.update("insert into refund (what) values (?)", order + " because " + cause.getMessage());
         }
 

@@ -32,7 +32,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 class OperationWithOtherAdviceTests {
 
     @Test
-    void transactionRunsEntirelyWithinTheTurn() {
+    void transactionRunsEntirelyWithinTheOperation() {
         OperationContexts.withDatabaseAnd(TransactionsFirst.class, TransactionTests.Probe.class, Worker.class)
                 .run(app -> {
                     Worker worker = app.getBean(Worker.class);
@@ -40,20 +40,20 @@ class OperationWithOtherAdviceTests {
                     assertThat(worker.events())
                             .containsExactly(
                                     "transactional:before the transaction", "in a transaction", "committed within the operation");
-                    assertThatThrownBy(worker::rolledBack).hasMessage("failed");
+                    assertThatThrownBy(worker::failInTransaction).hasMessage("failed");
                     assertThat(worker.events()).endsWith("rolled back within the operation", "undone, in a transaction: false");
                 });
     }
 
     @Test
     void asyncMethodWaitsForItsTurnOnExecutorThread() {
-        OperationContexts.with(WithAsync.class, Worker.class)
+        OperationContexts.with(AsyncConfiguration.class, Worker.class)
                 .withConfiguration(AutoConfigurations.of(TaskExecutionAutoConfiguration.class))
                 .run(app -> {
                     Worker worker = app.getBean(Worker.class);
                     CompletableFuture<Void> work = new CompletableFuture<>();
-                    CompletableFuture<Void> first = worker.holdTurn(work);
-                    CompletableFuture<String> result = worker.async();
+                    CompletableFuture<Void> first = worker.occupyExecutionSlot(work);
+                    CompletableFuture<String> result = worker.runAsync();
                     AtomicOperationExecutor executor = app.getBean(AtomicOperationExecutor.class);
                     await().until(() -> executor.operations().size() == 2);
                     assertThat(result).isNotDone();
@@ -65,19 +65,19 @@ class OperationWithOtherAdviceTests {
 
     @Test
     void eachRetryAttemptIsUndoneBeforeTheNext() {
-        OperationContexts.with(WithRetry.class, Worker.class).run(app -> {
+        OperationContexts.with(RetryConfiguration.class, Worker.class).run(app -> {
             Worker worker = app.getBean(Worker.class);
             worker.retried();
-            assertThat(worker.events().stream().map(note -> note.startsWith("Worker.retried") ? "ran" : note))
+            assertThat(worker.events().stream().map(event -> event.startsWith("Worker.retried") ? "ran" : event))
                     .containsExactly("ran", "undone", "ran", "undone", "ran");
-            assertThat(worker.events().stream().filter(note -> note.startsWith("Worker.retried")))
+            assertThat(worker.events().stream().filter(event -> event.startsWith("Worker.retried")))
                     .doesNotHaveDuplicates();
         });
     }
 
     @Test
-    void cacheLookupHappensWithinTheTurn() {
-        OperationContexts.with(WithCache.class, Worker.class).run(app -> {
+    void cacheLookupHappensWithinTheOperation() {
+        OperationContexts.with(CacheConfiguration.class, Worker.class).run(app -> {
             Worker worker = app.getBean(Worker.class);
             assertThat(worker.cached("a")).isEqualTo("value of a");
             assertThat(worker.cached("a")).isEqualTo("value of a");
@@ -90,15 +90,15 @@ class OperationWithOtherAdviceTests {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAsync
-    static class WithAsync {}
+    static class AsyncConfiguration {}
 
     @Configuration(proxyBeanMethods = false)
     @EnableResilientMethods
-    static class WithRetry {}
+    static class RetryConfiguration {}
 
     @Configuration(proxyBeanMethods = false)
     @EnableCaching
-    static class WithCache {
+    static class CacheConfiguration {
 
         @Bean
         ConcurrentMapCacheManager cacheManager() {
@@ -151,7 +151,7 @@ class OperationWithOtherAdviceTests {
 
         @AtomicOperation(rollback = "privateUndo")
         @Transactional
-        public void rolledBack() {
+        public void failInTransaction() {
             recordTransactionOutcome();
             throw new IllegalStateException("failed");
         }
@@ -161,13 +161,13 @@ class OperationWithOtherAdviceTests {
         }
 
         @AtomicOperation
-        CompletableFuture<Void> holdTurn(CompletableFuture<Void> work) {
+        CompletableFuture<Void> occupyExecutionSlot(CompletableFuture<Void> work) {
             return work;
         }
 
         @Async
         @AtomicOperation
-        CompletableFuture<String> async() {
+        CompletableFuture<String> runAsync() {
             return CompletableFuture.completedFuture(Thread.currentThread().getName());
         }
 

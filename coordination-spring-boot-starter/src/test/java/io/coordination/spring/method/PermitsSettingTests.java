@@ -19,33 +19,33 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import reactor.core.publisher.Mono;
 
 class PermitsSettingTests {
-    private static final Map<String, Integer> REQUESTED = new ConcurrentHashMap<>();
+    private static final Map<String, Integer> REQUESTED_PERMITS = new ConcurrentHashMap<>();
 
     @Test
     void annotationSetsPermitsForEveryKindOfMethod() {
-        recording(Exports.class).run(app -> {
+        recordingRunner(Exports.class).run(app -> {
             callAll(app.getBean(Exports.class));
 
-            assertThat(REQUESTED).isEqualTo(Map.of("blocking", 5, "reactive", 5, "operation", 5, "", 1));
+            assertThat(REQUESTED_PERMITS).isEqualTo(Map.of("blocking", 5, "reactive", 5, "operation", 5, "", 1));
         });
     }
 
     @Test
     void propertyOverridesAnnotationAndProgrammaticCalls() {
-        recording(Exports.class)
+        recordingRunner(Exports.class)
                 .withPropertyValues("coordination.locks.names.exports.permits=7")
                 .run(app -> {
                     callAll(app.getBean(Exports.class));
                     app.getBean(DistributedLockManager.class).run(Resource.of("exports", "code"), lease -> {});
 
-                    assertThat(REQUESTED)
+                    assertThat(REQUESTED_PERMITS)
                             .isEqualTo(Map.of("blocking", 7, "reactive", 7, "operation", 7, "code", 7, "", 1));
                 });
     }
 
     @Test
     void invalidAndConflictingPermitsAreReportedTogether() {
-        recording(Exports.class, Imports.class, InvalidPermits.class)
+        recordingRunner(Exports.class, Imports.class, InvalidPermits.class)
                 .run(app -> assertThat(app)
                         .getFailure()
                         .hasMessageContainingAll(
@@ -58,7 +58,7 @@ class PermitsSettingTests {
 
     @Test
     void propertyResolvesConflictingPermits() {
-        recording(Exports.class, Imports.class)
+        recordingRunner(Exports.class, Imports.class)
                 .withPropertyValues("coordination.locks.names.exports.permits=2")
                 .run(app -> assertThat(app).hasNotFailed());
     }
@@ -74,24 +74,24 @@ class PermitsSettingTests {
     }
 
     private static void callAll(Exports exports) {
-        REQUESTED.clear();
+        REQUESTED_PERMITS.clear();
         exports.blocking();
         exports.reactive().block();
         exports.operation();
         exports.other();
     }
 
-    private static ApplicationContextRunner recording(Class<?>... beans) {
+    private static ApplicationContextRunner recordingRunner(Class<?>... beans) {
         return LockContext.with(beans)
                 .withConfiguration(AutoConfigurations.of(CoordinationOperationsAutoConfiguration.class))
-                .withUserConfiguration(Recorder.class);
+                .withUserConfiguration(PermitsRecorder.class);
     }
 
     /**
      * Records the requested permits. It wraps the lock manager as an application might, with a proxy that runs the
      * default methods itself.
      */
-    static class Recorder implements BeanPostProcessor {
+    static class PermitsRecorder implements BeanPostProcessor {
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {
             if (!(bean instanceof DistributedLockManager)) {
@@ -104,7 +104,7 @@ class PermitsSettingTests {
                         if (method.getParameterCount() > 1
                                 && arguments[0] instanceof Resource resource
                                 && arguments[1] instanceof LockOptions options) {
-                            REQUESTED.put(resource.key(), options.permits());
+                            REQUESTED_PERMITS.put(resource.key(), options.permits());
                         }
                         return method.isDefault()
                                 ? InvocationHandler.invokeDefault(proxy, method, arguments)

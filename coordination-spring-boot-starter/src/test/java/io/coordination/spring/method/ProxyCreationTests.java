@@ -24,22 +24,22 @@ import org.springframework.util.ClassUtils;
 @Tag("aop")
 class ProxyCreationTests {
 
-    private static final boolean ASPECTJ = Boolean.getBoolean("coordination.test.aspectj");
+    private static final boolean ASPECTJ_EXPECTED = Boolean.getBoolean("coordination.test.aspectj");
 
     @Test
     void aspectJPresenceMatchesBuildConfiguration() {
-        assertThat(ClassUtils.isPresent("org.aspectj.weaver.Advice", null)).isEqualTo(ASPECTJ);
+        assertThat(ClassUtils.isPresent("org.aspectj.weaver.Advice", null)).isEqualTo(ASPECTJ_EXPECTED);
         LockContext.with(Till.class).run(app -> {
-            Object creator = app.getBean(AopConfigUtils.AUTO_PROXY_CREATOR_BEAN_NAME);
-            assertThat(creator.getClass() == InfrastructureAdvisorAutoProxyCreator.class)
-                    .isNotEqualTo(ASPECTJ);
+            Object proxyCreator = app.getBean(AopConfigUtils.AUTO_PROXY_CREATOR_BEAN_NAME);
+            assertThat(proxyCreator.getClass() == InfrastructureAdvisorAutoProxyCreator.class)
+                    .isNotEqualTo(ASPECTJ_EXPECTED);
         });
     }
 
     @Test
     void methodRunsUnderLock() {
         LockContext.with(Till.class).run(app -> {
-            assertThat(app.getBean(Till.class).heldInside()).isTrue();
+            assertThat(app.getBean(Till.class).isLockHeld()).isTrue();
             assertThat(app.getBean(DistributedLockManager.class).locks()).isEmpty();
         });
     }
@@ -48,13 +48,13 @@ class ProxyCreationTests {
     void methodRunsUnderLockWithAutoProxyingDisabled() {
         LockContext.with(Till.class)
                 .withPropertyValues("spring.aop.auto=false")
-                .run(app -> assertThat(app.getBean(Till.class).heldInside()).isTrue());
+                .run(app -> assertThat(app.getBean(Till.class).isLockHeld()).isTrue());
     }
 
     @Test
     void methodRunsUnderLockInLazyBean() {
-        LockContext.with(LazyTill.class)
-                .run(app -> assertThat(app.getBean(LazyTill.class).heldInside()).isTrue());
+        LockContext.with(LazyLockedBean.class)
+                .run(app -> assertThat(app.getBean(LazyLockedBean.class).isLockHeld()).isTrue());
     }
 
     @Test
@@ -62,7 +62,7 @@ class ProxyCreationTests {
         LockContext.with(Till.class)
                 .withInitializer(app -> app.addBeanFactoryPostProcessor(
                         new org.springframework.boot.LazyInitializationBeanFactoryPostProcessor()))
-                .run(app -> assertThat(app.getBean(Till.class).heldInside()).isTrue());
+                .run(app -> assertThat(app.getBean(Till.class).isLockHeld()).isTrue());
     }
 
     @Test
@@ -152,7 +152,7 @@ class ProxyCreationTests {
         }
 
         @WithLock("till")
-        boolean heldInside() {
+        boolean isLockHeld() {
             return isHeld(locks, "till");
         }
     }
@@ -168,23 +168,23 @@ class ProxyCreationTests {
 
         @Bean
         Warehouse lambda(DistributedLockManager locks) {
-            return () -> lock(locks);
+            return () -> currentLockName(locks);
         }
 
         @Bean
         Warehouse client(DistributedLockManager locks) {
-            return ProxyFactory.getProxy(Warehouse.class, (MethodInterceptor) invocation -> lock(locks));
+            return ProxyFactory.getProxy(Warehouse.class, (MethodInterceptor) invocation -> currentLockName(locks));
         }
 
-        private static String lock(DistributedLockManager locks) {
+        private static String currentLockName(DistributedLockManager locks) {
             return locks.current().orElseThrow().resource().name();
         }
     }
 
     @Lazy
-    static class LazyTill extends Till {
+    static class LazyLockedBean extends Till {
 
-        LazyTill(DistributedLockManager locks) {
+        LazyLockedBean(DistributedLockManager locks) {
             super(locks);
         }
     }

@@ -36,22 +36,22 @@ import org.springframework.context.annotation.ScopedProxyMode;
 class ProxyKindsTests {
 
     enum ProxyKind {
-        CLASS(Desk.class, true),
-        GENERIC_INTERFACE(Desk.class, false),
-        LAZY_GENERIC_INTERFACE(LazyDesk.class, false),
-        INHERITED_METHODS(InheritingDesk.class, false),
-        ANNOTATED_INTERFACE(PlainDesk.class, true),
-        ANNOTATED_INTERFACE_JDK_PROXY(PlainDesk.class, false),
+        CLASS(OrderService.class, true),
+        GENERIC_INTERFACE(OrderService.class, false),
+        LAZY_GENERIC_INTERFACE(LazyOrderService.class, false),
+        INHERITED_METHODS(InheritingOrderService.class, false),
+        ANNOTATED_INTERFACE(UnannotatedOrderService.class, true),
+        ANNOTATED_INTERFACE_JDK_PROXY(UnannotatedOrderService.class, false),
         SCOPED_CLASS_PROXY(ClassScoped.class, true),
         SCOPED_INTERFACE_PROXY(InterfaceScoped.class, false),
         SPRING_CLIENT(SpringClient.class, true),
         JDK_CLIENT(JdkClient.class, false);
 
-        final Class<?> bean;
+        final Class<?> beanClass;
         final boolean proxyTargetClass;
 
-        ProxyKind(Class<?> bean, boolean proxyTargetClass) {
-            this.bean = bean;
+        ProxyKind(Class<?> beanClass, boolean proxyTargetClass) {
+            this.beanClass = beanClass;
             this.proxyTargetClass = proxyTargetClass;
         }
     }
@@ -60,7 +60,7 @@ class ProxyKindsTests {
     @EnumSource
     @SuppressWarnings("unchecked")
     void eachAnnotationWorks(ProxyKind kind) {
-        LockContext.with(CallRecorder.class, kind.bean)
+        LockContext.with(CallRecorder.class, kind.beanClass)
                 .withConfiguration(AutoConfigurations.of(
                         CoordinationOperationsAutoConfiguration.class,
                         CoordinationMessagesAutoConfiguration.class,
@@ -70,16 +70,16 @@ class ProxyKindsTests {
                         "spring.aop.proxy-target-class=" + kind.proxyTargetClass)
                 .run(app -> {
                     assertThat(app).hasNotFailed();
-                    Port<Order> port = app.getBean(Port.class);
+                    OrderHandler<Order> handler = app.getBean(OrderHandler.class);
                     CallRecorder calls = app.getBean(CallRecorder.class);
                     InstanceCoordinator coordinator = app.getBean(InstanceCoordinator.class);
                     await().until(() -> coordinator.isLeader("tills"));
 
-                    port.lock(new Order(8));
-                    port.operate(new Order(9));
-                    port.lead(new Order(10));
+                    handler.lock(new Order(8));
+                    handler.operate(new Order(9));
+                    handler.lead(new Order(10));
                     coordinator.stepDown("tills").toCompletableFuture().join();
-                    port.lead(new Order(11));
+                    handler.lead(new Order(11));
                     app.getBean(CrossInstanceSynchronizer.class).publish("orders", new Order(12));
 
                     await().untilAsserted(() -> assertThat(calls.entries)
@@ -93,7 +93,7 @@ class ProxyKindsTests {
 
     record Order(long id) {}
 
-    public interface Port<T> {
+    public interface OrderHandler<T> {
 
         void lock(T order);
 
@@ -104,7 +104,7 @@ class ProxyKindsTests {
         void receive(T order);
     }
 
-    public interface AnnotatedPort extends Port<Order> {
+    public interface AnnotatedOrderHandler extends OrderHandler<Order> {
 
         @Override
         @WithLock(name = "order", key = "#p0.id")
@@ -146,11 +146,11 @@ class ProxyKindsTests {
         }
     }
 
-    abstract static class Methods {
+    abstract static class AnnotatedBase {
 
         private final CallRecorder calls;
 
-        Methods(CallRecorder calls) {
+        AnnotatedBase(CallRecorder calls) {
             this.calls = calls;
         }
 
@@ -175,18 +175,18 @@ class ProxyKindsTests {
         }
     }
 
-    static class InheritingDesk extends Methods implements Port<Order> {
+    static class InheritingOrderService extends AnnotatedBase implements OrderHandler<Order> {
 
-        InheritingDesk(CallRecorder calls) {
+        InheritingOrderService(CallRecorder calls) {
             super(calls);
         }
     }
 
-    static class Desk implements Port<Order> {
+    static class OrderService implements OrderHandler<Order> {
 
         private final CallRecorder calls;
 
-        Desk(CallRecorder calls) {
+        OrderService(CallRecorder calls) {
             this.calls = calls;
         }
 
@@ -216,18 +216,18 @@ class ProxyKindsTests {
     }
 
     @Lazy
-    static class LazyDesk extends Desk {
+    static class LazyOrderService extends OrderService {
 
-        LazyDesk(CallRecorder calls) {
+        LazyOrderService(CallRecorder calls) {
             super(calls);
         }
     }
 
-    static class PlainDesk implements AnnotatedPort {
+    static class UnannotatedOrderService implements AnnotatedOrderHandler {
 
         private final CallRecorder calls;
 
-        PlainDesk(CallRecorder calls) {
+        UnannotatedOrderService(CallRecorder calls) {
             this.calls = calls;
         }
 
@@ -253,24 +253,24 @@ class ProxyKindsTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @Import(Scopes.class)
+    @Import(ThreadScopeConfiguration.class)
     static class ClassScoped {
 
         @Bean
         @Scope(scopeName = "thread", proxyMode = ScopedProxyMode.TARGET_CLASS)
-        Desk desk(CallRecorder calls) {
-            return new Desk(calls);
+        OrderService desk(CallRecorder calls) {
+            return new OrderService(calls);
         }
     }
 
     @Configuration(proxyBeanMethods = false)
-    @Import(Scopes.class)
+    @Import(ThreadScopeConfiguration.class)
     static class InterfaceScoped {
 
         @Bean
         @Scope(scopeName = "thread", proxyMode = ScopedProxyMode.INTERFACES)
-        Desk desk(CallRecorder calls) {
-            return new Desk(calls);
+        OrderService desk(CallRecorder calls) {
+            return new OrderService(calls);
         }
     }
 
@@ -279,12 +279,12 @@ class ProxyKindsTests {
     static class SpringClient {
 
         @Bean
-        AnnotatedPort client(CallRecorder calls) {
-            ProxyFactory client = new ProxyFactory(AnnotatedPort.class, (MethodInterceptor) invocation -> {
+        AnnotatedOrderHandler client(CallRecorder calls) {
+            ProxyFactory client = new ProxyFactory(AnnotatedOrderHandler.class, (MethodInterceptor) invocation -> {
                 calls.add(invocation.getMethod().getName(), (Order) invocation.getArguments()[0]);
                 return null;
             });
-            return (AnnotatedPort) client.getProxy();
+            return (AnnotatedOrderHandler) client.getProxy();
         }
     }
 
@@ -293,9 +293,9 @@ class ProxyKindsTests {
     static class JdkClient {
 
         @Bean
-        AnnotatedPort client(CallRecorder calls) {
-            return (AnnotatedPort) Proxy.newProxyInstance(
-                    getClass().getClassLoader(), new Class<?>[] {AnnotatedPort.class}, (proxy, method, arguments) -> {
+        AnnotatedOrderHandler client(CallRecorder calls) {
+            return (AnnotatedOrderHandler) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {AnnotatedOrderHandler.class}, (proxy, method, arguments) -> {
                         if (method.getDeclaringClass() == Object.class) {
                             return method.invoke(calls, arguments);
                         }

@@ -67,14 +67,14 @@ class ReactiveCallTests {
     @Test
     void lockIsReleasedBeforeCompletionIsSignaled() {
         run((feed, locks, time) -> {
-            AtomicInteger heldInside = new AtomicInteger();
-            Supplier<Integer> held = () -> locks.locks().size();
-            assertThat(feed.mono(() -> Mono.fromSupplier(held).doOnNext(heldInside::set))
-                            .map(value -> held.get())
+            AtomicInteger heldLockCountInMethod = new AtomicInteger();
+            Supplier<Integer> heldLockCount = () -> locks.locks().size();
+            assertThat(feed.mono(() -> Mono.fromSupplier(heldLockCount).doOnNext(heldLockCountInMethod::set))
+                            .map(value -> heldLockCount.get())
                             .block(TIMEOUT))
                     .isZero();
-            assertThat(heldInside).hasValue(1);
-            StepVerifier.create(feed.flux(() -> Flux.range(0, 2)).concatWith(Mono.fromSupplier(held)))
+            assertThat(heldLockCountInMethod).hasValue(1);
+            StepVerifier.create(feed.flux(() -> Flux.range(0, 2)).concatWith(Mono.fromSupplier(heldLockCount)))
                     .expectNext(0, 1, 0)
                     .verifyComplete();
         });
@@ -217,18 +217,18 @@ class ReactiveCallTests {
         run((feed, locks, time) -> {
             AtomicReference<Lease> lease = new AtomicReference<>();
             AtomicInteger cancelled = new AtomicInteger();
-            Mono<Integer> endless = Mono.<Integer>deferContextual(context -> {
+            Mono<Integer> neverEnding = Mono.<Integer>deferContextual(context -> {
                         lease.set(context.get(Lease.class));
                         return Mono.never();
                     })
                     .doOnCancel(cancelled::incrementAndGet);
-            StepVerifier.create(feed.interruptedMono(() -> endless))
+            StepVerifier.create(feed.monoInterruptedOnLoss(() -> neverEnding))
                     .expectSubscription()
                     .then(() -> time.expire(lease.get()))
                     .expectError(LeaseLostException.class)
                     .verify(TIMEOUT);
             assertThat(cancelled).hasValue(1);
-            StepVerifier.create(feed.interruptedFlux(() -> Flux.just(1).concatWith(endless)))
+            StepVerifier.create(feed.fluxInterruptedOnLoss(() -> Flux.just(1).concatWith(neverEnding)))
                     .expectNext(1)
                     .then(() -> time.expire(lease.get()))
                     .expectError(LeaseLostException.class)
@@ -238,7 +238,7 @@ class ReactiveCallTests {
         });
     }
 
-    private static Mono<LeaseState> loseLease(JumpingTime time) {
+    private static Mono<LeaseState> loseLease(OffsetTimeSource time) {
         return Mono.deferContextual(context -> {
             Lease lease = context.get(Lease.class);
             time.expire(lease);
@@ -257,16 +257,16 @@ class ReactiveCallTests {
         }
     }
 
-    private static void run(Check check) {
-        LockContext.with(Feed.class, JumpingTime.class).run(app -> {
+    private static void run(Scenario scenario) {
+        LockContext.with(Feed.class, OffsetTimeSource.class).run(app -> {
             assertThat(app).hasNotFailed();
-            check.run(
-                    app.getBean(Feed.class), app.getBean(DistributedLockManager.class), app.getBean(JumpingTime.class));
+            scenario.run(
+                    app.getBean(Feed.class), app.getBean(DistributedLockManager.class), app.getBean(OffsetTimeSource.class));
         });
     }
 
-    private interface Check {
-        void run(Feed feed, DistributedLockManager locks, JumpingTime time) throws Exception;
+    private interface Scenario {
+        void run(Feed feed, DistributedLockManager locks, OffsetTimeSource time) throws Exception;
     }
 
     static class Feed {
@@ -287,12 +287,12 @@ class ReactiveCallTests {
         }
 
         @WithLock(name = "feed", onLost = OnLost.INTERRUPT)
-        <T> Mono<T> interruptedMono(Supplier<Mono<T>> body) {
+        <T> Mono<T> monoInterruptedOnLoss(Supplier<Mono<T>> body) {
             return body.get();
         }
 
         @WithLock(name = "feed", onLost = OnLost.INTERRUPT)
-        <T> Flux<T> interruptedFlux(Supplier<Flux<T>> body) {
+        <T> Flux<T> fluxInterruptedOnLoss(Supplier<Flux<T>> body) {
             return body.get();
         }
 

@@ -51,18 +51,18 @@ class ReactiveOperationTests {
     }
 
     @Test
-    void turnIsHeldUntilTerminationWithoutBlocking() {
+    void slotIsHeldUntilTerminationWithoutBlocking() {
         run((feed, executor) -> {
             List<String> inside = new CopyOnWriteArrayList<>();
-            List<String> seen = new CopyOnWriteArrayList<>();
-            feed.mono("a", () -> work.asMono().doOnNext(inside::add)).subscribe(seen::add);
-            feed.flux("b", () -> Flux.just("x", "y").doOnNext(inside::add)).subscribe(seen::add);
+            List<String> received = new CopyOnWriteArrayList<>();
+            feed.mono("a", () -> work.asMono().doOnNext(inside::add)).subscribe(received::add);
+            feed.flux("b", () -> Flux.just("x", "y").doOnNext(inside::add)).subscribe(received::add);
             await().until(() -> executor.counts().running() == 1);
             assertThat(executor.operations()).hasSize(2);
-            assertThat(seen).isEmpty();
+            assertThat(received).isEmpty();
             work.tryEmitValue("first");
             // The two subscribers are notified on different threads; only the operations themselves run in order
-            await().untilAsserted(() -> assertThat(seen).containsExactlyInAnyOrder("first", "x", "y"));
+            await().untilAsserted(() -> assertThat(received).containsExactlyInAnyOrder("first", "x", "y"));
             assertThat(inside).containsExactly("first", "x", "y");
             await().until(() -> executor.operations().isEmpty());
         });
@@ -74,7 +74,7 @@ class ReactiveOperationTests {
             AtomicInteger emitted = new AtomicInteger();
             Flux<String> flux = feed.flux(
                     "a", () -> Flux.range(1, 1000).doOnNext(emitted::set).map(String::valueOf));
-            List<String> seen = new CopyOnWriteArrayList<>();
+            List<String> received = new CopyOnWriteArrayList<>();
             var subscriber = new reactor.core.publisher.BaseSubscriber<String>() {
                 @Override
                 protected void hookOnSubscribe(org.reactivestreams.Subscription subscription) {
@@ -83,11 +83,11 @@ class ReactiveOperationTests {
 
                 @Override
                 protected void hookOnNext(String value) {
-                    seen.add(value);
+                    received.add(value);
                 }
             };
             flux.subscribe(subscriber);
-            await().untilAsserted(() -> assertThat(seen).containsExactly("1", "2"));
+            await().untilAsserted(() -> assertThat(received).containsExactly("1", "2"));
             assertThat(emitted).hasValue(2);
             assertThat(executor.counts().running()).isEqualTo(1);
             subscriber.cancel();
@@ -207,13 +207,13 @@ class ReactiveOperationTests {
     }
 
     @Test
-    void subscriptionCanceledBeforeItsTurnNeverRuns(CapturedOutput output) {
+    void subscriptionCanceledWhileQueuedNeverRuns(CapturedOutput output) {
         run((feed, executor) -> {
             Disposable first = feed.mono("a", work::asMono).subscribe();
             await().until(() -> executor.counts().running() == 1);
-            Mono<String> recording = Mono.just("ran").doOnNext(feed.events()::add);
-            Disposable mono = feed.mono("b", () -> recording).subscribe();
-            Disposable flux = feed.flux("c", recording::flux).subscribe();
+            Mono<String> recordingMono = Mono.just("ran").doOnNext(feed.events()::add);
+            Disposable mono = feed.mono("b", () -> recordingMono).subscribe();
+            Disposable flux = feed.flux("c", recordingMono::flux).subscribe();
             assertThat(executor.operations()).hasSize(3);
             mono.dispose();
             flux.dispose();
@@ -245,14 +245,14 @@ class ReactiveOperationTests {
     }
 
     @Test
-    void publisherAwaitedBySynchronousOperationSharesItsTurn() {
-        run((feed, executor) -> assertThat(feed.blocking(() ->
+    void publisherAwaitedBySynchronousOperationSharesItsSlot() {
+        run((feed, executor) -> assertThat(feed.runBlocking(() ->
                         feed.proxy().mono("inner", () -> Mono.just("value")).block(TIMEOUT)))
                 .isEqualTo("value"));
     }
 
     @Test
-    void publisherGetsOwnTurnAfterOuterOperationEnds() {
+    void publisherGetsOwnSlotAfterOuterOperationEnds() {
         run((feed, executor) -> {
             AtomicReference<OperationContext> outerContext = new AtomicReference<>();
             feed.mono("outer", () -> {
@@ -284,15 +284,15 @@ class ReactiveOperationTests {
     @Test
     void nestedPublishersWithSameKeyDoNotOverlap() {
         run((feed, executor) -> {
-            Supplier<Mono<String>> part = () -> Mono.just("part")
+            Supplier<Mono<String>> nestedWork = () -> Mono.just("part")
                     .doOnNext(value -> feed.events().add("begins"))
                     .delayElement(Duration.ofMillis(20))
                     .doOnNext(value -> feed.events().add("ends"));
             feed.mono(
                             "outer",
                             () -> Mono.zip(
-                                            feed.proxy().keyed("k", part),
-                                            feed.proxy().keyed("k", part))
+                                            feed.proxy().keyed("k", nestedWork),
+                                            feed.proxy().keyed("k", nestedWork))
                                     .map(Object::toString))
                     .block(TIMEOUT);
             assertThat(feed.events()).containsExactly("begins", "ends", "begins", "ends");
@@ -303,7 +303,7 @@ class ReactiveOperationTests {
     void failedMonoIsRetried() {
         run((feed, executor) -> {
             AtomicInteger attempts = new AtomicInteger();
-            assertThat(feed.retried(() -> Mono.fromCallable(() -> {
+            assertThat(feed.monoWithRetries(() -> Mono.fromCallable(() -> {
                                 if (attempts.incrementAndGet() < 3) {
                                     throw new IOException("again");
                                 }
@@ -317,7 +317,7 @@ class ReactiveOperationTests {
     @Test
     void subscriberContextReachesMethodAndRollback() {
         run((feed, executor) -> {
-            assertThatThrownBy(() -> feed.contextual()
+            assertThatThrownBy(() -> feed.failWithUserFromContext()
                             .contextWrite(context -> context.put("user", "ann"))
                             .block(TIMEOUT))
                     .hasRootCauseMessage("failed for ann");
@@ -401,7 +401,7 @@ class ReactiveOperationTests {
         }
 
         @AtomicOperation
-        String blocking(Supplier<String> body) {
+        String runBlocking(Supplier<String> body) {
             return body.get();
         }
 
@@ -411,12 +411,12 @@ class ReactiveOperationTests {
         }
 
         @AtomicOperation(retries = 2, retryBackoff = "1ms")
-        Mono<String> retried(Supplier<Mono<String>> body) {
+        Mono<String> monoWithRetries(Supplier<Mono<String>> body) {
             return body.get();
         }
 
         @AtomicOperation(rollback = "undoContextual")
-        Mono<String> contextual() {
+        Mono<String> failWithUserFromContext() {
             return Mono.deferContextual(context -> Mono.error(new IOException("failed for " + context.get("user"))));
         }
 

@@ -26,11 +26,11 @@ class RollbackMethodTests {
     void rollbackReceivesArgumentsAndReason() {
         OperationContexts.with(Checkout.class).run(app -> {
             Checkout checkout = app.getBean(Checkout.class);
-            assertThatThrownBy(() -> checkout.withArguments("a", 1)).hasMessage("failed a");
-            assertThatThrownBy(() -> checkout.withContext("b", 2)).hasMessage("failed b");
-            assertThatThrownBy(() -> checkout.withCause("c", 3)).hasMessage("failed c");
+            assertThatThrownBy(() -> checkout.failWithArgumentRollback("a", 1)).hasMessage("failed a");
+            assertThatThrownBy(() -> checkout.failWithContextRollback("b", 2)).hasMessage("failed b");
+            assertThatThrownBy(() -> checkout.failWithCauseRollback("c", 3)).hasMessage("failed c");
             assertThatThrownBy(() -> checkout.withContextOnly("d", 4)).hasMessage("failed d");
-            assertThatThrownBy(() -> checkout.withNothing("e", 5)).hasMessage("failed e");
+            assertThatThrownBy(() -> checkout.failWithNoArgRollback("e", 5)).hasMessage("failed e");
             assertThat(checkout.events())
                     .containsExactly("a1", "b2 FAILED 1", "c3 failed c", "Checkout.withContextOnly", "nothing");
         });
@@ -39,7 +39,7 @@ class RollbackMethodTests {
     @Test
     void successfulMethodIsNotRolledBack() {
         OperationContexts.with(Checkout.class).run(app -> {
-            assertThat(app.getBean(Checkout.class).succeeds("a")).isEqualTo("a");
+            assertThat(app.getBean(Checkout.class).succeed("a")).isEqualTo("a");
             assertThat(app.getBean(Checkout.class).events()).isEmpty();
         });
     }
@@ -48,9 +48,9 @@ class RollbackMethodTests {
     void failingRollbackIsRetriedAndDoesNotHideOriginalFailure() {
         OperationContexts.with(Checkout.class).run(app -> {
             Checkout checkout = app.getBean(Checkout.class);
-            assertThatThrownBy(() -> checkout.undoneOnSecondAttempt("a")).hasMessage("failed a");
+            assertThatThrownBy(() -> checkout.failWithRetriedRollback("a")).hasMessage("failed a");
             assertThat(checkout.events()).containsExactly("attempt 1", "attempt 2");
-            assertThatThrownBy(() -> checkout.neverUndone("b"))
+            assertThatThrownBy(() -> checkout.failWithFailingRollback("b"))
                     .hasMessage("failed b")
                     .satisfies(failure -> assertThat(failure.getSuppressed())
                             .anySatisfy(suppressed -> assertThat(suppressed).hasMessageContaining("cannot undo b")));
@@ -61,9 +61,9 @@ class RollbackMethodTests {
     void asynchronousRollbackIsAwaited() {
         OperationContexts.with(Checkout.class).run(app -> {
             Checkout checkout = app.getBean(Checkout.class);
-            assertThatThrownBy(() -> checkout.undoneByStage("a")).hasMessage("failed a");
-            assertThatThrownBy(() -> checkout.undoneByMono("b")).hasMessage("failed b");
-            assertThatThrownBy(() -> checkout.undoneByFailedStage("c"))
+            assertThatThrownBy(() -> checkout.failWithStageRollback("a")).hasMessage("failed a");
+            assertThatThrownBy(() -> checkout.failWithMonoRollback("b")).hasMessage("failed b");
+            assertThatThrownBy(() -> checkout.failWithFailedStageRollback("c"))
                     .satisfies(failure -> assertThat(failure.getSuppressed())
                             .anySatisfy(suppressed -> assertThat(suppressed).hasMessageContaining("stage of c")));
             assertThat(checkout.events()).containsExactly("stage of a", "mono of b");
@@ -73,7 +73,7 @@ class RollbackMethodTests {
     @Test
     void nestedOperationsAreRolledBackInReverseOrder() {
         OperationContexts.with(Checkout.class, Order.class).run(app -> {
-            assertThatThrownBy(() -> app.getBean(Order.class).failsAfter("1", "2"))
+            assertThatThrownBy(() -> app.getBean(Order.class).runPartsThenFail("1", "2"))
                     .hasMessage("order failed");
             assertThat(app.getBean(Checkout.class).events())
                     .containsExactly("order", "2 OUTER_FAILED 2", "1 OUTER_FAILED 1");
@@ -88,9 +88,9 @@ class RollbackMethodTests {
             Account account = app.getBean(Account.class);
             assertThatThrownBy(() -> account.transfer("x")).hasMessage("failed x");
             assertThat(account.entries()).containsExactly("undone x in undo");
-            assertThatThrownBy(() -> account.transferUndoneByPrivateMethod("y")).hasMessage("failed y");
+            assertThatThrownBy(() -> account.transferWithPrivateRollback("y")).hasMessage("failed y");
             assertThat(account.entries()).containsExactly("undone x in undo", "undone y in null");
-            assertThatThrownBy(() -> account.transferUndoneInSuperclass("z")).hasMessage("failed z");
+            assertThatThrownBy(() -> account.transferWithInheritedRollback("z")).hasMessage("failed z");
             assertThat(account.entries()).last().isEqualTo("undone z in undoInSuperclass");
         });
     }
@@ -102,8 +102,8 @@ class RollbackMethodTests {
         withJdkProxies.run(app -> {
             Book book = app.getBean(Book.class);
             assertThat(AopUtils.isJdkDynamicProxy(book)).isTrue();
-            assertThatThrownBy(book::writeUndoneByInterface).hasMessage("failed");
-            assertThatThrownBy(book::writeUndoneByClass).hasMessage("failed");
+            assertThatThrownBy(book::writeWithInterfaceRollback).hasMessage("failed");
+            assertThatThrownBy(book::writeWithClassRollback).hasMessage("failed");
             assertThat(book.events()).containsExactly("in a transaction: true", "in a transaction: false");
         });
     }
@@ -112,7 +112,7 @@ class RollbackMethodTests {
     void finalRollbackMethodRunsOnTarget() {
         OperationContexts.with(Checkout.class).run(app -> {
             Checkout checkout = app.getBean(Checkout.class);
-            assertThatThrownBy(() -> checkout.undoneByFinal("a")).hasMessage("failed a");
+            assertThatThrownBy(() -> checkout.failWithFinalRollback("a")).hasMessage("failed a");
             assertThat(checkout.events()).containsExactly("final a");
         });
     }
@@ -126,7 +126,7 @@ class RollbackMethodTests {
         }
 
         @AtomicOperation(rollback = "undoArguments")
-        void withArguments(String id, int amount) throws IOException {
+        void failWithArgumentRollback(String id, int amount) throws IOException {
             throw new IOException("failed " + id);
         }
 
@@ -135,7 +135,7 @@ class RollbackMethodTests {
         }
 
         @AtomicOperation(rollback = "undoContext")
-        void withContext(String id, int amount) throws IOException {
+        void failWithContextRollback(String id, int amount) throws IOException {
             throw new IOException("failed " + id);
         }
 
@@ -144,7 +144,7 @@ class RollbackMethodTests {
         }
 
         @AtomicOperation(rollback = "undoCause")
-        void withCause(String id, int amount) throws IOException {
+        void failWithCauseRollback(String id, int amount) throws IOException {
             throw new IOException("failed " + id);
         }
 
@@ -162,7 +162,7 @@ class RollbackMethodTests {
         }
 
         @AtomicOperation(rollback = "undoNothing")
-        void withNothing(String id, int amount) throws IOException {
+        void failWithNoArgRollback(String id, int amount) throws IOException {
             throw new IOException("failed " + id);
         }
 
@@ -172,12 +172,12 @@ class RollbackMethodTests {
         }
 
         @AtomicOperation(rollback = "undoNothing")
-        String succeeds(String id) {
+        String succeed(String id) {
             return id;
         }
 
         @AtomicOperation(rollback = "undoSecondTime")
-        void undoneOnSecondAttempt(String id) throws IOException {
+        void failWithRetriedRollback(String id) throws IOException {
             throw new IOException("failed " + id);
         }
 
@@ -189,7 +189,7 @@ class RollbackMethodTests {
         }
 
         @AtomicOperation(rollback = "cannotUndo", rollbackAttempts = 1)
-        void neverUndone(String id) throws IOException {
+        void failWithFailingRollback(String id) throws IOException {
             throw new IOException("failed " + id);
         }
 
@@ -198,7 +198,7 @@ class RollbackMethodTests {
         }
 
         @AtomicOperation(rollback = "undoByStage")
-        void undoneByStage(String id) throws IOException {
+        void failWithStageRollback(String id) throws IOException {
             throw new IOException("failed " + id);
         }
 
@@ -207,7 +207,7 @@ class RollbackMethodTests {
         }
 
         @AtomicOperation(rollback = "undoByMono")
-        void undoneByMono(String id) throws IOException {
+        void failWithMonoRollback(String id) throws IOException {
             throw new IOException("failed " + id);
         }
 
@@ -216,7 +216,7 @@ class RollbackMethodTests {
         }
 
         @AtomicOperation(rollback = "undoByFailedStage", rollbackAttempts = 1)
-        void undoneByFailedStage(String id) throws IOException {
+        void failWithFailedStageRollback(String id) throws IOException {
             throw new IOException("failed " + id);
         }
 
@@ -225,7 +225,7 @@ class RollbackMethodTests {
         }
 
         @AtomicOperation(rollback = "undoFinal")
-        void undoneByFinal(String id) throws IOException {
+        void failWithFinalRollback(String id) throws IOException {
             throw new IOException("failed " + id);
         }
 
@@ -234,7 +234,7 @@ class RollbackMethodTests {
         }
 
         @AtomicOperation(id = "#id", rollback = "undoPart")
-        String part(String id) {
+        String runPart(String id) {
             return id;
         }
 
@@ -252,9 +252,9 @@ class RollbackMethodTests {
         }
 
         @AtomicOperation(rollback = "undo")
-        void failsAfter(String first, String second) {
-            checkout.part(first);
-            checkout.part(second);
+        void runPartsThenFail(String first, String second) {
+            checkout.runPart(first);
+            checkout.runPart(second);
             throw new IllegalStateException("order failed");
         }
 
@@ -305,7 +305,7 @@ class RollbackMethodTests {
 
         @AtomicOperation(rollback = "undoPrivately")
         @Transactional
-        public void transferUndoneByPrivateMethod(String id) {
+        public void transferWithPrivateRollback(String id) {
             record("done " + id);
             throw new IllegalStateException("failed " + id);
         }
@@ -316,7 +316,7 @@ class RollbackMethodTests {
 
         @AtomicOperation(rollback = "undoInSuperclass")
         @Transactional
-        public void transferUndoneInSuperclass(String id) {
+        public void transferWithInheritedRollback(String id) {
             record("done " + id);
             throw new IllegalStateException("failed " + id);
         }
@@ -329,9 +329,9 @@ class RollbackMethodTests {
     // Public, as required for a JDK proxy
     public interface Book {
 
-        void writeUndoneByInterface();
+        void writeWithInterfaceRollback();
 
-        void writeUndoneByClass();
+        void writeWithClassRollback();
 
         void undoByInterface();
 
@@ -344,13 +344,13 @@ class RollbackMethodTests {
 
         @Override
         @AtomicOperation(rollback = "undoByInterface")
-        public void writeUndoneByInterface() {
+        public void writeWithInterfaceRollback() {
             throw new IllegalStateException("failed");
         }
 
         @Override
         @AtomicOperation(rollback = "undoByClass")
-        public void writeUndoneByClass() {
+        public void writeWithClassRollback() {
             throw new IllegalStateException("failed");
         }
 

@@ -40,24 +40,24 @@ import reactor.core.publisher.Mono;
 
 /** Tests each kind of method with several locks. */
 class SeveralLocksCallTests {
-    private static final Resource A = Resource.of("account", "a");
-    private static final Resource B = Resource.of("account", "b");
+    private static final Resource ACCOUNT_A = Resource.of("account", "a");
+    private static final Resource ACCOUNT_B = Resource.of("account", "b");
     private static final Resource AUDIT = Resource.named("audit");
 
     @Test
     void blockingCallReentersKeysAndFailsIfOneIsLost() {
         run((bank, locks) -> {
-            bank.blocking("b", "a", () -> {
+            bank.transfer("b", "a", () -> {
                 Lease lease = locks.current().orElseThrow();
-                bank.blocking(
+                bank.transfer(
                         "b",
                         "c",
                         () -> assertThat(locks.current().orElseThrow().token())
-                                .isEqualTo(lease.byResource().get(B).token()));
-                assertThat(held(locks)).containsExactlyInAnyOrder(A, B);
+                                .isEqualTo(lease.byResource().get(ACCOUNT_B).token()));
+                assertThat(heldResources(locks)).containsExactlyInAnyOrder(ACCOUNT_A, ACCOUNT_B);
             });
             assertThatExceptionOfType(LeaseLostException.class)
-                    .isThrownBy(() -> bank.blocking("a", "b", () -> locks.revoke(B)));
+                    .isThrownBy(() -> bank.transfer("a", "b", () -> locks.revoke(ACCOUNT_B)));
         });
     }
 
@@ -65,27 +65,27 @@ class SeveralLocksCallTests {
     void stageHoldsAllLocksUntilItCompletes() {
         run((bank, locks) -> {
             CompletableFuture<String> work = new CompletableFuture<>();
-            CompletableFuture<String> result = bank.stage("a", "b", work);
-            assertThat(held(locks)).containsExactlyInAnyOrder(A, B);
+            CompletableFuture<String> result = bank.transferAsync("a", "b", work);
+            assertThat(heldResources(locks)).containsExactlyInAnyOrder(ACCOUNT_A, ACCOUNT_B);
             work.complete("done");
             assertThat(result.join()).isEqualTo("done");
 
-            CompletableFuture<String> endless = bank.stage("a", "b", new CompletableFuture<>());
-            locks.revoke(A);
-            assertThat(OperationContexts.failureOf(endless)).isInstanceOf(LeaseLostException.class);
+            CompletableFuture<String> neverCompleting = bank.transferAsync("a", "b", new CompletableFuture<>());
+            locks.revoke(ACCOUNT_A);
+            assertThat(OperationContexts.awaitFailure(neverCompleting)).isInstanceOf(LeaseLostException.class);
         });
     }
 
     @Test
     void subscriptionReentersKeysOfEnclosingSubscription() {
         run((bank, locks) -> {
-            Mono<Integer> count = Mono.fromSupplier(() -> held(locks).size());
-            assertThat(bank.reactive("a", "b", bank.reactive("b", "c", count)).block())
+            Mono<Integer> count = Mono.fromSupplier(() -> heldResources(locks).size());
+            assertThat(bank.transferReactive("a", "b", bank.transferReactive("b", "c", count)).block())
                     .isEqualTo(3);
-            assertThat(bank.reactive("a", "b", bank.reactiveOperation("c", "b", count))
+            assertThat(bank.transferReactive("a", "b", bank.transferReactiveOperation("c", "b", count))
                             .block())
                     .isEqualTo(3);
-            assertThat(bank.reactiveOperation("a", "b", bank.reactive("b", "a", count))
+            assertThat(bank.transferReactiveOperation("a", "b", bank.transferReactive("b", "a", count))
                             .block())
                     .isEqualTo(2);
         });
@@ -94,12 +94,12 @@ class SeveralLocksCallTests {
     @Test
     void cancelingWaitingSubscriptionReleasesAcquiredLocks() {
         run((bank, locks) -> {
-            Lease other = locks.acquireAsync(B, LockOptions.defaults()).join();
-            Disposable waiting = bank.reactive("a", "b", Mono.just(1)).subscribe();
-            assertThat(held(locks)).containsExactlyInAnyOrder(A, B);
+            Lease otherLease = locks.acquireAsync(ACCOUNT_B, LockOptions.defaults()).join();
+            Disposable waiting = bank.transferReactive("a", "b", Mono.just(1)).subscribe();
+            assertThat(heldResources(locks)).containsExactlyInAnyOrder(ACCOUNT_A, ACCOUNT_B);
             waiting.dispose();
-            assertThat(held(locks)).containsExactly(B);
-            other.close();
+            assertThat(heldResources(locks)).containsExactly(ACCOUNT_B);
+            otherLease.close();
         });
     }
 
@@ -113,7 +113,7 @@ class SeveralLocksCallTests {
                             () -> duringRollback.addAll(
                                     locks.current().orElseThrow().byResource().keySet())))
                     .hasMessage("no money");
-            assertThat(duringRollback).containsExactly(A, B);
+            assertThat(duringRollback).containsExactly(ACCOUNT_A, ACCOUNT_B);
         });
     }
 
@@ -121,14 +121,14 @@ class SeveralLocksCallTests {
     void busyLockDeterminesWhetherCallIsSkipped() {
         run((bank, locks) -> {
             Lease audit = locks.acquireAsync(AUDIT, LockOptions.defaults()).join();
-            assertThat(bank.audited()).isEmpty();
-            assertThat(held(locks))
+            assertThat(bank.runAudit()).isEmpty();
+            assertThat(heldResources(locks))
                     .as("the account's minimum hold must not apply")
                     .containsExactly(AUDIT);
             audit.close();
 
-            Lease account = locks.acquireAsync(A, LockOptions.defaults()).join();
-            assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(bank::audited);
+            Lease account = locks.acquireAsync(ACCOUNT_A, LockOptions.defaults()).join();
+            assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(bank::runAudit);
             account.close();
         });
     }
@@ -140,9 +140,9 @@ class SeveralLocksCallTests {
         OperationContexts.with(Bank.class)
                 .withBean(LeaseStore.class, () -> store)
                 .run(app -> {
-                    assertThat(app.getBean(Bank.class).proceedsWithoutBoth()).isEqualTo("ran");
+                    assertThat(app.getBean(Bank.class).runWithOptionalLocks()).isEqualTo("ran");
                     assertThatExceptionOfType(LockNotAcquiredException.class)
-                            .isThrownBy(app.getBean(Bank.class)::requiresSecondLock);
+                            .isThrownBy(app.getBean(Bank.class)::runWithMandatorySecondLock);
                 });
     }
 
@@ -152,8 +152,8 @@ class SeveralLocksCallTests {
                 .withPropertyValues("coordination.locks.names.audit.lease=1h")
                 .run(app -> {
                     Map<Resource, Duration> remaining =
-                            app.getBean(Bank.class).audited().orElseThrow();
-                    assertThat(remaining.get(A)).isLessThan(Duration.ofMinutes(1));
+                            app.getBean(Bank.class).runAudit().orElseThrow();
+                    assertThat(remaining.get(ACCOUNT_A)).isLessThan(Duration.ofMinutes(1));
                     assertThat(remaining.get(AUDIT)).isGreaterThan(Duration.ofMinutes(1));
                 });
     }
@@ -167,9 +167,9 @@ class SeveralLocksCallTests {
 
             assertThatExceptionOfType(LeaseLostException.class)
                     .isThrownBy(() -> app.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
-                        app.getBean(Bank.class).blocking("a", "b", () -> jdbc.update("insert into entry values (1)"));
-                        assertThat(held(locks)).containsExactlyInAnyOrder(A, B);
-                        locks.revoke(B);
+                        app.getBean(Bank.class).transfer("a", "b", () -> jdbc.update("insert into entry values (1)"));
+                        assertThat(heldResources(locks)).containsExactlyInAnyOrder(ACCOUNT_A, ACCOUNT_B);
+                        locks.revoke(ACCOUNT_B);
                     }));
 
             assertThat(jdbc.queryForList("select id from entry")).isEmpty();
@@ -185,21 +185,21 @@ class SeveralLocksCallTests {
                 .run(app -> {
                     DistributedLockManager locks = app.getBean(DistributedLockManager.class);
                     JdbcFencingGuard guard = app.getBean(JdbcFencingGuard.class);
-                    for (Resource stale : List.of(A, B)) {
+                    for (Resource staleResource : List.of(ACCOUNT_A, ACCOUNT_B)) {
                         assertThatExceptionOfType(StaleTokenException.class)
-                                .isThrownBy(() -> app.getBean(Bank.class).blocking("a", "b", () -> {
+                                .isThrownBy(() -> app.getBean(Bank.class).transfer("a", "b", () -> {
                                     Lease lease = locks.current().orElseThrow();
                                     guard.shutOut(
-                                            stale, lease.byResource().get(stale).token());
+                                            staleResource, lease.byResource().get(staleResource).token());
                                     app.getBean(TransactionTemplate.class)
                                             .executeWithoutResult(status -> guard.check(lease));
                                 }))
-                                .withMessageContaining(stale.toString());
+                                .withMessageContaining(staleResource.toString());
                     }
                 });
     }
 
-    private static List<Resource> held(DistributedLockManager locks) {
+    private static List<Resource> heldResources(DistributedLockManager locks) {
         return locks.locks().stream()
                 .filter(lock -> lock.held() != null)
                 .map(LockStatus::resource)
@@ -222,24 +222,24 @@ class SeveralLocksCallTests {
         }
 
         @WithLock(name = "account", key = "{#from, #to}")
-        public void blocking(String from, String to, Runnable body) {
+        public void transfer(String from, String to, Runnable body) {
             body.run();
         }
 
         @WithLock(name = "account", key = "#from")
         @WithLock(name = "account", key = "#to", onLost = OnLost.INTERRUPT)
-        public CompletableFuture<String> stage(String from, String to, CompletableFuture<String> work) {
+        public CompletableFuture<String> transferAsync(String from, String to, CompletableFuture<String> work) {
             return work;
         }
 
         @WithLock(name = "account", key = "{#from, #to}")
-        public Mono<Integer> reactive(String from, String to, Mono<Integer> work) {
+        public Mono<Integer> transferReactive(String from, String to, Mono<Integer> work) {
             return work;
         }
 
         @AtomicOperation
         @WithLock(name = "account", key = "{#from, #to}")
-        public Mono<Integer> reactiveOperation(String from, String to, Mono<Integer> work) {
+        public Mono<Integer> transferReactiveOperation(String from, String to, Mono<Integer> work) {
             return work;
         }
 
@@ -255,19 +255,19 @@ class SeveralLocksCallTests {
 
         @WithLock(name = "account", key = "'a'", minimumHold = "1h")
         @WithLock(name = "audit", waitAtMost = "0s", whenBusy = WhenBusy.SKIP)
-        public Optional<Map<Resource, Duration>> audited() {
+        public Optional<Map<Resource, Duration>> runAudit() {
             return Optional.of(locks.current().orElseThrow().byResource().values().stream()
                     .collect(Collectors.toMap(Lease::resource, Lease::remaining)));
         }
 
         @WithLock(name = "first", waitAtMost = "0s", onStoreFailure = OnStoreFailure.PROCEED)
         @WithLock(name = "second", onStoreFailure = OnStoreFailure.PROCEED)
-        public String proceedsWithoutBoth() {
+        public String runWithOptionalLocks() {
             return "ran";
         }
 
         @WithLock(name = "first", waitAtMost = "0s", onStoreFailure = OnStoreFailure.PROCEED)
         @WithLock("second")
-        public void requiresSecondLock() {}
+        public void runWithMandatorySecondLock() {}
     }
 }

@@ -26,12 +26,12 @@ class SeveralLocksDeclarationTests {
     void allAnnotationsOfAMethodApply() {
         LockContext.with(Bank.class).run(app -> {
             Bank bank = app.getBean(Bank.class);
-            assertThat(bank.repeated("b", "a")).containsExactly("account a", "account b");
-            assertThat(bank.repeated("a", "a")).containsExactly("account a");
-            assertThat(bank.composed("b", "a")).containsExactly("account a", "account b");
-            assertThat(bank.composedAndDirect("a")).containsExactly("account a", "audit ");
-            assertThat(bank.composedOfTwo("b", "a")).containsExactly("account a", "account b");
-            assertThat(bank.repeatedComposed("b", "a")).containsExactly("account a", "account b");
+            assertThat(bank.withRepeatedAnnotations("b", "a")).containsExactly("account a", "account b");
+            assertThat(bank.withRepeatedAnnotations("a", "a")).containsExactly("account a");
+            assertThat(bank.withComposedAnnotations("b", "a")).containsExactly("account a", "account b");
+            assertThat(bank.withComposedAndDirectAnnotations("a")).containsExactly("account a", "audit ");
+            assertThat(bank.withAnnotationComposedOfTwo("b", "a")).containsExactly("account a", "account b");
+            assertThat(bank.withRepeatedComposedAnnotations("b", "a")).containsExactly("account a", "account b");
         });
     }
 
@@ -42,8 +42,8 @@ class SeveralLocksDeclarationTests {
             assertThat(bank.withKeys(List.of(2, 10, 2L))).containsExactly("account 10", "account 2");
             assertThat(bank.withKeys(new long[] {2, 1})).containsExactly("account 1", "account 2");
             assertThat(bank.withKeys(Optional.of(Set.of("b", "B")))).containsExactly("account B", "account b");
-            assertThat(bank.inline("b", "a")).containsExactly("account a", "account b");
-            assertThat(bank.projected(List.of(new Order(2), new Order(1)))).containsExactly("order 1", "order 2");
+            assertThat(bank.withInlineList("b", "a")).containsExactly("account a", "account b");
+            assertThat(bank.withProjection(List.of(new Order(2), new Order(1)))).containsExactly("order 1", "order 2");
             assertThat(bank.withOptionalLocks(List.of())).containsExactly("audit ");
         });
     }
@@ -52,13 +52,13 @@ class SeveralLocksDeclarationTests {
     void invalidCollectionsAreRejectedBeforeLocking() {
         LockContext.with(Bank.class).run(app -> {
             Bank bank = app.getBean(Bank.class);
-            Map<Object, String> refusals = Map.of(
+            Map<Object, String> expectedMessages = Map.of(
                     List.of(), "has no elements for this call of",
                     Arrays.asList("a", null), "has a null element",
                     List.of("a", " "), "is blank",
                     List.of(List.of("a")), "not a single value",
                     IntStream.rangeClosed(0, 1_000).toArray(), "at most 1000 different resources");
-            refusals.forEach((keys, expectedMessage) -> assertThatThrownBy(() -> bank.withKeys(keys))
+            expectedMessages.forEach((keys, expectedMessage) -> assertThatThrownBy(() -> bank.withKeys(keys))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining(expectedMessage));
             assertThat(app.getBean(DistributedLockManager.class).locks()).isEmpty();
@@ -111,7 +111,7 @@ class SeveralLocksDeclarationTests {
         LocksAccount[] value();
     }
 
-    private static List<String> held(DistributedLockManager locks) {
+    private static List<String> heldLockNames(DistributedLockManager locks) {
         return locks.current().orElseThrow().byResource().keySet().stream()
                 .map(resource -> resource.name() + " " + resource.key())
                 .toList();
@@ -126,52 +126,52 @@ class SeveralLocksDeclarationTests {
 
         @WithLock(name = "account", key = "#from")
         @WithLock(name = "account", key = "#to")
-        List<String> repeated(String from, String to) {
-            return held(locks);
+        List<String> withRepeatedAnnotations(String from, String to) {
+            return heldLockNames(locks);
         }
 
         @LocksSource
         @LocksTarget
-        List<String> composed(String from, String to) {
-            return held(locks);
+        List<String> withComposedAnnotations(String from, String to) {
+            return heldLockNames(locks);
         }
 
         @WithLock("audit")
         @LocksSource
-        List<String> composedAndDirect(String from) {
-            return held(locks);
+        List<String> withComposedAndDirectAnnotations(String from) {
+            return heldLockNames(locks);
         }
 
         @LocksBoth
-        List<String> composedOfTwo(String from, String to) {
-            return held(locks);
+        List<String> withAnnotationComposedOfTwo(String from, String to) {
+            return heldLockNames(locks);
         }
 
         @LocksAccount("#from")
         @LocksAccount("#to")
-        List<String> repeatedComposed(String from, String to) {
-            return held(locks);
+        List<String> withRepeatedComposedAnnotations(String from, String to) {
+            return heldLockNames(locks);
         }
 
         @WithLock(name = "account", key = "#keys")
         List<String> withKeys(Object keys) {
-            return held(locks);
+            return heldLockNames(locks);
         }
 
         @WithLock(name = "account", key = "{#from, #to}")
-        List<String> inline(String from, String to) {
-            return held(locks);
+        List<String> withInlineList(String from, String to) {
+            return heldLockNames(locks);
         }
 
         @WithLock(name = "order", key = "#orders.![id]")
-        List<String> projected(List<Order> orders) {
-            return held(locks);
+        List<String> withProjection(List<Order> orders) {
+            return heldLockNames(locks);
         }
 
         @WithLock(name = "account", key = "#keys")
         @WithLock("audit")
         List<String> withOptionalLocks(List<String> keys) {
-            return held(locks);
+            return heldLockNames(locks);
         }
     }
 
@@ -197,31 +197,31 @@ class SeveralLocksDeclarationTests {
 
         @Override
         public List<String> inherited(String from, String to) {
-            return held(locks);
+            return heldLockNames(locks);
         }
 
         @Override
         @WithLock("branch")
         public List<String> replacedByOne(String from, String to) {
-            return held(locks);
+            return heldLockNames(locks);
         }
 
         @Override
         @LocksSource
         @LocksTarget
         public List<String> replacedByTwo(String from, String to) {
-            return held(locks);
+            return heldLockNames(locks);
         }
     }
 
     static class InvalidDeclarations {
         @WithLock(name = "first", key = "#unknown")
         @WithLock(name = "second", lease = "soon")
-        void twoMistakes() {}
+        void withInvalidAttributes() {}
 
         @WithLock("first")
         @WithLock("second")
         @SuppressWarnings("UnusedMethod") // found by the startup validation
-        private void hidden() {}
+        private void privateMethod() {}
     }
 }

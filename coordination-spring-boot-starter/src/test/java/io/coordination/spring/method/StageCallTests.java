@@ -34,11 +34,11 @@ class StageCallTests {
             });
             assertThat(locks.current()).isEmpty();
             assertThat(locks.locks()).hasSize(1);
-            CompletableFuture<Integer> heldOnCompletion =
+            CompletableFuture<Integer> lockCountOnCompletion =
                     result.thenApply(value -> locks.locks().size());
             work.complete("done");
             assertThat(result).isCompletedWithValue("done");
-            assertThat(heldOnCompletion).isCompletedWithValue(0);
+            assertThat(lockCountOnCompletion).isCompletedWithValue(0);
         });
     }
 
@@ -129,7 +129,7 @@ class StageCallTests {
     @Test
     void lostLeaseCancelsWorkIfConfigured() {
         run((app, jobs, locks) -> {
-            CompletableFuture<String> result = jobs.interrupted(() -> loseLease(app, locks));
+            CompletableFuture<String> result = jobs.futureInterruptedOnLoss(() -> loseLease(app, locks));
             assertThatThrownBy(result::join).hasCauseInstanceOf(LeaseLostException.class);
             assertThatThrownBy(work::join).isInstanceOf(CancellationException.class);
             assertThat(Thread.interrupted()).isFalse();
@@ -149,12 +149,12 @@ class StageCallTests {
     }
 
     private CompletableFuture<String> loseLease(AssertableApplicationContext app, DistributedLockManager locks) {
-        app.getBean(JumpingTime.class).expire(locks.current().orElseThrow());
+        app.getBean(OffsetTimeSource.class).expire(locks.current().orElseThrow());
         return work;
     }
 
     private static void run(Scenario scenario) {
-        LockContext.with(Jobs.class, JumpingTime.class)
+        LockContext.with(Jobs.class, OffsetTimeSource.class)
                 .run(app -> scenario.run(app, app.getBean(Jobs.class), app.getBean(DistributedLockManager.class)));
     }
 
@@ -175,7 +175,7 @@ class StageCallTests {
         }
 
         @WithLock(name = "job", onLost = OnLost.INTERRUPT)
-        CompletableFuture<String> interrupted(Supplier<CompletableFuture<String>> body) {
+        CompletableFuture<String> futureInterruptedOnLoss(Supplier<CompletableFuture<String>> body) {
             return body.get();
         }
 

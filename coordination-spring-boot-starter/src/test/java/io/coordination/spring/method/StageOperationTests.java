@@ -22,12 +22,12 @@ class StageOperationTests {
     private final CompletableFuture<String> work = new CompletableFuture<>();
 
     @Test
-    void turnIsHeldUntilStageCompletes() {
+    void slotIsHeldUntilStageCompletes() {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.future(() -> work);
             assertThat(result).isNotDone();
             assertThat(executor.counts().running()).isEqualTo(1);
-            CompletableFuture<CompletableFuture<String>> second = OperationContexts.onOtherThread(
+            CompletableFuture<CompletableFuture<String>> second = OperationContexts.callOnOtherThread(
                     () -> jobs.future(() -> CompletableFuture.completedFuture("second")));
             await().until(() -> executor.operations().size() == 2);
             assertThat(second).isNotDone();
@@ -55,12 +55,12 @@ class StageOperationTests {
     void originalFailureIsReportedAfterRollback() {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.future(() -> work);
-            List<String> seen = new CopyOnWriteArrayList<>();
-            CompletableFuture<String> notified = result.whenComplete((value, failure) -> seen.addAll(jobs.events()));
+            List<String> eventsAtCompletion = new CopyOnWriteArrayList<>();
+            CompletableFuture<String> notified = result.whenComplete((value, failure) -> eventsAtCompletion.addAll(jobs.events()));
             IOException failure = new IOException("failed");
             work.completeExceptionally(failure);
-            assertThat(OperationContexts.failureOf(notified)).isSameAs(failure);
-            assertThat(seen).containsExactly("undone");
+            assertThat(OperationContexts.awaitFailure(notified)).isSameAs(failure);
+            assertThat(eventsAtCompletion).containsExactly("undone");
         });
     }
 
@@ -70,9 +70,9 @@ class StageOperationTests {
             CompletableFuture<String> result = jobs.future(() -> {
                 throw new IllegalStateException("thrown");
             });
-            assertThat(OperationContexts.failureOf(result)).hasMessage("thrown");
+            assertThat(OperationContexts.awaitFailure(result)).hasMessage("thrown");
             assertThat(jobs.events()).containsExactly("undone");
-            assertThat(OperationContexts.failureOf(jobs.future(() -> null)))
+            assertThat(OperationContexts.awaitFailure(jobs.future(() -> null)))
                     .hasMessageContaining("returned null instead of a stage");
         });
     }
@@ -97,14 +97,14 @@ class StageOperationTests {
     void slowStageTimesOut() {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.withShortTimeout(() -> work);
-            assertThat(OperationContexts.failureOf(result)).isInstanceOf(OperationTimeoutException.class);
+            assertThat(OperationContexts.awaitFailure(result)).isInstanceOf(OperationTimeoutException.class);
             work.complete("late");
             await().until(() -> executor.operations().isEmpty());
         });
     }
 
     @Test
-    void nestedAsynchronousMethodSharesTheTurn() {
+    void nestedAsynchronousMethodSharesTheSlot() {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.future(() -> jobs.proxy()
                     .stage(() -> work)

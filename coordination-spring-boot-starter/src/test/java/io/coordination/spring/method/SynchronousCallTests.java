@@ -95,17 +95,17 @@ class SynchronousCallTests {
     void nameCanComeFromProperty() {
         LockContext.with(Desk.class)
                 .withPropertyValues("desk.lock=front desk")
-                .run(app -> assertThat(app.getBean(Desk.class).configured()).isEqualTo(Resource.named("front desk")));
+                .run(app -> assertThat(app.getBean(Desk.class).withConfiguredName()).isEqualTo(Resource.named("front desk")));
     }
 
     @Test
     void composedAnnotationIsSupported() {
         LockContext.with(Desk.class).run(app -> {
-            assertThat(app.getBean(Desk.class).composed("7")).isEqualTo(Resource.of("order", "7"));
+            assertThat(app.getBean(Desk.class).withComposedAnnotation("7")).isEqualTo(Resource.of("order", "7"));
             try (Lease competingLease =
                     app.getBean(DistributedLockManager.class).acquire(Resource.of("order", "7"))) {
                 competingLease.ensureHeld();
-                assertThat(app.getBean(Desk.class).composedOrSkipped("7")).isEmpty();
+                assertThat(app.getBean(Desk.class).withComposedAnnotationOrSkip("7")).isEmpty();
             }
         });
     }
@@ -131,8 +131,8 @@ class SynchronousCallTests {
             assertThatThrownBy(() -> app.getBean(Desk.class).skippedVoid())
                     .isInstanceOfSatisfying(
                             LockNotAcquiredException.class,
-                            refused ->
-                                    assertThat(refused.reason()).isEqualTo(LockNotAcquiredException.Reason.SHUT_DOWN));
+                            exception ->
+                                    assertThat(exception.reason()).isEqualTo(LockNotAcquiredException.Reason.SHUT_DOWN));
         });
     }
 
@@ -168,9 +168,9 @@ class SynchronousCallTests {
 
     @Test
     void lostLeaseFailsCallThatReturnedNormally() {
-        LockContext.with(Desk.class, JumpingTime.class).run(app -> {
+        LockContext.with(Desk.class, OffsetTimeSource.class).run(app -> {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-            JumpingTime time = app.getBean(JumpingTime.class);
+            OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             assertThatThrownBy(() -> app.getBean(Desk.class).guarded(() -> {
                         time.expire(locks.current().orElseThrow());
                         return "returned";
@@ -181,9 +181,9 @@ class SynchronousCallTests {
 
     @Test
     void methodExceptionTakesPrecedenceOverLostLease() {
-        LockContext.with(Desk.class, JumpingTime.class).run(app -> {
+        LockContext.with(Desk.class, OffsetTimeSource.class).run(app -> {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-            JumpingTime time = app.getBean(JumpingTime.class);
+            OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             assertThatThrownBy(() -> app.getBean(Desk.class).guarded(() -> {
                         time.expire(locks.current().orElseThrow());
                         throw new IllegalStateException("method failed");
@@ -197,11 +197,11 @@ class SynchronousCallTests {
 
     @Test
     void lostLeaseInterruptsMethodIfConfigured() {
-        LockContext.with(Desk.class, JumpingTime.class).run(app -> {
+        LockContext.with(Desk.class, OffsetTimeSource.class).run(app -> {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-            JumpingTime time = app.getBean(JumpingTime.class);
+            OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             assertThatThrownBy(() -> app.getBean(Desk.class)
-                            .interruptedWhenLost(
+                            .runInterruptedOnLoss(
                                     () -> time.expire(locks.current().orElseThrow())))
                     .isInstanceOf(InterruptedException.class)
                     .satisfies(thrown -> assertThat(thrown.getSuppressed())
@@ -243,7 +243,7 @@ class SynchronousCallTests {
             this.locks = locks;
         }
 
-        private Resource current() {
+        private Resource currentResource() {
             return locks.getObject().current().orElseThrow().resource();
         }
 
@@ -256,43 +256,43 @@ class SynchronousCallTests {
             return body.get();
         }
 
-        private Duration remaining() {
+        private Duration remainingLeaseTime() {
             return locks.getObject().current().orElseThrow().remaining();
         }
 
         @WithLock("plain")
         Duration plainLease() {
-            return remaining();
+            return remainingLeaseTime();
         }
 
         @WithLock(name = "annotated", lease = "1h")
         Duration annotatedLease() {
-            return remaining();
+            return remainingLeaseTime();
         }
 
         @WithLock(name = "named", lease = "1h")
         Duration namedLease() {
-            return remaining();
+            return remainingLeaseTime();
         }
 
         @WithLock
         Resource unnamed() {
-            return current();
+            return currentResource();
         }
 
         @WithLock("${desk.lock:desk}")
-        Resource configured() {
-            return current();
+        Resource withConfiguredName() {
+            return currentResource();
         }
 
         @OrderLock(order = "#id")
-        Resource composed(String id) {
-            return current();
+        Resource withComposedAnnotation(String id) {
+            return currentResource();
         }
 
         @OrderLock(order = "#id", otherwise = WhenBusy.SKIP)
-        Optional<Resource> composedOrSkipped(String id) {
-            return Optional.of(current());
+        Optional<Resource> withComposedAnnotationOrSkip(String id) {
+            return Optional.of(currentResource());
         }
 
         @WithLock(name = "skipped", waitAtMost = "0s", whenBusy = WhenBusy.SKIP)
@@ -317,8 +317,8 @@ class SynchronousCallTests {
         }
 
         @WithLock(name = "guarded", onLost = OnLost.INTERRUPT)
-        void interruptedWhenLost(Runnable loss) throws InterruptedException {
-            loss.run();
+        void runInterruptedOnLoss(Runnable loseLease) throws InterruptedException {
+            loseLease.run();
             new CountDownLatch(1).await();
         }
     }

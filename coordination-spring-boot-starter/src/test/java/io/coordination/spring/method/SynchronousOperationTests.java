@@ -36,7 +36,7 @@ import org.springframework.core.annotation.AliasFor;
 class SynchronousOperationTests {
 
     @Test
-    void methodRunsInItsTurnOnCallersThread() {
+    void methodRunsAsOperationOnCallersThread() {
         run((app, desk, executor) -> {
             OperationStatus status = (OperationStatus) desk.plain(() -> {
                 assertThat(executor.current()).map(OperationContext::name).contains("Desk.plain");
@@ -85,17 +85,17 @@ class SynchronousOperationTests {
                 .run(app -> {
                     Desk desk = app.getBean(Desk.class);
                     AtomicOperationExecutor executor = app.getBean(AtomicOperationExecutor.class);
-                    CountDownLatch inside = new CountDownLatch(1);
+                    CountDownLatch started = new CountDownLatch(1);
                     CountDownLatch release = new CountDownLatch(1);
-                    CompletableFuture<Object> first = OperationContexts.onOtherThread(() -> desk.described("7", () -> {
-                        inside.countDown();
+                    CompletableFuture<Object> first = OperationContexts.callOnOtherThread(() -> desk.described("7", () -> {
+                        started.countDown();
                         release.await();
                         return "first";
                     }));
-                    inside.await();
-                    CompletableFuture<Object> second = OperationContexts.onOtherThread(() ->
-                            desk.sharesKey("customer-7", () -> executor.counts().running()));
-                    assertThat(desk.sharesKey("customer-8", () -> "concurrent")).isEqualTo("concurrent");
+                    started.await();
+                    CompletableFuture<Object> second = OperationContexts.callOnOtherThread(() ->
+                            desk.runWithKey("customer-7", () -> executor.counts().running()));
+                    assertThat(desk.runWithKey("customer-8", () -> "concurrent")).isEqualTo("concurrent");
                     await().until(() -> executor.operations().size() == 2);
                     assertThat(executor.operations())
                             .extracting(OperationStatus::key)
@@ -126,7 +126,7 @@ class SynchronousOperationTests {
                                     .toMinutes()))
                     .asInstanceOf(org.assertj.core.api.InstanceOfAssertFactories.LONG)
                     .isBetween(50L, 60L);
-            assertThat(desk.withoutLimit(
+            assertThat(desk.runWithoutTimeout(
                             () -> executor.current().orElseThrow().remaining().isPresent()))
                     .isEqualTo(false);
         });
@@ -135,7 +135,7 @@ class SynchronousOperationTests {
     @Test
     void slowMethodIsInterruptedAndTimesOut() {
         run((app, desk, executor) -> {
-            assertThatThrownBy(() -> desk.withShortTimeout(() -> {
+            assertThatThrownBy(() -> desk.runWithShortTimeout(() -> {
                         new CountDownLatch(1).await();
                         return "";
                     }))
@@ -166,11 +166,11 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void failedMethodIsRetriedInSameTurn() {
+    void failedMethodIsRetriedInSameOperation() {
         run((app, desk, executor) -> {
             AtomicInteger attempts = new AtomicInteger();
             List<String> ids = new ArrayList<>();
-            assertThat(desk.retried(() -> {
+            assertThat(desk.runWithRetries(() -> {
                         ids.add(executor.current().orElseThrow().id());
                         if (attempts.incrementAndGet() < 3) {
                             throw new IOException("again");
@@ -188,30 +188,30 @@ class SynchronousOperationTests {
                         () -> desk.described("7", () -> desk.described("7", () -> "nested")))
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(Reason.DUPLICATE)));
+                        exception -> assertThat(exception.reason()).isEqualTo(Reason.DUPLICATE)));
     }
 
     @Test
     void joiningCallReceivesOutcomeOfFirstCall() {
         run((app, desk, executor) -> {
-            CountDownLatch inside = new CountDownLatch(1);
+            CountDownLatch started = new CountDownLatch(1);
             CountDownLatch release = new CountDownLatch(1);
             IOException failure = new IOException("shared failure");
-            CompletableFuture<Object> first = OperationContexts.onOtherThread(() -> desk.joined("7", () -> {
-                inside.countDown();
+            CompletableFuture<Object> first = OperationContexts.callOnOtherThread(() -> desk.joined("7", () -> {
+                started.countDown();
                 release.await();
                 throw failure;
             }));
-            inside.await();
-            Thread[] joining = new Thread[1];
-            CompletableFuture<Object> second = OperationContexts.onOtherThread(() -> {
-                joining[0] = Thread.currentThread();
+            started.await();
+            Thread[] joiningThread = new Thread[1];
+            CompletableFuture<Object> second = OperationContexts.callOnOtherThread(() -> {
+                joiningThread[0] = Thread.currentThread();
                 return desk.joined("7", () -> "second");
             });
-            await().until(() -> joining[0] != null && joining[0].getState() == Thread.State.WAITING);
+            await().until(() -> joiningThread[0] != null && joiningThread[0].getState() == Thread.State.WAITING);
             release.countDown();
-            assertThat(OperationContexts.failureOf(first)).isSameAs(failure);
-            assertThat(OperationContexts.failureOf(second)).isSameAs(failure);
+            assertThat(OperationContexts.awaitFailure(first)).isSameAs(failure);
+            assertThat(OperationContexts.awaitFailure(second)).isSameAs(failure);
         });
     }
 
@@ -221,7 +221,7 @@ class SynchronousOperationTests {
             assertThatThrownBy(() -> desk.after("7", () -> "early"))
                     .isInstanceOfSatisfying(
                             OperationRejectedException.class,
-                            refused -> assertThat(refused.reason()).isEqualTo(Reason.UNKNOWN_DEPENDENCY));
+                            exception -> assertThat(exception.reason()).isEqualTo(Reason.UNKNOWN_DEPENDENCY));
             desk.described("7", () -> "first");
             assertThat(desk.after("7", () -> "second")).isEqualTo("second");
             assertThatThrownBy(() -> desk.described("8", () -> {
@@ -253,14 +253,14 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void nestedCallSharesTheOuterTurn() {
+    void nestedCallSharesTheOuterSlot() {
         run((app, desk, executor) -> assertThat(desk.plain(() -> desk.described("7", () -> "nested")))
                 .isEqualTo("nested"));
     }
 
     @Test
     void composedAnnotationIsSupported() {
-        run((app, desk, executor) -> assertThat(desk.composed("7")).isEqualTo("urgent:7"));
+        run((app, desk, executor) -> assertThat(desk.runWithComposedAnnotation("7")).isEqualTo("urgent:7"));
     }
 
     @Test
@@ -275,14 +275,14 @@ class SynchronousOperationTests {
     @Test
     void interruptWhileWaitingIsThrownOrPreserved() {
         run((app, desk, executor) -> {
-            CountDownLatch inside = new CountDownLatch(1);
+            CountDownLatch started = new CountDownLatch(1);
             CountDownLatch release = new CountDownLatch(1);
-            CompletableFuture<Object> first = OperationContexts.onOtherThread(() -> desk.plain(() -> {
-                inside.countDown();
+            CompletableFuture<Object> first = OperationContexts.callOnOtherThread(() -> desk.plain(() -> {
+                started.countDown();
                 release.await();
                 return "first";
             }));
-            inside.await();
+            started.await();
             Thread.currentThread().interrupt();
             assertThatThrownBy(() -> desk.plain(() -> "ran")).isInstanceOf(InterruptedException.class);
             assertThat(Thread.interrupted()).isFalse();
@@ -388,27 +388,27 @@ class SynchronousOperationTests {
         }
 
         @AtomicOperation(key = "#key")
-        Object sharesKey(String key, Callable<?> body) throws Exception {
+        Object runWithKey(String key, Callable<?> body) throws Exception {
             return body.call();
         }
 
         @AtomicOperation(timeout = "none")
-        Object withoutLimit(Callable<?> body) throws Exception {
+        Object runWithoutTimeout(Callable<?> body) throws Exception {
             return body.call();
         }
 
         @AtomicOperation(timeout = "50ms")
-        Object withShortTimeout(Callable<?> body) throws Exception {
+        Object runWithShortTimeout(Callable<?> body) throws Exception {
             return body.call();
         }
 
         @AtomicOperation(retries = 2, retryBackoff = "1ms")
-        Object retried(Callable<?> body) throws Exception {
+        Object runWithRetries(Callable<?> body) throws Exception {
             return body.call();
         }
 
         @Urgent(order = "#order")
-        String composed(String order) {
+        String runWithComposedAnnotation(String order) {
             return executor.getObject().current().orElseThrow().id();
         }
 

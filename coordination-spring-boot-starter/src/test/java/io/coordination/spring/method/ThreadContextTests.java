@@ -18,18 +18,18 @@ import org.junit.jupiter.api.Test;
 /** Verifies that thread-local context, such as the Spring Security user, is available to the code of an operation. */
 class ThreadContextTests {
 
-    private static final String KEY = "user of this test";
+    private static final String ACCESSOR_KEY = "user of this test";
     private static final ThreadLocal<String> USER = new ThreadLocal<>();
 
     @BeforeEach
-    void register() {
-        ContextRegistry.getInstance().registerThreadLocalAccessor(KEY, USER);
+    void registerAccessor() {
+        ContextRegistry.getInstance().registerThreadLocalAccessor(ACCESSOR_KEY, USER);
         USER.set("ada");
     }
 
     @AfterEach
-    void unregister() {
-        ContextRegistry.getInstance().removeThreadLocalAccessor(KEY);
+    void unregisterAccessor() {
+        ContextRegistry.getInstance().removeThreadLocalAccessor(ACCESSOR_KEY);
         USER.remove();
     }
 

@@ -33,12 +33,12 @@ class TransactionTests {
 
     @Test
     void nextHolderSeesWhatWasCommittedUnderLock() {
-        LockContext.withDatabaseAnd(TransactionsFirst.class, Sales.class).run(app -> {
-            Sales sales = prepareSales(app);
+        LockContext.withDatabaseAnd(TransactionAdviceFirstConfiguration.class, SalesService.class).run(app -> {
+            SalesService sales = prepareSales(app);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             CompletableFuture<?>[] next = new CompletableFuture<?>[1];
             sales.sell(() -> {
-                next[0] = CompletableFuture.supplyAsync(sales::soldUnderLock);
+                next[0] = CompletableFuture.supplyAsync(sales::countSalesUnderLock);
                 await().until(() ->
                         locks.locks().stream().mapToInt(LockStatus::waiting).sum() == 1);
             });
@@ -48,12 +48,12 @@ class TransactionTests {
 
     @Test
     void lockEnclosesTheTransaction() {
-        LockContext.withDatabaseAnd(TransactionsFirst.class, Probe.class, Sales.class)
+        LockContext.withDatabaseAnd(TransactionAdviceFirstConfiguration.class, Probe.class, SalesService.class)
                 .run(app -> {
-                    Sales sales = prepareSales(app);
+                    SalesService sales = prepareSales(app);
                     DistributedLockManager locks = app.getBean(DistributedLockManager.class);
                     List<Resource> heldAtCompletion = new ArrayList<>();
-                    sales.sellProbed(() ->
+                    sales.sellWithProbedKey(() ->
                             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                                 @Override
                                 public void afterCompletion(int status) {
@@ -66,12 +66,12 @@ class TransactionTests {
 
     @Test
     void transactionUnderLostLeaseIsNotCommitted() {
-        LockContext.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepareSales(app);
-            JumpingTime time = app.getBean(JumpingTime.class);
+        LockContext.withDatabaseAnd(OffsetTimeSource.class, SalesService.class).run(app -> {
+            SalesService sales = prepareSales(app);
+            OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             assertThatThrownBy(() ->
-                            sales.sellBriefly(() -> time.expire(locks.current().orElseThrow())))
+                            sales.sellWithShortLease(() -> time.expire(locks.current().orElseThrow())))
                     .isInstanceOf(LeaseLostException.class);
             assertThat(sales.sold()).isZero();
         });
@@ -79,10 +79,10 @@ class TransactionTests {
 
     @Test
     void everyEnclosingLeaseIsChecked() {
-        LockContext.withDatabaseAnd(JumpingTime.class, Sales.class, Office.class)
+        LockContext.withDatabaseAnd(OffsetTimeSource.class, SalesService.class, Office.class)
                 .run(app -> {
-                    Sales sales = prepareSales(app);
-                    JumpingTime time = app.getBean(JumpingTime.class);
+                    SalesService sales = prepareSales(app);
+                    OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
                     DistributedLockManager locks = app.getBean(DistributedLockManager.class);
                     assertThatThrownBy(() -> app.getBean(Office.class).runLocked(() -> {
                                 Lease outer = locks.current().orElseThrow();
@@ -95,14 +95,14 @@ class TransactionTests {
 
     @Test
     void programmaticallyAcquiredLeaseIsChecked() {
-        LockContext.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepareSales(app);
-            JumpingTime time = app.getBean(JumpingTime.class);
+        LockContext.withDatabaseAnd(OffsetTimeSource.class, SalesService.class).run(app -> {
+            SalesService sales = prepareSales(app);
+            OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             assertThatThrownBy(() -> locks.run(
                             Resource.named("programmatic"),
                             lease -> transaction(app).executeWithoutResult(status -> {
-                                sales.insert();
+                                sales.insertSale();
                                 time.expire(lease);
                             })))
                     .isInstanceOf(LeaseLostException.class);
@@ -112,9 +112,9 @@ class TransactionTests {
 
     @Test
     void lockIsHeldUntilOuterTransactionCompletes() {
-        LockContext.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepareSales(app);
-            JumpingTime time = app.getBean(JumpingTime.class);
+        LockContext.withDatabaseAnd(OffsetTimeSource.class, SalesService.class).run(app -> {
+            SalesService sales = prepareSales(app);
+            OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             transaction(app).executeWithoutResult(status -> {
                 sales.sell(() -> {});
@@ -130,9 +130,9 @@ class TransactionTests {
 
     @Test
     void lockIsReleasedWhenOuterTransactionRollsBack() {
-        LockContext.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepareSales(app);
-            JumpingTime time = app.getBean(JumpingTime.class);
+        LockContext.withDatabaseAnd(OffsetTimeSource.class, SalesService.class).run(app -> {
+            SalesService sales = prepareSales(app);
+            OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             transaction(app).executeWithoutResult(status -> {
                 sales.sell(() -> {});
@@ -146,12 +146,12 @@ class TransactionTests {
 
     @Test
     void outerTransactionWithLostLeaseIsNotCommitted() {
-        LockContext.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepareSales(app);
-            JumpingTime time = app.getBean(JumpingTime.class);
+        LockContext.withDatabaseAnd(OffsetTimeSource.class, SalesService.class).run(app -> {
+            SalesService sales = prepareSales(app);
+            OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             assertThatThrownBy(() -> transaction(app).executeWithoutResult(status -> {
-                        sales.sellBriefly(() -> {});
+                        sales.sellWithShortLease(() -> {});
                         time.expire(locks.current().orElseThrow());
                     }))
                     .isInstanceOf(LeaseLostException.class);
@@ -162,15 +162,15 @@ class TransactionTests {
 
     @Test
     void lockIsHeldUntilStageAndTransactionComplete() {
-        LockContext.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepareSales(app);
-            JumpingTime time = app.getBean(JumpingTime.class);
+        LockContext.withDatabaseAnd(OffsetTimeSource.class, SalesService.class).run(app -> {
+            SalesService sales = prepareSales(app);
+            OffsetTimeSource time = app.getBean(OffsetTimeSource.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             CompletableFuture<String> work = new CompletableFuture<>();
             CompletableFuture<String> result = transaction(app).execute(status -> {
                 CompletableFuture<String> pending = sales.sellAsync(work);
-                CompletableFuture<String> quick = sales.sellAsync(CompletableFuture.completedFuture("quick"));
-                assertThat(quick).isCompletedWithValue("quick");
+                CompletableFuture<String> alreadyCompleted = sales.sellAsync(CompletableFuture.completedFuture("quick"));
+                assertThat(alreadyCompleted).isCompletedWithValue("quick");
                 assertThat(locks.locks()).hasSize(1);
                 return pending;
             });
@@ -181,10 +181,10 @@ class TransactionTests {
         });
     }
 
-    private static Sales prepareSales(AssertableApplicationContext app) {
+    private static SalesService prepareSales(AssertableApplicationContext app) {
         assertThat(app).hasNotFailed();
         app.getBean(JdbcTemplate.class).execute("create table sale (id int auto_increment primary key)");
-        return app.getBean(Sales.class);
+        return app.getBean(SalesService.class);
     }
 
     private static TransactionTemplate transaction(AssertableApplicationContext app) {
@@ -197,7 +197,7 @@ class TransactionTests {
      */
     @Configuration(proxyBeanMethods = false)
     @EnableTransactionManagement
-    static class TransactionsFirst {}
+    static class TransactionAdviceFirstConfiguration {}
 
     /** Reports whether a transaction is active. Called by the key expression, just before the lock is acquired. */
     @Component("probe")
@@ -218,17 +218,17 @@ class TransactionTests {
         }
     }
 
-    static class Sales {
+    static class SalesService {
 
         private final JdbcTemplate jdbc;
 
-        Sales(JdbcTemplate jdbc) {
+        SalesService(JdbcTemplate jdbc) {
             this.jdbc = jdbc;
         }
 
         @WithLock(name = "probed", key = "@probe.moment()")
         @Transactional
-        public void sellProbed(Runnable callback) {
+        public void sellWithProbedKey(Runnable callback) {
             callback.run();
         }
 
@@ -236,26 +236,26 @@ class TransactionTests {
         @WithLock(name = "long", lease = "300d", maximumHold = "300d")
         @Transactional
         public void sellWithLongLease(Runnable callback) {
-            insert();
+            insertSale();
             callback.run();
         }
 
         @WithLock("sale")
         @Transactional
         public void sell(Runnable callback) {
-            insert();
+            insertSale();
             callback.run();
         }
 
         @WithLock("brief")
         @Transactional
-        public void sellBriefly(Runnable callback) {
-            insert();
+        public void sellWithShortLease(Runnable callback) {
+            insertSale();
             callback.run();
         }
 
         @WithLock("sale")
-        public Integer soldUnderLock() {
+        public Integer countSalesUnderLock() {
             return sold();
         }
 
@@ -264,7 +264,7 @@ class TransactionTests {
             return work;
         }
 
-        void insert() {
+        void insertSale() {
             jdbc.update("insert into sale default values");
         }
 

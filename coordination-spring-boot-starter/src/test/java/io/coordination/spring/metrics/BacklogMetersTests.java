@@ -20,18 +20,18 @@ class BacklogMetersTests {
 
     private final VirtualTime time = new VirtualTime();
     private final MeterRegistry registry = new SimpleMeterRegistry();
-    private final StubDurableListeners database = new StubDurableListeners();
-    private final BacklogMeters meters = create();
+    private final StubDurableListeners listeners = new StubDurableListeners();
+    private final BacklogMeters meters = createMeters();
 
-    private BacklogMeters create() {
+    private BacklogMeters createMeters() {
         DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
         beans.registerSingleton("registry", registry);
-        beans.registerSingleton("listeners", database);
+        beans.registerSingleton("listeners", listeners);
         return new BacklogMeters(beans, time, time);
     }
 
     @Test
-    void excessListenersShareOneNameUntilOthersRetire() {
+    void excessListenersShareOneTagUntilOthersAreRetired() {
         start(IntStream.range(0, 1_003)
                 .mapToObj(number -> backlog("l" + number))
                 .toList());
@@ -65,13 +65,13 @@ class BacklogMetersTests {
     }
 
     private void start(List<ListenerBacklog> backlogs) {
-        database.result = () -> backlogs;
+        listeners.result = () -> backlogs;
         meters.start();
         awaitPoll();
     }
 
     private void pollAgain(Supplier<List<ListenerBacklog>> result) {
-        database.result = result;
+        listeners.result = result;
         time.advance(Duration.ofSeconds(5));
         awaitPoll();
     }

@@ -32,35 +32,35 @@ class JournalMetersTests {
 
     @Test
     void gaugesExpireTwoMinutesAfterLastDatabaseResponse() {
-        try (ConfigurableApplicationContext beans = new SpringApplicationBuilder(Application.class)
+        try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
                         .web(WebApplicationType.NONE)
                         .run();
-                DurableOperations operations = createWithVirtualTime(beans)) {
+                DurableOperations operations = createWithVirtualTime(context)) {
             JournalMeters.bind(operations, registry);
             Object unused =
                     operations.define("charge", String.class, Void.class).register();
-            Gauge stuck = registry.get("coordination.operation.durable.stuck").gauge();
-            assertThat(stuck.value()).isNaN();
+            Gauge stuckGauge = registry.get("coordination.operation.durable.stuck").gauge();
+            assertThat(stuckGauge.value()).isNaN();
 
             operations.startRecovery();
-            eventually(() -> assertThat(stuck.value()).isZero());
+            eventually(() -> assertThat(stuckGauge.value()).isZero());
             operations.stopRecovery();
 
             time.advance(Duration.ofMinutes(2));
-            assertThat(stuck.value()).isZero();
+            assertThat(stuckGauge.value()).isZero();
             time.advance(Duration.ofSeconds(1));
-            assertThat(stuck.value()).isNaN();
+            assertThat(stuckGauge.value()).isNaN();
         }
     }
 
-    private DurableOperations createWithVirtualTime(ApplicationContext beans) {
-        Duration second = Duration.ofSeconds(1);
+    private DurableOperations createWithVirtualTime(ApplicationContext context) {
+        Duration oneSecond = Duration.ofSeconds(1);
         return new DurableOperations(new JournalContext(
-                new JournalSettings(Duration.ofSeconds(10), second, 1_024, 1, second, second),
-                () -> beans.getBean(Journal.class),
-                () -> beans.getBean(ValueCodec.class),
-                () -> beans.getBean(AtomicOperationExecutor.class),
-                () -> beans.getBean(DistributedLockManager.class),
+                new JournalSettings(Duration.ofSeconds(10), oneSecond, 1_024, 1, oneSecond, oneSecond),
+                () -> context.getBean(Journal.class),
+                () -> context.getBean(ValueCodec.class),
+                () -> context.getBean(AtomicOperationExecutor.class),
+                () -> context.getBean(DistributedLockManager.class),
                 List::of,
                 Workers.onDemand("recovery"),
                 time,

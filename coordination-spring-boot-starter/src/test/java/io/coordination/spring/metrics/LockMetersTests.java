@@ -39,7 +39,7 @@ class LockMetersTests {
     }
 
     @Test
-    void announcedNameHasAllMetersAtZero() {
+    void registeredLockNameHasAllMetersAtZero() {
         meters.lockNamed("seat");
         meters.bindTo(registry);
 
@@ -60,7 +60,7 @@ class LockMetersTests {
     }
 
     @Test
-    void nameAnnouncedAfterBindingHasMeters() {
+    void lockNameRegisteredAfterBindingHasMeters() {
         meters.bindTo(registry);
         meters.lockNamed("seat");
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class MessageMetersTests {
 
     private static final ProcessId BOX_B = new ProcessId("box-b", 17);
-    private static final MessageId FIRST = new MessageId(BOX_B, 1);
+    private static final MessageId MESSAGE_ID = new MessageId(BOX_B, 1);
 
     private final MeterRegistry registry = new SimpleMeterRegistry();
     private final MessageMeters meters = new MessageMeters();
@@ -35,9 +35,9 @@ class MessageMetersTests {
     void publishedAndRefusedMessagesAreCountedByTopic() {
         meters.bindTo(registry);
 
-        meters.published("seats", FIRST, 10);
-        meters.published("seats", FIRST, 10);
-        meters.published("prices", FIRST, 10);
+        meters.published("seats", MESSAGE_ID, 10);
+        meters.published("seats", MESSAGE_ID, 10);
+        meters.published("prices", MESSAGE_ID, 10);
         meters.refused("seats", Reason.NO_ROOM);
 
         assertThat(counter("published", "topic", "seats")).isEqualTo(2);
@@ -50,14 +50,14 @@ class MessageMetersTests {
     void handlersAreTimedBySubscriberAndOutcome() {
         meters.bindTo(registry);
 
-        meters.handled("board", FIRST, Duration.ofMillis(20));
-        meters.failed("board", FIRST, 1, Duration.ofMillis(30), new IllegalStateException());
-        meters.failed("board", FIRST, 2, Duration.ofMillis(40), new IllegalStateException());
+        meters.handled("board", MESSAGE_ID, Duration.ofMillis(20));
+        meters.failed("board", MESSAGE_ID, 1, Duration.ofMillis(30), new IllegalStateException());
+        meters.failed("board", MESSAGE_ID, 2, Duration.ofMillis(40), new IllegalStateException());
         meters.deadLetter(
-                new DeadLetter("board", "seats", FIRST, Body.of(new byte[0]), 2, new IllegalStateException()));
+                new DeadLetter("board", "seats", MESSAGE_ID, Body.of(new byte[0]), 2, new IllegalStateException()));
 
-        assertThat(handled("success")).isEqualTo(20);
-        assertThat(handled("failed")).isEqualTo(70);
+        assertThat(handledMillis("success")).isEqualTo(20);
+        assertThat(handledMillis("failed")).isEqualTo(70);
         assertThat(counter("dead.letters", "subscriber", "board")).isEqualTo(1);
     }
 
@@ -65,11 +65,11 @@ class MessageMetersTests {
     void droppedRepairedAndSkippedMessagesAreCounted() {
         meters.bindTo(registry);
         for (DropReason reason : DropReason.values()) {
-            assertThat(counter("dropped", "reason", MessageMeters.tag(reason))).isZero();
+            assertThat(counter("dropped", "reason", MessageMeters.toTagValue(reason))).isZero();
         }
 
         meters.dropped(DropReason.BEYOND_WINDOW);
-        meters.repaired(FIRST);
+        meters.repaired(MESSAGE_ID);
         meters.skipped(new MessagesSkipped(BOX_B, 5, 9, true));
 
         assertThat(counter("dropped", "reason", "beyond_window")).isEqualTo(1);
@@ -79,21 +79,21 @@ class MessageMetersTests {
 
     @Test
     void namesSeenBeforeBindingStartAtZero() {
-        meters.published("seats", FIRST, 10);
-        meters.handled("board", FIRST, Duration.ofMillis(20));
+        meters.published("seats", MESSAGE_ID, 10);
+        meters.handled("board", MESSAGE_ID, Duration.ofMillis(20));
         meters.dropped(DropReason.DUPLICATE);
 
         meters.bindTo(registry);
 
         assertThat(counter("published", "topic", "seats")).isZero();
-        assertThat(handled("success")).isZero();
+        assertThat(handledMillis("success")).isZero();
     }
 
     @Test
     void excessTopicsShareOneTag() {
         meters.bindTo(registry);
         for (int i = 0; i < 1_010; i++) {
-            meters.published("order-" + i, FIRST, 10);
+            meters.published("order-" + i, MESSAGE_ID, 10);
         }
 
         assertThat(counter("published", "topic", "(other)")).isEqualTo(10);
@@ -131,7 +131,7 @@ class MessageMetersTests {
         assertThat(gauge("behind", "node", "box-c")).isNaN();
     }
 
-    private double handled(String outcome) {
+    private double handledMillis(String outcome) {
         return registry.get("coordination.messages.handled")
                 .tags("subscriber", "board", "outcome", outcome)
                 .timer()

@@ -18,8 +18,8 @@ class NodeTagsTests {
                 .hasSize(33)
                 .containsAll(pods(10, 42))
                 .contains("(other)");
-        assertThat(tags.covers("(other)", "pod-0")).isTrue();
-        assertThat(tags.covers("(other)", "pod-10")).isFalse();
+        assertThat(tags.isTagOf("(other)", "pod-0")).isTrue();
+        assertThat(tags.isTagOf("(other)", "pod-10")).isFalse();
     }
 
     @Test

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 class ObservedOperationsTests {
 
     private final ObservationRegistry observations = ObservationRegistry.create();
-    private final RecordingHandler recording = new RecordingHandler();
+    private final RecordingHandler recordingHandler = new RecordingHandler();
     private final MeterRegistry registry = new SimpleMeterRegistry();
     private final OperationMeters meters = new OperationMeters("box");
     private @Nullable AtomicOperationExecutor executor;
@@ -58,7 +58,7 @@ class ObservedOperationsTests {
                         .withId("order-7")
                         .withPriority(Priority.HIGH));
 
-        OperationObservationContext context = recording.singleStopped();
+        OperationObservationContext context = recordingHandler.awaitSingleStopped();
         Observation observation = current.get();
         assertThat(observation).isNotNull();
         assertThat(observation.getContext()).isSameAs(context);
@@ -89,20 +89,20 @@ class ObservedOperationsTests {
         }
         request.stop();
 
-        assertThat(recording.singleStopped().getParentObservation()).isSameAs(request);
+        assertThat(recordingHandler.awaitSingleStopped().getParentObservation()).isSameAs(request);
     }
 
     @Test
     void nestedOperationIsObservedAsChild() throws Exception {
         operations().execute(Operation.of("outer", context -> context.execute(ship())));
 
-        await().until(() -> recording.stopped.size() == 2);
-        assertThat(recording.stopped)
+        await().until(() -> recordingHandler.stopped.size() == 2);
+        assertThat(recordingHandler.stopped)
                 .extracting(OperationObservationContext::operation)
                 .containsExactly("ship", "outer");
-        Observation parent = (Observation) recording.stopped.get(0).getParentObservation();
+        Observation parent = (Observation) recordingHandler.stopped.get(0).getParentObservation();
         assertThat(parent).isNotNull();
-        assertThat(parent.getContext()).isSameAs(recording.stopped.get(1));
+        assertThat(parent.getContext()).isSameAs(recordingHandler.stopped.get(1));
     }
 
     @Test
@@ -117,7 +117,7 @@ class ObservedOperationsTests {
 
         assertThatThrownBy(() -> operations().execute(failing)).hasMessage("no truck");
 
-        OperationObservationContext context = recording.singleStopped();
+        OperationObservationContext context = recordingHandler.awaitSingleStopped();
         assertThat(current).hasSize(3).allSatisfy(actual -> {
             assertThat(actual).isNotNull();
             assertThat(actual.getContext()).isSameAs(context);
@@ -162,8 +162,8 @@ class ObservedOperationsTests {
 
         operations(custom).execute(ship());
 
-        assertThat(recording.singleStopped().getName()).isEqualTo("work");
-        assertThat(recording.singleStopped().getLowCardinalityKeyValue("region"))
+        assertThat(recordingHandler.awaitSingleStopped().getName()).isEqualTo("work");
+        assertThat(recordingHandler.awaitSingleStopped().getLowCardinalityKeyValue("region"))
                 .isEqualTo(KeyValue.of("region", "eu"));
     }
 
@@ -175,7 +175,7 @@ class ObservedOperationsTests {
         operations().execute(ship());
 
         await().untilAsserted(() -> assertThat(timerCount()).isEqualTo(1));
-        assertThat(recording.singleStopped().operation()).isEqualTo("ship");
+        assertThat(recordingHandler.awaitSingleStopped().operation()).isEqualTo("ship");
         assertThat(timerCount()).isEqualTo(1);
         assertThat(registry.get("coordination.operation.active")
                         .tags("executor", "box", "name", "ship", "priority", "medium")
@@ -202,7 +202,7 @@ class ObservedOperationsTests {
         operations().execute(ship());
 
         await().untilAsserted(() -> assertThat(timerCount()).isEqualTo(1));
-        assertThat(recording.stopped).isEmpty();
+        assertThat(recordingHandler.stopped).isEmpty();
     }
 
     @Test
@@ -216,8 +216,8 @@ class ObservedOperationsTests {
         queued.settled().join();
         release.countDown();
 
-        assertThat(recording.singleStopped().operation()).isEqualTo("first");
-        assertThat(recording.started).isEqualTo(recording.stopped);
+        assertThat(recordingHandler.awaitSingleStopped().operation()).isEqualTo("first");
+        assertThat(recordingHandler.started).isEqualTo(recordingHandler.stopped);
     }
 
     private static Operation<String> ship() {
@@ -239,7 +239,7 @@ class ObservedOperationsTests {
     }
 
     private AtomicOperationExecutor operations(@Nullable OperationObservationConvention convention) {
-        observations.observationConfig().observationHandler(recording);
+        observations.observationConfig().observationHandler(recordingHandler);
         AtomicOperationExecutor operations = new OperationExecutorBuilder()
                 .observer(meters)
                 .surroundings(new ObservedOperations(
@@ -254,7 +254,7 @@ class ObservedOperationsTests {
         final List<OperationObservationContext> started = new CopyOnWriteArrayList<>();
         final List<OperationObservationContext> stopped = new CopyOnWriteArrayList<>();
 
-        OperationObservationContext singleStopped() {
+        OperationObservationContext awaitSingleStopped() {
             await().until(() -> !stopped.isEmpty());
             assertThat(stopped).hasSize(1);
             return stopped.get(0);

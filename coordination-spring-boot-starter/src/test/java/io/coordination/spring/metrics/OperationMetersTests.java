@@ -126,7 +126,7 @@ class OperationMetersTests {
 
     @Test
     void gaugesReportRunningAndWaitingOperations() throws Exception {
-        OperationHandle<String> running = operations.submit(blocking("first"));
+        OperationHandle<String> running = operations.submit(blockingOperation("first"));
         await().until(() -> gauge("running") == 1);
         OperationHandle<String> queued = operations.submit(ship().withPriority(Priority.LOW));
         OperationHandle<String> dependent = operations.submit(ship().dependsOn(running.id()));
@@ -188,8 +188,8 @@ class OperationMetersTests {
 
         registry.getMeters().stream()
                 .collect(Collectors.groupingBy(meter -> meter.getId().getName(), Collectors.toList()))
-                .forEach((name, metersOfName) -> assertThat(metersOfName.stream()
-                                .map(OperationMetersTests::keys)
+                .forEach((name, sameNameMeters) -> assertThat(sameNameMeters.stream()
+                                .map(OperationMetersTests::tagKeys)
                                 .distinct())
                         .as(name)
                         .hasSize(1));
@@ -224,14 +224,14 @@ class OperationMetersTests {
         return Operation.of("ship", context -> "shipped");
     }
 
-    private Operation<String> blocking(String name) {
+    private Operation<String> blockingOperation(String name) {
         return Operation.of(name, context -> {
             release.await();
             return "done";
         });
     }
 
-    private static Set<String> keys(Meter meter) {
+    private static Set<String> tagKeys(Meter meter) {
         return meter.getId().getTags().stream().map(Tag::getKey).collect(Collectors.toSet());
     }
 

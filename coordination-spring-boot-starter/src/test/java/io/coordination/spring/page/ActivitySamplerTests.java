@@ -16,7 +16,7 @@ class ActivitySamplerTests {
     private final ActivitySampler sampler = new ActivitySampler(counters, new DefaultListableBeanFactory(), time, time);
 
     @Test
-    void theHistoryIsRecordedBeforeAnyRequest() {
+    void historyIsRecordedBeforeFirstRequest() {
         Resource seat = Resource.named("seat");
         counters.waiting(seat);
         sampler.start();

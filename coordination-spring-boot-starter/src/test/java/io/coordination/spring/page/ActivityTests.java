@@ -34,13 +34,13 @@ class ActivityTests {
     private final ActivityCounters counters = new ActivityCounters();
 
     @Test
-    void instancesWithDifferentClocksAndAgesAreSummedFromNowBackwards() {
-        Activity old =
+    void stepsAreAlignedDespiteDifferentClocksAndUptimes() {
+        Activity longRunning =
                 activity(-77_000 * SECOND, 240, i -> new Counts(10L * i, 10_000L * i, 0), new Gauges(1, 2, 3, 40L));
-        Activity young =
+        Activity justStarted =
                 activity(5 * SECOND, 6, i -> new Counts(30L * i, 150_000L * i, i / 6), new Gauges(1, 0, 1, 39L));
 
-        List<Point> points = new ActivitySection(List.of(snapshot("young", young), snapshot("old", old)), "old")
+        List<Point> points = new ActivitySection(List.of(snapshot("young", justStarted), snapshot("old", longRunning)), "old")
                 .charts()
                 .points();
 
@@ -51,7 +51,7 @@ class ActivityTests {
     }
 
     @Test
-    void aPauseOfTheInstanceLosesNoEventAndCausesNoSpike() {
+    void pauseLosesNoEventsAndCausesNoSpike() {
         List<Step> steps = Activity.steps(List.of(
                 new Sample(50 * SECOND, new Counts(100, 0, 1), Gauges.ZERO), new Sample(0, Counts.ZERO, Gauges.ZERO)));
 
@@ -61,7 +61,7 @@ class ActivityTests {
     }
 
     @Test
-    void aBusyLockIsAFailureOnlyIfTheCallerHasWaited() {
+    void busyLockCountsAsFailureOnlyIfCallerWaited() {
         counters.notAcquired(SEAT, Duration.ZERO, false, Reason.BUSY);
         assertThat(counters.totals().failures()).isZero();
 
@@ -72,7 +72,7 @@ class ActivityTests {
     }
 
     @Test
-    void theLocksOfElectionsAreNotCounted() {
+    void electionLocksAreNotCounted() {
         counters.waiting(Resource.of("leader", "billing"));
         assertThat(counters.waiters()).isZero();
 
@@ -81,7 +81,7 @@ class ActivityTests {
     }
 
     @Test
-    void allPermitsOfALockShareOneRow() {
+    void permitsOfSameLockShareOneRow() {
         waitFor(SEAT, 1);
         waitFor(new Permit(SEAT, 1, 2).resource(), 3);
 
@@ -89,7 +89,7 @@ class ActivityTests {
     }
 
     @Test
-    void manyKeysAreCountedUnderTheirName() {
+    void excessKeysAreCountedUnderLockName() {
         IntStream.range(0, 1_000).forEach(key -> waitFor(Resource.of("seat", "" + key), 1));
 
         assertThat(counters.contended.top(1_000))
@@ -99,7 +99,7 @@ class ActivityTests {
     }
 
     @Test
-    void aWaitIsForgottenAfterFifteenMinutes() {
+    void waitIsDroppedAfterFifteenMinutes() {
         waitFor(SEAT, 1);
         IntStream.range(0, 14).forEach(minute -> counters.contended.startNextMinute());
         assertThat(counters.contended.top(10)).hasSize(1);
@@ -109,7 +109,7 @@ class ActivityTests {
     }
 
     @Test
-    void contendedLocksAreSummedOverInstancesAndHideTheirKeys() {
+    void contendedLocksAreSummedAcrossInstancesWithHiddenKeys() {
         waitFor(SEAT, 2);
         waitFor(Resource.named("report"), 3);
         Activity activity = new Activity(List.of(), Gauges.ZERO, counters.contended.top(10));
@@ -122,7 +122,7 @@ class ActivityTests {
 
     @ParameterizedTest
     @EnumSource(names = {"JACKSON_2", "JACKSON_3"})
-    void stepsSurviveTheirCompactJson(JsonLibrary library) throws Exception {
+    void stepsSurviveJsonRoundTrip(JsonLibrary library) throws Exception {
         List<Step> steps = List.of(new Step(0.125, new Counts(1, 2, 3), new Gauges(4, 5, 6, 7L)), Step.EMPTY);
         Activity activity = new Activity(steps, Gauges.ZERO, List.of());
         PayloadCodec codec = library.internalCodec();
@@ -137,10 +137,10 @@ class ActivityTests {
 
     /** Creates an activity from an initial sample and {@code samples} further samples, taken 5 s apart. */
     private static Activity activity(long startNanos, int samples, IntFunction<Counts> totals, Gauges gauges) {
-        List<Sample> latestFirst = IntStream.iterate(samples, i -> i >= 0, i -> i - 1)
+        List<Sample> newestFirst = IntStream.iterate(samples, i -> i >= 0, i -> i - 1)
                 .mapToObj(i -> new Sample(startNanos + 5 * SECOND * i, totals.apply(i), gauges))
                 .toList();
-        return new Activity(Activity.steps(latestFirst), gauges, List.of());
+        return new Activity(Activity.steps(newestFirst), gauges, List.of());
     }
 
     private static Snapshot snapshot(String node, @Nullable Activity activity) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class JobSectionTests {
 
     @Test
-    void aCurrentReportWinsOverAStaleOne() {
+    void currentReportOverridesStaleReport() {
         JobSection section = new JobSection(List.of(
                 new JobGroup(
                         List.of(instance("web", null)), report("Timed out", job("billing", true), job("own", true))),
@@ -30,7 +30,7 @@ class JobSectionTests {
     }
 
     @Test
-    void theListIsIncompleteIfAnInstanceDoesNotReportItsJobs() {
+    void listIsIncompleteIfInstanceDoesNotReportJobs() {
         JobSection section = new JobSection(List.of(new JobGroup(List.of(instance("worker", null)), null)));
 
         assertThat(section.rows()).isEqualTo(new JobSection.Rows(List.of(), false));
@@ -52,7 +52,7 @@ class JobSectionTests {
     }
 
     @Test
-    void aJobIsRunOnTheInstanceOfItsLastRunIfThatHasActions() {
+    void runActionPrefersInstanceOfLastRun() {
         assertThat(actions(instance("web", "a"), instance("worker", "b")))
                 .containsExactly(new Action("run-job", "worker", "billing", "b"));
         assertThat(actions(instance("worker", null), instance("web", "a")))

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 class MergedEventTests {
 
     @Test
-    void equalReportsOfDifferentInstancesAreOneEvent() {
+    void equalReportsFromDifferentInstancesAreMerged() {
         assertThat(merged(new Event("b", 100, "up"), new Event("c", 200, "down"), new Event("a", 3_000, "up")))
                 .containsExactly("up [a, b]", "down [c]");
     }
 
     @Test
-    void aRepeatedOrMuchOlderReportIsAnotherEvent() {
+    void repeatedOrMuchOlderReportIsSeparateEvent() {
         assertThat(merged(new Event("a", 100, "up"), new Event("a", 200, "up"), new Event("b", 60_000, "up")))
                 .containsExactly("up [a]", "up [a]", "up [b]");
     }

@@ -31,21 +31,21 @@ import tools.jackson.databind.json.JsonMapper;
 class PageAccessTests {
 
     @RegisterExtension
-    final StoreBackedInstances copies = new StoreBackedInstances();
+    final StoreBackedInstances instances = new StoreBackedInstances();
 
     @ParameterizedTest
     @ValueSource(
             strings = {"endpoints.access.max-permitted", "endpoints.access.default", "endpoint.coordinationpage.access"
             })
-    void aReadOnlyInstanceOffersNoActionAndRunsNone(String property) throws InterruptedException {
+    void readOnlyInstanceNeitherOffersNorRunsActions(String property) throws InterruptedException {
         ConfigurableApplicationContext open = start("open", Application.class);
         eventually(() ->
                 assertThat(overview(open).at("/leaders/0/action").isObject()).isTrue());
         ConfigurableApplicationContext capped =
                 start("capped", Application.class, "--management." + property + "=read-only");
 
-        try (Lease own = acquire(capped, "own");
-                Lease other = acquire(open, "other")) {
+        try (Lease cappedLease = acquire(capped, "own");
+                Lease openLease = acquire(open, "other")) {
             eventually(() -> {
                 JsonNode page = overview(capped);
                 assertThat(page.path("locks")).hasSizeGreaterThan(1);
@@ -62,28 +62,28 @@ class PageAccessTests {
             });
 
             assertThat(page(open)
-                            .act("release", "capped", "own " + own.token(), "token", SecurityContext.NONE)
+                            .act("release", "capped", "own " + cappedLease.token(), "token", SecurityContext.NONE)
                             .get("outcome"))
                     .startsWith("Refused: actions are off");
             assertThatExceptionOfType(InvalidEndpointRequestException.class)
                     .isThrownBy(() -> page(capped)
-                            .act("release", "open", "other " + other.token(), "token", SecurityContext.NONE));
-            assertThat(own.state()).isEqualTo(LeaseState.HELD);
+                            .act("release", "open", "other " + openLease.token(), "token", SecurityContext.NONE));
+            assertThat(cappedLease.state()).isEqualTo(LeaseState.HELD);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"endpoints.access.max-permitted=none", "endpoint.coordinationpage.enabled=false"})
-    void anInstanceWithoutAccessHasNoPageThatCouldAnswer(String property) {
+    void pageEndpointIsAbsentWithoutAccess(String property) {
         assertThat(start("closed", Application.class, "--management." + property)
                         .getBeansOfType(CoordinationPageEndpoint.class))
                 .isEmpty();
     }
 
     @Test
-    void anInstanceWhoseOwnResolverDeniesAccessDoesNotAnswer() {
+    void instanceDoesNotRespondIfCustomResolverDeniesAccess() {
         ConfigurableApplicationContext open = start("open", Application.class);
-        ConfigurableApplicationContext closed = start("closed", WithoutAccess.class);
+        ConfigurableApplicationContext closed = start("closed", AccessDeniedApplication.class);
 
         eventually(() -> {
             assertThat(overview(open).path("problems").findValuesAsString("sentence"))
@@ -94,15 +94,15 @@ class PageAccessTests {
     }
 
     private ConfigurableApplicationContext start(String node, Class<?> application, String... arguments) {
-        Stream<String> common = Stream.of(
+        Stream<String> commonArguments = Stream.of(
                 "--coordination.node-id=" + node,
                 "--coordination.page.actions=true",
                 "--coordination.peers.direct=false",
                 "--management.endpoints.web.exposure.include=coordinationpage");
-        return copies.start(
+        return instances.start(
                 "REDIS",
                 List.of(application),
-                Stream.concat(common, Stream.of(arguments)).toArray(String[]::new));
+                Stream.concat(commonArguments, Stream.of(arguments)).toArray(String[]::new));
     }
 
     private static Lease acquire(ConfigurableApplicationContext instance, String name) throws InterruptedException {
@@ -121,11 +121,11 @@ class PageAccessTests {
     static class Application {}
 
     @EnableAutoConfiguration
-    static class WithoutAccess {
+    static class AccessDeniedApplication {
 
         @Bean
         EndpointAccessResolver resolver() {
-            return (endpoint, byDefault) -> Access.NONE;
+            return (endpoint, defaultAccess) -> Access.NONE;
         }
     }
 }

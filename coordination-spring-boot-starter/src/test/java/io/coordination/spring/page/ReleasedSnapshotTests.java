@@ -23,18 +23,18 @@ class ReleasedSnapshotTests {
     private final PayloadCodec codec = JsonLibrary.JACKSON_3.internalCodec();
 
     @Test
-    void theChartsNameAnInstanceThatSendsNoActivity() throws Exception {
+    void chartsListInstanceThatReportsNoActivity() throws Exception {
         assertThat(new ActivitySection(List.of(read()), "new").charts().withoutData())
                 .containsExactly("old");
     }
 
     @Test
-    void theMethodOfAHolderKeepsItsReleasedFieldName() throws Exception {
+    void holderMethodKeepsReleasedFieldName() throws Exception {
         assertThat(new String(codec.write(read()), UTF_8)).contains("\"standsIn\":\"Payments.charge\"");
     }
 
     @Test
-    void theRemedyMentionsNoStackIfThereIsNone() throws Exception {
+    void remedyDoesNotMentionMissingStack() throws Exception {
         Problem problem = new WaitGraph(Map.of("old", read()), PageSettings.DEFAULTS)
                 .problems()
                 .get(0);

@@ -32,7 +32,7 @@ class QuantitiesTests {
         "250 µs,PT0.00025S"
     })
     void parsesDuration(String text, Duration expected) {
-        assertThat(Quantities.duration(text)).isEqualTo(expected);
+        assertThat(Quantities.parseDuration(text)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -57,28 +57,28 @@ class QuantitiesTests {
             })
     void rejectsInvalidDurationWithExample(String text) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Quantities.duration(text))
+                .isThrownBy(() -> Quantities.parseDuration(text))
                 .withMessage("\"" + text + "\" is not a duration. Write it as 30s, 500ms, 1m30s, 2h or 7d.");
     }
 
     @Test
     void rejectsDurationWithoutUnit() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Quantities.duration("10 "))
+                .isThrownBy(() -> Quantities.parseDuration("10 "))
                 .withMessageEndingWith("has no unit. Write 10s, or 10ms if you mean milliseconds.");
     }
 
     @ParameterizedTest
     @CsvSource({"512 bytes,512", "64k,65536", "16 mb,16777216", "16MiB,16777216", "1.5M,1572864", "1Gi,1073741824"})
     void parsesSize(String text, long bytes) {
-        assertThat(Quantities.size(text).toBytes()).isEqualTo(bytes);
+        assertThat(Quantities.parseSize(text).toBytes()).isEqualTo(bytes);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"MB", "1,5MB", "1.024KB", "16 megs"})
     void rejectsInvalidSizeWithExample(String text) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Quantities.size(text))
+                .isThrownBy(() -> Quantities.parseSize(text))
                 .withMessageContaining("16MB");
     }
 
@@ -92,7 +92,7 @@ class QuantitiesTests {
     })
     void rejectsInvalidNumberWithAdvice(String text, String advice) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Quantities.number(text))
+                .isThrownBy(() -> Quantities.parseNumber(text))
                 .withMessageContaining(advice);
     }
 }

@@ -37,7 +37,7 @@ class LayeredSurroundingsTests {
 
     @Test
     void firstLayerIsEnteredFirstAndClosedLast() {
-        Surrounding surrounding = layered(new Layer("a"), new Layer("b"));
+        Surrounding surrounding = createLayeredSurrounding(new Layer("a"), new Layer("b"));
 
         surrounding.enter().close();
 
@@ -46,7 +46,7 @@ class LayeredSurroundingsTests {
 
     @Test
     void enteredLayersAreClosedWhenNextFailsToEnter() {
-        Surrounding surrounding = layered(new Layer("a"), new FailingOnEnterAndEnd("b"), new Layer("c"));
+        Surrounding surrounding = createLayeredSurrounding(new Layer("a"), new FailOnEnterAndEndLayer("b"), new Layer("c"));
 
         assertThatThrownBy(surrounding::enter).hasMessage("b entered");
 
@@ -55,7 +55,7 @@ class LayeredSurroundingsTests {
 
     @Test
     void allLayersAreClosedEvenIfSomeFail() {
-        Scope scope = layered(new Layer("a"), new FailingOnClose("b"), new FailingOnClose("c"))
+        Scope scope = createLayeredSurrounding(new Layer("a"), new FailOnCloseLayer("b"), new FailOnCloseLayer("c"))
                 .enter();
 
         assertThatThrownBy(scope::close)
@@ -69,14 +69,14 @@ class LayeredSurroundingsTests {
 
     @Test
     void allLayersAreNotifiedOfEndEvenIfOneFails() {
-        Surrounding surrounding = layered(new FailingOnEnterAndEnd("a"), new Layer("b"));
+        Surrounding surrounding = createLayeredSurrounding(new FailOnEnterAndEndLayer("a"), new Layer("b"));
 
         assertThatThrownBy(() -> surrounding.ended(REPORT)).hasMessage("a ended");
 
         assertThat(events).containsExactly("b ended");
     }
 
-    private static Surrounding layered(OperationSurroundings... layers) {
+    private static Surrounding createLayeredSurrounding(OperationSurroundings... layers) {
         return new LayeredSurroundings(List.of(layers)).of("1", Operation.of("ship", context -> "done"));
     }
 
@@ -117,9 +117,9 @@ class LayeredSurroundingsTests {
         }
     }
 
-    private final class FailingOnEnterAndEnd extends Layer {
+    private final class FailOnEnterAndEndLayer extends Layer {
 
-        FailingOnEnterAndEnd(String name) {
+        FailOnEnterAndEndLayer(String name) {
             super(name);
         }
 
@@ -134,9 +134,9 @@ class LayeredSurroundingsTests {
         }
     }
 
-    private final class FailingOnClose extends Layer {
+    private final class FailOnCloseLayer extends Layer {
 
-        FailingOnClose(String name) {
+        FailOnCloseLayer(String name) {
             super(name);
         }
 

@@ -52,6 +52,6 @@ class PropagatedContextTests {
     }
 
     private Surrounding capture() {
-        return context.of("1", Operation.of("ship", running -> "done"));
+        return context.of("1", Operation.of("ship", operationContext -> "done"));
     }
 }

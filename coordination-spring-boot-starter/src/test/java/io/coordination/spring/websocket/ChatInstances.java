@@ -55,9 +55,9 @@ final class ChatInstances implements AfterEachCallback {
         LISTED
     }
 
-    private final String application = "chat-" + UUID.randomUUID();
-    private final List<ConfigurableApplicationContext> running = new ArrayList<>();
-    private final List<String> members = Stream.of("a", "b")
+    private final String applicationName = "chat-" + UUID.randomUUID();
+    private final List<ConfigurableApplicationContext> runningInstances = new ArrayList<>();
+    private final List<String> memberProperties = Stream.of("a", "b")
             .map(node -> "coordination.peers.members." + node + "=ws://localhost:" + FreePort.find())
             .toList();
     private final WebSocketStompClient client = new WebSocketStompClient(new StandardWebSocketClient());
@@ -69,14 +69,14 @@ final class ChatInstances implements AfterEachCallback {
     /**
      * Starts an instance.
      *
-     * @param beans an additional configuration source for the application, or {@code Object} for none
+     * @param configuration an additional configuration source for the application, or {@code Object} for none
      */
-    ConfigurableApplicationContext start(String node, LinkMode linkMode, Class<?> beans, String... properties) {
-        ConfigurableApplicationContext instance = new SpringApplicationBuilder(Chat.class, beans)
+    ConfigurableApplicationContext start(String node, LinkMode linkMode, Class<?> configuration, String... properties) {
+        ConfigurableApplicationContext instance = new SpringApplicationBuilder(ChatApplication.class, configuration)
                 .properties(
                         "server.port=0",
                         "server.address=localhost",
-                        "spring.application.name=" + application,
+                        "spring.application.name=" + applicationName,
                         "coordination.node-id=" + node,
                         "coordination.peers.address=localhost",
                         "coordination.websocket.span-instances=true")
@@ -91,7 +91,7 @@ final class ChatInstances implements AfterEachCallback {
                     }
                 })
                 .run();
-        running.add(instance);
+        runningInstances.add(instance);
         return instance;
     }
 
@@ -100,11 +100,11 @@ final class ChatInstances implements AfterEachCallback {
             case DIRECT ->
                 List.of(
                         "coordination.store=jdbc",
-                        "spring.datasource.url=jdbc:h2:mem:" + application + ";DB_CLOSE_DELAY=-1");
+                        "spring.datasource.url=jdbc:h2:mem:" + applicationName + ";DB_CLOSE_DELAY=-1");
             case THROUGH_STORE -> List.of("coordination.store=redis", "coordination.peers.direct=false");
             case LISTED ->
                 Stream.concat(
-                                members.stream(),
+                                memberProperties.stream(),
                                 Stream.of(
                                         "coordination.store=local",
                                         "coordination.peers.secret=a secret for tests only"))
@@ -128,7 +128,7 @@ final class ChatInstances implements AfterEachCallback {
 
     @Override
     public void afterEach(ExtensionContext context) {
-        running.forEach(ConfigurableApplicationContext::close);
+        runningInstances.forEach(ConfigurableApplicationContext::close);
     }
 
     static final class Browser extends StompSessionHandlerAdapter {
@@ -168,7 +168,7 @@ final class ChatInstances implements AfterEachCallback {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableWebSocketMessageBroker
-    static class Chat implements WebSocketMessageBrokerConfigurer {
+    static class ChatApplication implements WebSocketMessageBrokerConfigurer {
         @Value("${chat.prefixes:/topic,/queue}")
         String[] prefixes;
 

@@ -27,9 +27,9 @@ class FirstFramesTests {
     @ParameterizedTest
     @EnumSource
     void newInstanceKnowsRemoteUsersWhenReady(LinkMode linkMode, CapturedOutput output) throws Exception {
-        Browser ada = browserOfFirstInstance(linkMode);
+        Browser ada = connectBrowserToFirstInstance(linkMode);
 
-        chats.start("b", linkMode, Runner.class);
+        chats.start("b", linkMode, StartupSender.class);
 
         eventually(() -> assertThat(ada.received).containsExactlyInAnyOrder("1 user", "for ada"));
         assertThat(output).doesNotContain("has not received the subscriptions");
@@ -37,14 +37,14 @@ class FirstFramesTests {
 
     @Test
     void frameSentDuringStartupWaitsForSubscriptions() throws Exception {
-        Browser ada = browserOfFirstInstance(LinkMode.THROUGH_STORE);
+        Browser ada = connectBrowserToFirstInstance(LinkMode.THROUGH_STORE);
 
         chats.start("b", LinkMode.THROUGH_STORE, EarlySender.class);
 
         eventually(() -> assertThat(ada.received).containsExactly("early"));
     }
 
-    private Browser browserOfFirstInstance(LinkMode linkMode) throws Exception {
+    private Browser connectBrowserToFirstInstance(LinkMode linkMode) throws Exception {
         var a = chats.start("a", linkMode, Object.class);
         Browser ada = chats.connect(a, "ada").subscribe("/topic/news").subscribe("/user/queue/notes");
         ada.awaitProbe(a, "/topic/news");
@@ -52,7 +52,7 @@ class FirstFramesTests {
         return ada;
     }
 
-    record Runner(SimpMessagingTemplate template, SimpUserRegistry users) implements ApplicationRunner {
+    record StartupSender(SimpMessagingTemplate template, SimpUserRegistry users) implements ApplicationRunner {
         @Override
         public void run(ApplicationArguments arguments) {
             template.convertAndSend("/topic/news", users.getUserCount() + " user");

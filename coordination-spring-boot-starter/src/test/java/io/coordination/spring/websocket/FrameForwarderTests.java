@@ -35,12 +35,12 @@ class FrameForwarderTests {
                 .members(Map.of("a", InMemoryNetwork.address("a"), "b", InMemoryNetwork.address("b")))
                 .secret(Secret.of("a secret for tests only"))
                 .build();
-        FrameForwarder frames = new FrameForwarder(channel, message -> brokerUnblocked.join());
-        frames.start();
+        FrameForwarder forwarder = new FrameForwarder(channel, message -> brokerUnblocked.join());
+        forwarder.start();
         channel.start();
         channels.put(node, channel);
         time.advance(Duration.ofSeconds(3));
-        return frames;
+        return forwarder;
     }
 
     @Test
@@ -65,12 +65,12 @@ class FrameForwarderTests {
     void shutdownWaitsForFramesQueuedOnSlowLink() {
         brokerUnblocked.complete(null);
         IntStream.range(0, 40).forEach(i -> sender.forward(TARGETS, new byte[50_000], HEADERS));
-        Thread stop = new Thread(() -> new BrokerShutdown(new StaticListableBeanFactory()).flush(channels.get("a")));
+        Thread shutdownThread = new Thread(() -> new BrokerShutdown(new StaticListableBeanFactory()).flush(channels.get("a")));
 
-        stop.start();
-        await().until(() -> stop.getState() == Thread.State.TIMED_WAITING || !stop.isAlive());
+        shutdownThread.start();
+        await().until(() -> shutdownThread.getState() == Thread.State.TIMED_WAITING || !shutdownThread.isAlive());
         await().pollInSameThread().until(() -> {
-            boolean isWaiting = stop.isAlive();
+            boolean isWaiting = shutdownThread.isAlive();
             if (isWaiting) {
                 time.advance(Duration.ofMillis(100));
             }

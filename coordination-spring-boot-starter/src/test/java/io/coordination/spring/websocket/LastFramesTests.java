@@ -43,7 +43,7 @@ class LastFramesTests {
         var stopping = chats.start(
                 "b",
                 linkMode,
-                Presence.class,
+                PresenceAnnouncer.class,
                 "server.shutdown=" + shutdown,
                 "chat.broker-executor=" + hasBrokerExecutor);
         Browser ada = chats.connect(remaining, "ada").subscribe("/topic/presence");
@@ -60,7 +60,7 @@ class LastFramesTests {
     @Test
     void shutdownWaitsForAsyncListener() throws Exception {
         var remaining = chats.start("a", LinkMode.DIRECT, Object.class);
-        var stopping = chats.start("b", LinkMode.DIRECT, SlowPresence.class);
+        var stopping = chats.start("b", LinkMode.DIRECT, SlowPresenceAnnouncer.class);
         Browser ada = chats.connect(remaining, "ada").subscribe("/topic/presence");
         ada.awaitProbe(stopping, "/topic/presence");
         chats.connect(stopping, "bob");
@@ -70,9 +70,9 @@ class LastFramesTests {
         eventually(() -> assertThat(ada.received).containsExactly("bob has left"));
     }
 
-    record Presence(SimpMessagingTemplate template) {
+    record PresenceAnnouncer(SimpMessagingTemplate template) {
         @EventListener
-        void announce(SessionDisconnectEvent event) {
+        void onDisconnect(SessionDisconnectEvent event) {
             for (int i = 0; i < FRAMES_PER_SESSION; i++) {
                 template.convertAndSend("/topic/presence", event.getUser().getName() + PADDING);
             }
@@ -81,7 +81,7 @@ class LastFramesTests {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAsync
-    static class SlowPresence {
+    static class SlowPresenceAnnouncer {
         @Autowired
         @Lazy
         SimpMessagingTemplate template;
@@ -96,7 +96,7 @@ class LastFramesTests {
 
         @Async
         @EventListener
-        public void announce(SessionDisconnectEvent event) throws InterruptedException {
+        public void onDisconnect(SessionDisconnectEvent event) throws InterruptedException {
             // Simulate slow work, which ends early if the shutdown proceeds without waiting for it
             CountDownLatch unlinked = new CountDownLatch(1);
             var unused = context.getBean(Channel.class).watch(change -> unlinked.countDown());

@@ -26,7 +26,7 @@ import org.springframework.messaging.simp.SimpMessagingTemplate;
 /** Two instances run the same listeners, which send to a browser connected to the first instance. */
 @ExtendWith(OutputCaptureExtension.class)
 class ListenerFramesTests {
-    private static final String DURABLE = "coordination.messages.topics.orders.publish=durable";
+    private static final String DURABLE_TOPIC_PROPERTY = "coordination.messages.topics.orders.publish=durable";
 
     @RegisterExtension
     final ChatInstances chats = new ChatInstances();
@@ -36,8 +36,8 @@ class ListenerFramesTests {
     private Browser ada;
 
     private void start(Class<?> listeners) throws Exception {
-        a = chats.start("a", LinkMode.DIRECT, listeners, DURABLE);
-        b = chats.start("b", LinkMode.DIRECT, listeners, DURABLE);
+        a = chats.start("a", LinkMode.DIRECT, listeners, DURABLE_TOPIC_PROPERTY);
+        b = chats.start("b", LinkMode.DIRECT, listeners, DURABLE_TOPIC_PROPERTY);
         ada = browser(a);
     }
 
@@ -112,37 +112,37 @@ class ListenerFramesTests {
 
     record DuplicatingListeners(SimpMessagingTemplate template) {
         @CausalListener(topic = "sales", name = "board")
-        public void show(String sale) {
+        public void broadcast(String sale) {
             template.convertAndSend("/topic/sales", sale);
         }
 
         @CausalListener(topic = "orders", name = "notes")
-        public void note(String order) {
+        public void sendToUser(String order) {
             template.convertAndSendToUser("ada", "/queue/orders", order);
         }
     }
 
     record NonDuplicatingListeners(SimpMessagingTemplate template, Environment environment) {
         @CausalListener("sales")
-        public void show(String sale) {
+        public void broadcast(String sale) {
             template.convertAndSend("/topic/sales", sale, LocalBrowsers.ONLY);
         }
 
         @CausalListener("sales")
-        public void note(String sale) {
+        public void sendToUser(String sale) {
             template.convertAndSendToUser(
                     "ada", "/queue/orders", sale + " for ada", Map.of("priority", 1), LocalBrowsers.ONLY);
         }
 
         @CausalListener("sales")
-        public void showOnOneInstance(String sale) {
+        public void broadcastFromOneInstance(String sale) {
             if ("a".equals(environment.getProperty("coordination.node-id"))) {
                 template.convertAndSend("/topic/sales", sale + " of a");
             }
         }
 
         @CausalListener(topic = "orders", oncePerApplication = true)
-        public void showOnce(String order) {
+        public void broadcastOncePerApplication(String order) {
             template.convertAndSend("/topic/sales", order);
         }
     }

@@ -41,9 +41,9 @@ import org.springframework.web.socket.messaging.SessionConnectedEvent;
 @Timeout(60)
 class ReleasedFramesTests {
 
-    private static final ProcessId OTHER = new ProcessId("box-b", 1);
-    private static final String FRAMES = "browser-frames";
-    private static final String SUBSCRIPTIONS = "browser-subscriptions";
+    private static final ProcessId REMOTE_PROCESS = new ProcessId("box-b", 1);
+    private static final String FRAMES_DESTINATION = "browser-frames";
+    private static final String SUBSCRIPTIONS_DESTINATION = "browser-subscriptions";
     private static final MessageHeaders HEADERS = new MessageHeaders(new TreeMap<>(Map.of(
             "simpDestination",
             "/topic/süd",
@@ -60,18 +60,18 @@ class ReleasedFramesTests {
 
     private final FakeChannel channel = new FakeChannel();
     private final BlockingQueue<Message<?>> brokerMessages = new LinkedBlockingQueue<>();
-    private final FrameForwarder frames = new FrameForwarder(channel, brokerMessages::add);
+    private final FrameForwarder forwarder = new FrameForwarder(channel, brokerMessages::add);
 
     @Test
     void frameIsWrittenAndRead() throws Exception {
-        String released =
+        String releasedHex =
                 "007474035b315d00047465616d0372656400047465616d04626c75650305707269636503392e350404706169640474727565010b636f6e74656e7454797065106170706c69636174696f6e2f6a736f6e02057365617473023132010f73696d7044657374696e6174696f6e0b2f746f7069632f73c3bc64";
-        frames.start();
+        forwarder.start();
 
-        frames.forward(List.of(OTHER), "[1]".getBytes(UTF_8), HEADERS);
-        channel.deliver(FRAMES, released);
+        forwarder.forward(List.of(REMOTE_PROCESS), "[1]".getBytes(UTF_8), HEADERS);
+        channel.deliver(FRAMES_DESTINATION, releasedHex);
 
-        assertThat(channel.next(FRAMES)).isEqualTo(released);
+        assertThat(channel.takeSent(FRAMES_DESTINATION)).isEqualTo(releasedHex);
         Message<?> read = brokerMessages.take();
         assertThat((byte[]) read.getPayload()).asString(UTF_8).isEqualTo("[1]");
         Map<String, Object> expected = new HashMap<>(HEADERS);
@@ -83,16 +83,16 @@ class ReleasedFramesTests {
     void largeFrameIsWrittenAndReadInParts() throws Exception {
         byte[] payload = new byte[61_440];
         // Frame number, frame length and part length, followed by the frame, which starts with its payload length
-        List<String> released =
+        List<String> releasedHex =
                 List.of("01" + "83e003" + "80e003" + "80e003" + "00".repeat(61_437), "01" + "83e003" + "03" + "000000");
-        frames.start();
+        forwarder.start();
 
-        frames.forward(List.of(OTHER), payload, new MessageHeaders(Map.of()));
-        for (String part : released) {
-            channel.deliver(FRAMES, part);
+        forwarder.forward(List.of(REMOTE_PROCESS), payload, new MessageHeaders(Map.of()));
+        for (String part : releasedHex) {
+            channel.deliver(FRAMES_DESTINATION, part);
         }
 
-        assertThat(List.of(channel.next(FRAMES), channel.next(FRAMES))).isEqualTo(released);
+        assertThat(List.of(channel.takeSent(FRAMES_DESTINATION), channel.takeSent(FRAMES_DESTINATION))).isEqualTo(releasedHex);
         assertThat(brokerMessages.take().getPayload()).isEqualTo(payload);
     }
 
@@ -110,32 +110,32 @@ class ReleasedFramesTests {
         VirtualTime time = new VirtualTime();
         subscriptions.start(time, time);
 
-        channel.watcher.accept(new MemberChange(member(null, MemberState.GONE), member(OTHER, MemberState.UP)));
-        assertThat(channel.next(SUBSCRIPTIONS)).isEqualTo(emptyBatch);
-        subscriptions.subscribed("s1", "0", "/topic/*");
-        assertThat(channel.next(SUBSCRIPTIONS)).isEqualTo(destination);
+        channel.watcher.accept(new MemberChange(member(null, MemberState.GONE), member(REMOTE_PROCESS, MemberState.UP)));
+        assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(emptyBatch);
+        subscriptions.onSubscribed("s1", "0", "/topic/*");
+        assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(destination);
         SimpMessageHeaderAccessor connected = SimpMessageHeaderAccessor.create(SimpMessageType.CONNECT_ACK);
         connected.setSessionId("s1");
         users.onApplicationEvent(new SessionConnectedEvent(
                 this, MessageBuilder.createMessage(new byte[0], connected.getMessageHeaders()), () -> "ada"));
-        assertThat(channel.next(SUBSCRIPTIONS)).isEqualTo(session);
-        subscriptions.unsubscribed("s1", "0");
-        assertThat(channel.next(SUBSCRIPTIONS)).isEqualTo(withoutDestination);
+        assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(session);
+        subscriptions.onUnsubscribed("s1", "0");
+        assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(withoutDestination);
 
         // The last batch repeats a number, which the receiver treats as a gap
         for (String batch : List.of(emptyBatch, destination, session, subscriptionOfSession, withoutDestination)) {
-            channel.deliver(SUBSCRIPTIONS, batch);
+            channel.deliver(SUBSCRIPTIONS_DESTINATION, batch);
         }
-        assertThat(channel.next(SUBSCRIPTIONS)).isEqualTo(resyncRequest);
-        assertThat(subscriptions.isSynchronizedWith(OTHER)).isTrue();
-        assertThat(subscriptions.remote.subscribersOf("/topic/seats")).containsExactly(OTHER);
+        assertThat(channel.takeSent(SUBSCRIPTIONS_DESTINATION)).isEqualTo(resyncRequest);
+        assertThat(subscriptions.isSynchronizedWith(REMOTE_PROCESS)).isTrue();
+        assertThat(subscriptions.remoteDestinations.subscribersOf("/topic/seats")).containsExactly(REMOTE_PROCESS);
         assertThat(users.findSubscriptions(any -> true))
                 .extracting(SimpSubscription::getDestination)
                 .containsExactly("/topic/*");
     }
 
     private static Member member(ProcessId process, MemberState state) {
-        return new Member(OTHER.nodeId(), process, state, null, null, null, null, null);
+        return new Member(REMOTE_PROCESS.nodeId(), process, state, null, null, null, null, null);
     }
 
     /** A channel to an instance of release 0.2, which exchanges messages as hexadecimal strings. */
@@ -146,10 +146,10 @@ class ReleasedFramesTests {
         private Consumer<? super MemberChange> watcher;
 
         void deliver(String destination, String hex) throws MalformedMessageException {
-            receivers.get(destination).received(OTHER, Body.of(HexFormat.of().parseHex(hex)));
+            receivers.get(destination).received(REMOTE_PROCESS, Body.of(HexFormat.of().parseHex(hex)));
         }
 
-        String next(String destination) throws InterruptedException {
+        String takeSent(String destination) throws InterruptedException {
             Map.Entry<String, Body> message = sent.take();
             assertThat(message.getKey()).isEqualTo(destination);
             return HexFormat.of().formatHex(message.getValue().bytes());
@@ -173,7 +173,7 @@ class ReleasedFramesTests {
 
         @Override
         public List<Member> members() {
-            return List.of(member(OTHER, MemberState.UP));
+            return List.of(member(REMOTE_PROCESS, MemberState.UP));
         }
     }
 }

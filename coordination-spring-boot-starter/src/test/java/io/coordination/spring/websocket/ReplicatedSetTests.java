@@ -17,11 +17,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplicatedSetTests {
-    private static final ProcessId OTHER = new ProcessId("other", 1);
+    private static final ProcessId REMOTE_PROCESS = new ProcessId("other", 1);
 
     private static final class Endpoint implements ReplicatedSet.Callbacks {
         final ReplicatedSet set = new ReplicatedSet(this);
-        final Set<List<String>> localFacts = new HashSet<>();
+        final Set<List<String>> localEntries = new HashSet<>();
         final Set<List<String>> replica = new HashSet<>();
         final Queue<Body> inFlight = new ArrayDeque<>();
 
@@ -31,18 +31,18 @@ class ReplicatedSetTests {
         }
 
         @Override
-        public void added(ProcessId owner, List<String> fact) {
-            assertThat(replica.add(fact)).isTrue();
+        public void onAdded(ProcessId owner, List<String> entry) {
+            assertThat(replica.add(entry)).isTrue();
         }
 
         @Override
-        public void removed(ProcessId owner, List<String> fact) {
-            assertThat(replica.remove(fact)).isTrue();
+        public void onRemoved(ProcessId owner, List<String> entry) {
+            assertThat(replica.remove(entry)).isTrue();
         }
 
         void deliverTo(Endpoint other) throws MalformedMessageException {
             while (!inFlight.isEmpty()) {
-                other.set.received(OTHER, inFlight.remove());
+                other.set.onReceived(REMOTE_PROCESS, inFlight.remove());
             }
         }
     }
@@ -52,17 +52,17 @@ class ReplicatedSetTests {
         for (int seed = 0; seed < 300; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             List<Endpoint> endpoints = List.of(new Endpoint(), new Endpoint());
-            endpoints.forEach(endpoint -> endpoint.set.linked(OTHER));
+            endpoints.forEach(endpoint -> endpoint.set.onLinked(REMOTE_PROCESS));
             for (int step = 0; step < 300; step++) {
                 int index = random.nextInt(2);
                 step(endpoints.get(index), endpoints.get(1 - index), random);
             }
             for (int round = 0; round < 10; round++) {
-                endpoints.get(round % 2).set.heartbeat();
+                endpoints.get(round % 2).set.sendHeartbeat();
                 endpoints.get(round % 2).deliverTo(endpoints.get(1 - round % 2));
             }
-            assertThat(endpoints.get(0).replica.equals(endpoints.get(1).localFacts)
-                            && endpoints.get(1).replica.equals(endpoints.get(0).localFacts))
+            assertThat(endpoints.get(0).replica.equals(endpoints.get(1).localEntries)
+                            && endpoints.get(1).replica.equals(endpoints.get(0).localEntries))
                     .as("seed %d", seed)
                     .isTrue();
         }
@@ -70,23 +70,23 @@ class ReplicatedSetTests {
 
     private static void step(Endpoint endpoint, Endpoint other, SplittableRandom random)
             throws MalformedMessageException {
-        List<String> fact = List.of("x".repeat(3_000) + random.nextInt(30));
+        List<String> entry = List.of("x".repeat(3_000) + random.nextInt(30));
         switch (random.nextInt(12)) {
             case 0 -> endpoint.inFlight.poll();
-            case 1 -> endpoint.set.heartbeat();
+            case 1 -> endpoint.set.sendHeartbeat();
             case 2 -> {
-                endpoint.set.departed(OTHER);
-                endpoint.set.linked(OTHER);
+                endpoint.set.onDeparted(REMOTE_PROCESS);
+                endpoint.set.onLinked(REMOTE_PROCESS);
             }
             case 3, 4 -> endpoint.deliverTo(other);
             case 5, 6 -> endpoint.set.flush();
             case 7, 8 -> {
-                endpoint.localFacts.remove(fact);
-                endpoint.set.remove(fact);
+                endpoint.localEntries.remove(entry);
+                endpoint.set.remove(entry);
             }
             default -> {
-                endpoint.localFacts.add(fact);
-                endpoint.set.add(fact);
+                endpoint.localEntries.add(entry);
+                endpoint.set.add(entry);
             }
         }
     }
@@ -94,23 +94,23 @@ class ReplicatedSetTests {
     /** Eleven of these entries fill a batch, so with 22 entries the last batch is exactly full. */
     @ParameterizedTest
     @ValueSource(ints = {0, 22, 23})
-    void factsAreCompleteAfterLastBatchAndKeptInResync(int count) throws MalformedMessageException {
+    void replicaIsCompleteAfterLastBatchAndKeptInResync(int count) throws MalformedMessageException {
         Endpoint sender = new Endpoint();
         Endpoint receiver = new Endpoint();
         IntStream.range(0, count).forEach(i -> sender.set.add(List.of("x".repeat(3_000) + i)));
-        sender.set.linked(OTHER);
-        receiver.set.linked(OTHER);
+        sender.set.onLinked(REMOTE_PROCESS);
+        receiver.set.onLinked(REMOTE_PROCESS);
 
         sender.set.flush();
         while (!sender.inFlight.isEmpty()) {
-            assertThat(receiver.set.isSynchronizedWith(OTHER)).isFalse();
-            receiver.set.received(OTHER, sender.inFlight.remove());
+            assertThat(receiver.set.isSynchronizedWith(REMOTE_PROCESS)).isFalse();
+            receiver.set.onReceived(REMOTE_PROCESS, sender.inFlight.remove());
         }
-        assertThat(receiver.set.isSynchronizedWith(OTHER)).isTrue();
+        assertThat(receiver.set.isSynchronizedWith(REMOTE_PROCESS)).isTrue();
 
-        sender.set.linked(OTHER);
+        sender.set.onLinked(REMOTE_PROCESS);
         sender.set.flush();
-        receiver.set.received(OTHER, sender.inFlight.remove());
+        receiver.set.onReceived(REMOTE_PROCESS, sender.inFlight.remove());
         assertThat(receiver.replica).hasSize(count);
     }
 
@@ -118,23 +118,23 @@ class ReplicatedSetTests {
     void lostFirstBatchIsRequestedWithoutHeartbeat() throws MalformedMessageException {
         Endpoint sender = new Endpoint();
         Endpoint receiver = new Endpoint();
-        sender.set.linked(OTHER);
-        receiver.set.linked(OTHER);
+        sender.set.onLinked(REMOTE_PROCESS);
+        receiver.set.onLinked(REMOTE_PROCESS);
         sender.set.flush();
         sender.inFlight.clear();
 
-        receiver.set.requestResyncIfNothingReceived(OTHER);
+        receiver.set.requestResyncIfNothingReceived(REMOTE_PROCESS);
         receiver.deliverTo(sender);
         sender.set.flush();
         sender.deliverTo(receiver);
-        receiver.set.requestResyncIfNothingReceived(OTHER);
+        receiver.set.requestResyncIfNothingReceived(REMOTE_PROCESS);
 
-        assertThat(receiver.set.isSynchronizedWith(OTHER)).isTrue();
+        assertThat(receiver.set.isSynchronizedWith(REMOTE_PROCESS)).isTrue();
         assertThat(receiver.inFlight).isEmpty();
     }
 
     @Test
-    void oversizedFactIsRejected() {
+    void oversizedEntryIsRejected() {
         assertThat(new Endpoint().set.add(List.of("x".repeat(ReplicatedSet.MAX_FACT_LENGTH + 1))))
                 .isFalse();
     }

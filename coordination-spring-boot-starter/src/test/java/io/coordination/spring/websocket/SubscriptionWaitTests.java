@@ -28,12 +28,12 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith(OutputCaptureExtension.class)
 class SubscriptionWaitTests {
     private static final Secret SECRET = Secret.of("a secret for tests only");
-    private static final ProcessId OTHER = new ProcessId("b", 1);
+    private static final ProcessId REMOTE_PROCESS = new ProcessId("b", 1);
     private static final String WARNING = "has not received the subscriptions of ";
 
     private final VirtualTime time = new VirtualTime();
     private final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 1_000_000_000);
-    private final Set<ProcessId> received = new HashSet<>();
+    private final Set<ProcessId> synchronizedProcesses = new HashSet<>();
 
     private PeerChannelBuilder builder(String node) {
         return new PeerChannelBuilder(new ProcessId(node, 1), network.transport(node), time, time);
@@ -55,41 +55,41 @@ class SubscriptionWaitTests {
         return channel;
     }
 
-    private SubscriptionWait await(PeerChannel channel) {
-        SubscriptionWait wait = new SubscriptionWait(channel, received::contains, Duration.ZERO);
-        wait.begin();
-        wait.await();
-        return wait;
+    private SubscriptionBarrier awaitSubscriptions(PeerChannel channel) {
+        SubscriptionBarrier barrier = new SubscriptionBarrier(channel, synchronizedProcesses::contains, Duration.ZERO);
+        barrier.begin();
+        barrier.await();
+        return barrier;
     }
 
     @Test
     void soleDiscoveringInstanceDoesNotWait(CapturedOutput output) {
         PeerChannel channel = discoveringChannel();
         channel.discovered(List.of());
-        await(channel);
+        awaitSubscriptions(channel);
         assertThat(output).doesNotContain(WARNING);
     }
 
     @Test
     void discoveringInstanceWaitsForRegistry(CapturedOutput output) {
-        await(discoveringChannel());
+        awaitSubscriptions(discoveringChannel());
         assertThat(output).contains(WARNING + "the other instances");
     }
 
     @Test
     void killedInstanceIsReportedOnceOnTimeout(CapturedOutput output) {
         PeerChannel channel = discoveringChannel();
-        channel.discovered(List.of(new Contact(OTHER, List.of(InMemoryNetwork.address("b")), SECRET)));
-        await(channel).await();
+        channel.discovered(List.of(new Contact(REMOTE_PROCESS, List.of(InMemoryNetwork.address("b")), SECRET)));
+        awaitSubscriptions(channel).await();
         assertThat(output).containsOnlyOnce(WARNING + "[b]");
     }
 
     @Test
     void unreachableListedMemberIsAwaitedUntilDialFails(CapturedOutput output) {
         PeerChannel channel = listedChannel("a");
-        await(channel);
+        awaitSubscriptions(channel);
         time.advance(Duration.ofSeconds(1));
-        await(channel);
+        awaitSubscriptions(channel);
         assertThat(output).containsOnlyOnce(WARNING + "[b, c]");
     }
 
@@ -98,9 +98,9 @@ class SubscriptionWaitTests {
         PeerChannel channel = listedChannel("a");
         listedChannel("b");
         time.advance(Duration.ofSeconds(1));
-        await(channel);
-        received.add(OTHER);
-        await(channel);
+        awaitSubscriptions(channel);
+        synchronizedProcesses.add(REMOTE_PROCESS);
+        awaitSubscriptions(channel);
         assertThat(output).containsOnlyOnce(WARNING);
     }
 
@@ -109,7 +109,7 @@ class SubscriptionWaitTests {
         PeerChannel channel = listedChannel("a");
         listedChannel("b", "messages");
         time.advance(Duration.ofSeconds(1));
-        await(channel);
+        awaitSubscriptions(channel);
         assertThat(output).doesNotContain(WARNING);
     }
 }

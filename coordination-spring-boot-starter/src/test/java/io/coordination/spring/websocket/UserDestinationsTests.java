@@ -30,14 +30,14 @@ class UserDestinationsTests {
         };
         var a = chats.start("a", LinkMode.DIRECT, Object.class, properties);
         var b = chats.start("b", LinkMode.DIRECT, Object.class, properties);
-        String users = StringUtils.trimTrailingCharacter(prefix, '/');
+        String userPrefix = StringUtils.trimTrailingCharacter(prefix, '/');
         Browser eavesdropper =
-                chats.connect(a, "eve").subscribe(users + "/user0" + queue).subscribe("/end");
+                chats.connect(a, "eve").subscribe(userPrefix + "/user0" + queue).subscribe("/end");
 
         for (int i = 0; i < 5; i++) {
             String user = "user" + i;
-            Browser browser = chats.connect(a, user).subscribe(users + queue);
-            browser.awaitProbe(b, users + "/" + user + queue);
+            Browser browser = chats.connect(a, user).subscribe(userPrefix + queue);
+            browser.awaitProbe(b, userPrefix + "/" + user + queue);
             ChatInstances.template(b).convertAndSendToUser(user, queue, "for " + user);
             eventually(() -> assertThat(browser.received).containsExactly("for " + user));
         }

@@ -67,7 +67,7 @@ class OperationCrashesTests {
     JdbcTemplate jdbc;
 
     @Autowired
-    TransactionTemplate transactions;
+    TransactionTemplate transactionTemplate;
 
     private final Order order = new Order(UUID.randomUUID().toString());
 
@@ -97,7 +97,7 @@ class OperationCrashesTests {
         JdbcTemplate jdbc;
 
         @Autowired
-        TransactionTemplate transactions;
+        TransactionTemplate transactionTemplate;
 
         @WithLock("shop")
         @AtomicOperation(name = "buy", id = "#order.id", rollback = "cancel", durable = true)
@@ -117,7 +117,7 @@ class OperationCrashesTests {
         public void buyIgnoringFailures(Order order) {
             Throwable unused = catchThrowable(() -> steps.reserve(order));
             unused = catchThrowable(() -> steps.charge(order));
-            unused = catchThrowable(() -> transactions.executeWithoutResult(
+            unused = catchThrowable(() -> transactionTemplate.executeWithoutResult(
                     status -> jdbc.update("insert into ticket values (?)", order.id())));
         }
     }
@@ -158,7 +158,7 @@ class OperationCrashesTests {
     }
 
     @BeforeEach
-    void clear() {
+    void resetState() {
         jdbc.execute("create table if not exists ticket (id varchar(64)); delete from ticket");
         events.clear();
         refunded.clear();
@@ -166,7 +166,7 @@ class OperationCrashesTests {
         isBankClosed.set(false);
     }
 
-    private int tickets() {
+    private int countTickets() {
         return jdbc.queryForObject("select count(*) from ticket", Integer.class);
     }
 
@@ -178,7 +178,7 @@ class OperationCrashesTests {
         crashes.recover();
 
         assertThat(events).containsExactly("reserve", "charge", "refund", "release", "cancel");
-        assertThat(tickets()).isZero();
+        assertThat(countTickets()).isZero();
         assertThat(refunded).singleElement().isEqualTo(order).isNotSameAs(order);
         assertThat(resultsInRollbacks).isEqualTo(Map.of("release", "seat", "refund", "null"));
     }
@@ -196,12 +196,12 @@ class OperationCrashesTests {
     void crashedOperationCanRunAgainAfterRecovery() {
         crashes.crashAfter("buy", () -> shop.buy(order));
         crashes.recover();
-        assertThat(tickets()).isZero();
+        assertThat(countTickets()).isZero();
         assertThat(resultsInRollbacks).containsEntry("refund", "receipt");
 
         shop.buy(order);
 
-        assertThat(tickets()).isOne();
+        assertThat(countTickets()).isOne();
     }
 
     @ParameterizedTest
@@ -211,19 +211,19 @@ class OperationCrashesTests {
         crashes.recover();
 
         assertThat(events).containsExactly(expected.split(" "));
-        assertThat(tickets()).isZero();
+        assertThat(countTickets()).isZero();
     }
 
     @Test
     void callerThatCatchesTheCrashCannotCommit() {
         crashes.crashBefore(
                 "charge",
-                () -> transactions.executeWithoutResult(status -> {
+                () -> transactionTemplate.executeWithoutResult(status -> {
                     Throwable unused = catchThrowable(() -> steps.charge(order));
                     jdbc.update("insert into ticket values (?)", order.id());
                 }));
 
-        assertThat(tickets()).isZero();
+        assertThat(countTickets()).isZero();
     }
 
     @Test

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.function.Executable;
 /** Runs the tasks of the other instance on their own threads. */
 final class BackgroundTasks {
 
-    private final ConcurrentLinkedQueue<CompletableFuture<Void>> started = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<CompletableFuture<Void>> runningTasks = new ConcurrentLinkedQueue<>();
 
     void start(Executable action) {
-        started.add(CompletableFuture.runAsync(
+        runningTasks.add(CompletableFuture.runAsync(
                 () -> {
                     try {
                         action.execute();
@@ -28,7 +28,7 @@ final class BackgroundTasks {
     /** Waits for the tasks that are still running. */
     void awaitAll() {
         List<AssertionError> failures = new ArrayList<>();
-        for (CompletableFuture<Void> action = started.poll(); action != null; action = started.poll()) {
+        for (CompletableFuture<Void> action = runningTasks.poll(); action != null; action = runningTasks.poll()) {
             try {
                 action.orTimeout(Monitor.DEFAULT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .join();

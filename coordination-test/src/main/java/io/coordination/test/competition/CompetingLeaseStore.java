@@ -38,9 +38,9 @@ import org.junit.jupiter.api.function.Executable;
 final class CompetingLeaseStore implements LeaseStore, WakeUps {
 
     /** The name of the leadership locks. */
-    static final String LEADER = "leader";
+    static final String LEADER_LOCK_NAME = "leader";
 
-    private static final Holder OTHER = new Holder(new ProcessId("other-instance", 1), "as the test says");
+    private static final Holder OTHER_HOLDER = new Holder(new ProcessId("other-instance", 1), "as the test says");
     private static final AcquireAnswer TAKEN_AWAY = new AcquireAnswer.TakenAway();
 
     private final TimeSource time = new SystemTimeSource();
@@ -51,7 +51,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
 
     // Guarded by the monitor
     private final Map<Resource, ApplicationLease> applicationLeases = new HashMap<>();
-    private final Set<LeaseRelease> waiting = new HashSet<>();
+    private final Set<LeaseRelease> pendingAcquisitions = new HashSet<>();
     private final Map<Resource, HeldLock> otherInstanceLocks = new HashMap<>();
 
     /**
@@ -60,7 +60,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
      */
     private final Set<Resource> partiallyHeld = new HashSet<>();
 
-    private long tickets;
+    private long ticketCounter;
     private boolean isDisconnected;
 
     /** A lease held by the application. */
@@ -90,19 +90,19 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
         LeaseRelease acquisition = new LeaseRelease(request.resource(), request.ticket());
         ApplicationLease lease = new ApplicationLease(request, reply);
         AcquireAnswer answer = monitor.call(() -> {
-            waiting.add(acquisition);
+            pendingAcquisitions.add(acquisition);
             if (isDisconnected) {
-                return new AcquireAnswer.Unknown(outageError());
+                return new AcquireAnswer.Unknown(createOutageException());
             }
-            HeldLock wholeLock = wholeLockOf(request.resource());
+            HeldLock wholeLock = findFullyHeldLock(request.resource());
             AcquireAnswer result = wholeLock == null || wholeLock.resource.equals(request.resource())
                     ? acquireFromStore(request)
-                    : new AcquireAnswer.Busy(LockOptions.LONGEST, OTHER.toString());
+                    : new AcquireAnswer.Busy(LockOptions.LONGEST, OTHER_HOLDER.toString());
             if (result instanceof AcquireAnswer.Granted) {
-                waiting.remove(acquisition);
+                pendingAcquisitions.remove(acquisition);
                 applicationLeases.put(request.resource(), lease);
             } else {
-                yieldLock(wholeLock != null ? wholeLock : otherInstanceLocks.get(request.resource()));
+                handOverIfRequested(wholeLock != null ? wholeLock : otherInstanceLocks.get(request.resource()));
             }
             return result;
         });
@@ -116,7 +116,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
         if (monitor.call(() -> isDisconnected)) {
-            reply.accept(new RenewAnswer.Unknown(outageError()));
+            reply.accept(new RenewAnswer.Unknown(createOutageException()));
         } else {
             store.renew(request, reply);
         }
@@ -127,7 +127,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
         store.release(resource, ticket, reply);
         monitor.run(() -> {
-            waiting.remove(new LeaseRelease(resource, ticket));
+            pendingAcquisitions.remove(new LeaseRelease(resource, ticket));
             applicationLeases.computeIfPresent(
                     resource, (key, lease) -> lease.request.ticket().equals(ticket) ? null : lease);
         });
@@ -149,16 +149,16 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
         return Objects.requireNonNull(answer.get(), "The local store must respond synchronously.");
     }
 
-    private @Nullable HeldLock wholeLockOf(Resource permit) {
+    private @Nullable HeldLock findFullyHeldLock(Resource permit) {
         Resource lock = Permits.lockOf(permit);
         return partiallyHeld.contains(lock) ? null : otherInstanceLocks.get(lock);
     }
 
     private Set<Resource> awaitedResources() {
-        return waiting.stream().map(LeaseRelease::resource).collect(Collectors.toSet());
+        return pendingAcquisitions.stream().map(LeaseRelease::resource).collect(Collectors.toSet());
     }
 
-    private static Throwable outageError() {
+    private static Throwable createOutageException() {
         return new IllegalStateException("the test has disconnected the application from the store");
     }
 
@@ -167,23 +167,23 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     /** Acquires the lock once the application has released it. */
     HeldLock hold(Resource resource) {
         return take(resource, true, () -> {
-            awaitReleaseOf(resource);
+            awaitRelease(resource);
             partiallyHeld.remove(resource);
         });
     }
 
     /** Acquires the permits once the application has released all permits of the lock. */
     void holdPermits(Resource lock, int count) {
-        List<Resource> permits = Permits.first(count, lock);
+        List<Resource> permits = Permits.firstPermits(count, lock);
         releaseAll(lock);
         monitor.run(() -> {
-            awaitReleaseOf(lock);
+            awaitRelease(lock);
             partiallyHeld.add(lock);
             permits.forEach(permit -> otherInstanceLocks.put(permit, claim(permit, List.of(), true)));
         });
     }
 
-    private void awaitReleaseOf(Resource lock) {
+    private void awaitRelease(Resource lock) {
         if (!monitor.await(() -> applicationLeases.keySet().stream().noneMatch(Permits.matcher(lock)))) {
             throw new IllegalStateException("The application holds the lock " + lock
                     + " and does not release it, so the other instance cannot hold it."
@@ -195,7 +195,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     HeldLock takeAway(Resource resource) {
         return take(resource, true, () -> {
             if (!monitor.await(() -> applicationLeases.keySet().stream().anyMatch(Permits.matcher(resource))
-                    || wholeLockOf(resource) != null)) {
+                    || findFullyHeldLock(resource) != null)) {
                 throw new IllegalStateException("The application does not hold the lock " + resource
                         + ", so the other instance cannot take it away. The application holds "
                         + LockRecorder.describe(applicationLeases.keySet())
@@ -207,11 +207,11 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     }
 
     /** Acquires the lock, revoking the lease of any holder. The application may wait for the lock. */
-    HeldLock seize(Resource resource) {
+    HeldLock forceAcquire(Resource resource) {
         return take(resource, false, () -> {});
     }
 
-    private HeldLock take(Resource resource, boolean failsFast, Runnable precondition) {
+    private HeldLock take(Resource resource, boolean failFast, Runnable precondition) {
         List<ApplicationLease> revokedLeases = new ArrayList<>();
         HeldLock held = monitor.call(() -> {
             precondition.run();
@@ -221,7 +221,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
                     .forEach(leased -> revokedLeases.add(applicationLeases.remove(leased)));
             revokedLeases.forEach(revoked -> revoked.isRevoked = true);
             HeldLock taken =
-                    otherInstanceLocks.computeIfAbsent(resource, free -> claim(resource, revokedLeases, failsFast));
+                    otherInstanceLocks.computeIfAbsent(resource, key -> claim(resource, revokedLeases, failFast));
             evict(revokedLeases);
             return taken;
         });
@@ -234,10 +234,10 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
                 revoked -> store.release(revoked.request.resource(), revoked.request.ticket(), released -> {}));
     }
 
-    private HeldLock claim(Resource resource, List<ApplicationLease> revokedLeases, boolean failsFast) {
+    private HeldLock claim(Resource resource, List<ApplicationLease> revokedLeases, boolean failFast) {
         // This ticket is earlier than all of the application's tickets, so it is served next.
-        Ticket ticket = new Ticket(++tickets, OTHER.process());
-        LeaseRequest request = new LeaseRequest(resource, ticket, LockOptions.LONGEST, OTHER, time.now());
+        Ticket ticket = new Ticket(++ticketCounter, OTHER_HOLDER.process());
+        LeaseRequest request = new LeaseRequest(resource, ticket, LockOptions.LONGEST, OTHER_HOLDER, time.now());
         AcquireAnswer answer = acquireFromStore(request);
         if (!revokedLeases.isEmpty()) {
             evict(revokedLeases);
@@ -245,7 +245,7 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
         }
         if (answer instanceof AcquireAnswer.Granted granted) {
             FencingToken token = new FencingToken(granted.tokenBase() * FencingToken.BLOCK);
-            return new HeldLock(resource, ticket, token, failsFast, this);
+            return new HeldLock(resource, ticket, token, failFast, this);
         }
         throw new IllegalStateException("The other instance could not acquire the lock " + resource + ": " + answer);
     }
@@ -271,15 +271,15 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     /** Releases the lock as soon as the application waits for it, after running a final action. */
     void releaseWhenRequested(HeldLock held, Executable beforeRelease) {
         monitor.run(() -> {
-            held.failsFast = false;
+            held.failFast = false;
             held.beforeRelease = beforeRelease;
             if (awaitedResources().stream().anyMatch(Permits.matcher(held.resource))) {
-                yieldLock(held);
+                handOverIfRequested(held);
             }
         });
     }
 
-    private void yieldLock(@Nullable HeldLock held) {
+    private void handOverIfRequested(@Nullable HeldLock held) {
         Executable beforeRelease = held == null ? null : held.beforeRelease;
         if (held != null && beforeRelease != null) {
             held.beforeRelease = null;
@@ -323,12 +323,12 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     boolean isWaitFutile(Resource resource, int permits) {
         return monitor.call(() -> {
             if (partiallyHeld.contains(resource)) {
-                return isDisconnected || otherInstanceLocks.keySet().containsAll(Permits.first(permits, resource));
+                return isDisconnected || otherInstanceLocks.keySet().containsAll(Permits.firstPermits(permits, resource));
             }
             HeldLock held = otherInstanceLocks.get(resource);
             return held != null
-                    ? held.failsFast
-                    : isDisconnected && !resource.name().equals(LEADER);
+                    ? held.failFast
+                    : isDisconnected && !resource.name().equals(LEADER_LOCK_NAME);
         });
     }
 

@@ -15,7 +15,7 @@ public final class HeldLock {
     private final CompetingLeaseStore leaseStore;
 
     // Guarded by the monitor of the lease store
-    boolean failsFast;
+    boolean failFast;
 
     /** Runs before the lock is passed to the waiting application; null if the application must keep waiting. */
     @Nullable
@@ -24,13 +24,13 @@ public final class HeldLock {
     /**
      * Creates a held lock.
      *
-     * @param failsFast whether the application's requests fail immediately instead of waiting
+     * @param failFast whether the application's requests fail immediately instead of waiting
      */
-    HeldLock(Resource resource, Ticket ticket, FencingToken token, boolean failsFast, CompetingLeaseStore leaseStore) {
+    HeldLock(Resource resource, Ticket ticket, FencingToken token, boolean failFast, CompetingLeaseStore leaseStore) {
         this.resource = resource;
         this.ticket = ticket;
         this.token = token;
-        this.failsFast = failsFast;
+        this.failFast = failFast;
         this.leaseStore = leaseStore;
     }
 

@@ -48,10 +48,10 @@ final class LockRecorder implements LockObserver {
         monitor.run(() -> {
             // Search backwards, because most leases are short and so are among the latest.
             for (int i = acquisitions.size() - 1; i >= 0; i--) {
-                Acquisition taken = acquisitions.get(i);
-                if (taken.resource.equals(ended.resource()) && taken.token.equals(ended.token())) {
-                    taken.hasEnded = true;
-                    taken.loss = ended.loss();
+                Acquisition acquired = acquisitions.get(i);
+                if (acquired.resource.equals(ended.resource()) && acquired.token.equals(ended.token())) {
+                    acquired.hasEnded = true;
+                    acquired.loss = ended.loss();
                     return;
                 }
             }
@@ -88,10 +88,10 @@ final class LockRecorder implements LockObserver {
 
     private @Nullable String failureMessage(Resource expected, int startIndex) {
         boolean hasEnded = monitor.await(
-                () -> acquisitionsSince(startIndex, expected).stream().allMatch(taken -> taken.hasEnded));
+                () -> acquisitionsSince(startIndex, expected).stream().allMatch(acquired -> acquired.hasEnded));
         return monitor.<@Nullable String>call(() -> {
-            List<Acquisition> taken = acquisitionsSince(startIndex, expected);
-            if (taken.isEmpty()) {
+            List<Acquisition> acquired = acquisitionsSince(startIndex, expected);
+            if (acquired.isEmpty()) {
                 return "Expected the call to take the lock " + expected + ", but it took "
                         + describeActual(expected, startIndex);
             }
@@ -101,7 +101,7 @@ final class LockRecorder implements LockObserver {
                         + " when the returned stage completes, or when an enclosing transaction ends: wait for"
                         + " that within the call.";
             }
-            return taken.stream()
+            return acquired.stream()
                     .filter(acquisition -> acquisition.loss != null)
                     .findFirst()
                     .map(lost ->
@@ -112,21 +112,21 @@ final class LockRecorder implements LockObserver {
 
     private String describeActual(Resource expected, int startIndex) {
         if (acquisitions.subList(0, startIndex).stream()
-                .anyMatch(taken -> Permits.matcher(expected).test(taken.resource) && !taken.hasEnded)) {
+                .anyMatch(acquired -> Permits.matcher(expected).test(acquired.resource) && !acquired.hasEnded)) {
             return "none: the application already held it before the call.";
         }
-        List<Resource> others = acquisitions.subList(startIndex, acquisitions.size()).stream()
-                .map(taken -> taken.resource)
+        List<Resource> otherResources = acquisitions.subList(startIndex, acquisitions.size()).stream()
+                .map(acquired -> acquired.resource)
                 .toList();
-        return others.isEmpty()
+        return otherResources.isEmpty()
                 ? "none. An annotated method takes its lock only when it is called on a bean of the"
                         + " application, from outside that bean."
-                : describe(others) + ".";
+                : describe(otherResources) + ".";
     }
 
     private List<Acquisition> acquisitionsSince(int startIndex, Resource resource) {
         return acquisitions.subList(startIndex, acquisitions.size()).stream()
-                .filter(taken -> Permits.matcher(resource).test(taken.resource))
+                .filter(acquired -> Permits.matcher(resource).test(acquired.resource))
                 .toList();
     }
 

@@ -21,19 +21,19 @@ final class Monitor {
         this.timeout = timeout;
     }
 
-    <T extends @Nullable Object> T call(Supplier<T> step) {
+    <T extends @Nullable Object> T call(Supplier<T> action) {
         lock.lock();
         try {
-            return step.get();
+            return action.get();
         } finally {
             changed.signalAll();
             lock.unlock();
         }
     }
 
-    void run(Runnable step) {
+    void run(Runnable action) {
         boolean unused = call(() -> {
-            step.run();
+            action.run();
             return true;
         });
     }

@@ -33,7 +33,7 @@ public final class OtherInstance {
     private final CompetingLeaseStore leaseStore;
     private final LockRecorder recorder;
     private final Supplier<@Nullable InstanceCoordinator> coordinator;
-    private final Set<String> ledGroups = ConcurrentHashMap.newKeySet();
+    private final Set<String> groupsWithLeadership = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates the other instance.
@@ -129,12 +129,12 @@ public final class OtherInstance {
      * @throws IllegalArgumentException if the application belongs to no such group
      */
     public void leads(String group) {
-        InstanceCoordinator current = coordinator.get();
-        if (current != null) {
-            Object unused = current.status(group);
+        InstanceCoordinator applicationCoordinator = coordinator.get();
+        if (applicationCoordinator != null) {
+            Object unused = applicationCoordinator.status(group);
         }
-        Object unused = leaseStore.seize(leadership(group));
-        ledGroups.add(group);
+        Object unused = leaseStore.forceAcquire(leadership(group));
+        groupsWithLeadership.add(group);
     }
 
     /**
@@ -144,16 +144,16 @@ public final class OtherInstance {
      * @param group one of the application's groups
      */
     public void stepsDown(String group) {
-        releases(CompetingLeaseStore.LEADER, leadership(group).key());
-        ledGroups.remove(group);
-        InstanceCoordinator current = coordinator.get();
-        if (current != null && current.status(group).settings().mayLead()) {
-            awaitLeadership(current, group);
+        releases(CompetingLeaseStore.LEADER_LOCK_NAME, leadership(group).key());
+        groupsWithLeadership.remove(group);
+        InstanceCoordinator applicationCoordinator = coordinator.get();
+        if (applicationCoordinator != null && applicationCoordinator.status(group).settings().mayLead()) {
+            awaitLeadership(applicationCoordinator, group);
         }
     }
 
     private static Resource leadership(String group) {
-        return Resource.of(CompetingLeaseStore.LEADER, GroupSettings.requireName(group));
+        return Resource.of(CompetingLeaseStore.LEADER_LOCK_NAME, GroupSettings.requireName(group));
     }
 
     private static void awaitLeadership(InstanceCoordinator coordinator, String group) {
@@ -247,7 +247,7 @@ public final class OtherInstance {
     /** Resets the other instance at the end of a test. */
     void reset() {
         reconnects();
-        Set.copyOf(ledGroups).forEach(this::stepsDown);
+        Set.copyOf(groupsWithLeadership).forEach(this::stepsDown);
         leaseStore.end();
         recorder.reset();
     }

@@ -20,7 +20,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallback, ParameterResolver {
 
     private static final Namespace NAMESPACE = Namespace.create(OtherInstanceExtension.class);
-    private static final String SPRING = "org.springframework.";
+    private static final String SPRING_PACKAGE_PREFIX = "org.springframework.";
 
     @Override
     public void beforeEach(ExtensionContext context) {
@@ -39,14 +39,14 @@ final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallb
     @Override
     public boolean supportsParameter(ParameterContext parameterContext, ExtensionContext context) {
         Parameter parameter = parameterContext.getParameter();
-        if (!usesSpring(context)) {
+        if (!isSpringTest(context)) {
             return parameter.getType() == OtherInstance.class || parameter.getType() == DistributedLockManager.class;
         }
         return parameter.getType() == OtherInstance.class
                 && !(parameter.getDeclaringExecutable() instanceof Constructor)
                 && Arrays.stream(parameter.getAnnotations())
                         .noneMatch(annotation ->
-                                annotation.annotationType().getName().startsWith(SPRING));
+                                annotation.annotationType().getName().startsWith(SPRING_PACKAGE_PREFIX));
     }
 
     @Override
@@ -61,7 +61,7 @@ final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallb
     private static <T> T getOrCreate(Class<T> type, ExtensionContext context) {
         Store store = context.getStore(NAMESPACE);
         if (store.get(OtherInstance.class) == null) {
-            if (usesSpring(context)) {
+            if (isSpringTest(context)) {
                 store.put(OtherInstance.class, OtherInstanceConfiguration.otherInstance(context));
             } else {
                 CompetingLeaseStore leaseStore = new CompetingLeaseStore(Monitor.DEFAULT_TIMEOUT);
@@ -79,12 +79,12 @@ final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallb
         return Objects.requireNonNull(store.get(type, type));
     }
 
-    private static boolean usesSpring(ExtensionContext context) {
+    private static boolean isSpringTest(ExtensionContext context) {
         for (Class<?> type = context.getRequiredTestClass(); type != null; type = type.getEnclosingClass()) {
-            boolean isExtended = AnnotationSupport.findRepeatableAnnotations(type, ExtendWith.class).stream()
+            boolean hasSpringExtension = AnnotationSupport.findRepeatableAnnotations(type, ExtendWith.class).stream()
                     .flatMap(annotation -> Arrays.stream(annotation.value()))
-                    .anyMatch(extension -> extension.getName().startsWith(SPRING));
-            if (isExtended) {
+                    .anyMatch(extension -> extension.getName().startsWith(SPRING_PACKAGE_PREFIX));
+            if (hasSpringExtension) {
                 return true;
             }
         }

@@ -15,7 +15,7 @@ final class Crash {
         AFTER_BODY
     }
 
-    private final String step;
+    private final String stepName;
     private final Point point;
 
     /** The ids of the running steps that have the chosen name. */
@@ -38,8 +38,8 @@ final class Crash {
      */
     volatile CompletableFuture<String> recovery = new CompletableFuture<>();
 
-    Crash(String step, Point point) {
-        this.step = step;
+    Crash(String stepName, Point point) {
+        this.stepName = stepName;
         this.point = point;
     }
 
@@ -47,23 +47,23 @@ final class Crash {
      * Called when a step's intent has been committed. Triggers the crash if it is planned for this point, and returns
      * whether it did.
      */
-    boolean triggersAt(Intent intent) {
-        if (intent.name().equals(step) || intent.operationId().equals(step)) {
+    boolean triggerIfBeforeBody(Intent intent) {
+        if (intent.name().equals(stepName) || intent.operationId().equals(stepName)) {
             candidates.add(intent.id());
         }
-        return point == Point.BEFORE_BODY && triggers(intent.id());
+        return point == Point.BEFORE_BODY && tryTrigger(intent.id());
     }
 
     /**
      * Called when the body of a step has returned. Triggers the crash if it is planned for this point, and returns
      * whether it did.
      */
-    boolean triggersAfter(String stepId) {
-        return point == Point.AFTER_BODY && triggers(stepId);
+    boolean triggerIfAfterBody(String stepId) {
+        return point == Point.AFTER_BODY && tryTrigger(stepId);
     }
 
-    private boolean triggers(String stepId) {
-        return candidates.contains(stepId) && attempt.compareAndSet(null, Intent.attemptOf(stepId));
+    private boolean tryTrigger(String stepId) {
+        return candidates.contains(stepId) && attempt.compareAndSet(null, Intent.attemptIdOf(stepId));
     }
 
     /** Returns the id of the crashed attempt, or null until the crash has occurred. */
@@ -74,6 +74,6 @@ final class Crash {
 
     @Override
     public String toString() {
-        return (point == Point.BEFORE_BODY ? "before" : "after") + " the body of \"" + step + "\"";
+        return (point == Point.BEFORE_BODY ? "before" : "after") + " the body of \"" + stepName + "\"";
     }
 }

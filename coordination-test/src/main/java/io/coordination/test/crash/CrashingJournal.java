@@ -40,15 +40,15 @@ final class CrashingJournal implements Journal {
      */
     private final Map<String, Intent> droppedCopies = new ConcurrentHashMap<>();
 
-    private volatile @Nullable Crash planned;
+    private volatile @Nullable Crash plannedCrash;
 
     CrashingJournal(Journal journal, Supplier<AtomicOperationExecutor> executor) {
         this.journal = journal;
         this.executor = executor;
     }
 
-    void plan(@Nullable Crash crash) {
-        planned = crash;
+    void planCrash(@Nullable Crash crash) {
+        plannedCrash = crash;
     }
 
     /** Deletes the rows of an attempt without running its rollbacks. */
@@ -58,37 +58,37 @@ final class CrashingJournal implements Journal {
                 .toList());
     }
 
-    private @Nullable Crash crashOf(String stepId) {
-        return crashes.get(Intent.attemptOf(stepId));
+    private @Nullable Crash findCrash(String stepId) {
+        return crashes.get(Intent.attemptIdOf(stepId));
     }
 
     private void trigger(Crash crash, String stepId) {
-        crashes.put(Intent.attemptOf(stepId), crash);
+        crashes.put(Intent.attemptIdOf(stepId), crash);
         Transaction open = journal.transaction();
         if (open != null) {
             open.beforeCommit(() -> {
-                throw failure(crash);
+                throw createCrashException(crash);
             });
         }
     }
 
-    private static IllegalStateException failure(Crash crash) {
+    private static IllegalStateException createCrashException(Crash crash) {
         return new IllegalStateException("The test has crashed the operation " + crash + ".");
     }
 
     @Override
     public String begin(Intent intent, String owner) {
-        if (crashOf(intent.attemptId()) != null) {
+        if (findCrash(intent.attemptId()) != null) {
             droppedCopies.put(intent.id(), intent);
             return intent.id();
         }
         String holder = journal.begin(intent, owner);
-        Crash crash = planned;
-        if (crash != null && holder.equals(intent.id()) && crash.triggersAt(intent)) {
+        Crash crash = plannedCrash;
+        if (crash != null && holder.equals(intent.id()) && crash.triggerIfBeforeBody(intent)) {
             trigger(crash, intent.id());
             // A nested step reads the root next, and detects the takeover there
             if (intent.isRoot()) {
-                throw failure(crash);
+                throw createCrashException(crash);
             }
         }
         return holder;
@@ -98,27 +98,27 @@ final class CrashingJournal implements Journal {
      * Triggers a crash that is planned after the body of this step. Returns whether the step's attempt has crashed, in
      * which case its success must not be recorded.
      */
-    private boolean isCrashedAt(End success) {
-        Crash crash = planned;
-        if (crash != null && crash.triggersAfter(success.stepId())) {
+    private boolean checkCrashAfterBody(End success) {
+        Crash crash = plannedCrash;
+        if (crash != null && crash.triggerIfAfterBody(success.stepId())) {
             trigger(crash, success.stepId());
         }
-        return crashOf(success.stepId()) != null;
+        return findCrash(success.stepId()) != null;
     }
 
     @Override
     public @Nullable End end(End end) {
-        if (end.isSuccess() ? isCrashedAt(end) : droppedCopies.containsKey(end.stepId())) {
-            return abort(end.stepId());
+        if (end.isSuccess() ? checkCrashAfterBody(end) : droppedCopies.containsKey(end.stepId())) {
+            return createAbortEnd(end.stepId());
         }
-        Crash crash = crashOf(end.stepId());
+        Crash crash = findCrash(end.stepId());
         if (crash != null) {
             crash.isTakenOver = true;
         }
         return journal.end(end);
     }
 
-    private static End abort(String stepId) {
+    private static End createAbortEnd(String stepId) {
         return new End(stepId, false, "", Set.of());
     }
 
@@ -130,11 +130,11 @@ final class CrashingJournal implements Journal {
             return new StoredStep(copy, null, open, true, "", Instant.EPOCH);
         }
         StoredStep step = journal.step(stepId);
-        return step == null || crashOf(stepId) == null
+        return step == null || findCrash(stepId) == null
                 ? step
                 : new StoredStep(
                         step.intent(),
-                        abort(stepId),
+                        createAbortEnd(stepId),
                         step.progress(),
                         step.isOwnerAlive(),
                         step.nodeId(),
@@ -145,14 +145,14 @@ final class CrashingJournal implements Journal {
     public void write(List<Change> changes) {
         List<Change> allowed = changes.stream()
                 .filter(change -> {
-                    Crash crash = crashOf(change.step().id());
+                    Crash crash = findCrash(change.step().id());
                     return crash == null || crash.isTakenOver;
                 })
                 .toList();
         journal.write(allowed);
         allowed.stream()
                 .filter(change -> change.step().isRoot() && change.kind() != Change.Kind.UNDONE)
-                .forEach(closing -> report(closing.step().id(), ""));
+                .forEach(rootChange -> reportRecoveryOutcome(rootChange.step().id(), ""));
     }
 
     @Override
@@ -160,7 +160,7 @@ final class CrashingJournal implements Journal {
         boolean isReplaced = journal.replace(rootId, expected, next);
         if (isReplaced
                 && (next.state() == Progress.State.UNKNOWN || !next.dueIn().isZero())) {
-            report(rootId, next.problem());
+            reportRecoveryOutcome(rootId, next.problem());
         }
         return isReplaced;
     }
@@ -169,18 +169,18 @@ final class CrashingJournal implements Journal {
      * Reports the outcome once the recovery has ended. A recovery runs as an operation, which holds its key and locks
      * until it ends.
      */
-    private void report(String rootId, String problem) {
-        Crash crash = crashOf(rootId);
+    private void reportRecoveryOutcome(String rootId, String problem) {
+        Crash crash = findCrash(rootId);
         if (crash != null) {
             crash.isHidden = true;
             if (crash.recovery.isDone()) {
                 crash.recovery = new CompletableFuture<>();
             }
             CompletableFuture<String> recovery = crash.recovery;
-            AtomicOperationExecutor operations = executor.get();
-            CompletableFuture<?> ended = operations
+            AtomicOperationExecutor operationExecutor = executor.get();
+            CompletableFuture<?> ended = operationExecutor
                     .current()
-                    .flatMap(running -> operations.find(running.id()))
+                    .flatMap(running -> operationExecutor.find(running.id()))
                     .<CompletableFuture<?>>map(running -> running.settled())
                     .orElse(CompletableFuture.completedFuture(true));
             Object unused = ended.thenRun(() -> recovery.complete(problem));
@@ -191,7 +191,7 @@ final class CrashingJournal implements Journal {
     public Map<String, String> due(Progress.State state, String owner, String after, int maximum) {
         Map<String, String> roots = new LinkedHashMap<>(journal.due(state, owner, after, maximum));
         roots.keySet().removeIf(root -> {
-            Crash crash = crashOf(root);
+            Crash crash = findCrash(root);
             return crash != null && crash.isHidden;
         });
         return roots;
@@ -213,12 +213,12 @@ final class CrashingJournal implements Journal {
 
         @Override
         public boolean end(End end) {
-            return !isCrashedAt(end) && transaction.end(end);
+            return !checkCrashAfterBody(end) && transaction.end(end);
         }
 
         @Override
         public boolean endWithCommit(End end, Consumer<Commit> onCommitResult) {
-            return !isCrashedAt(end) && transaction.endWithCommit(end, onCommitResult);
+            return !checkCrashAfterBody(end) && transaction.endWithCommit(end, onCommitResult);
         }
 
         @Override
@@ -253,8 +253,8 @@ final class CrashingJournal implements Journal {
     }
 
     @Override
-    public @Nullable String stepWithId(String name, String operationId) {
-        return journal.stepWithId(name, operationId);
+    public @Nullable String findStepId(String name, String operationId) {
+        return journal.findStepId(name, operationId);
     }
 
     @Override
@@ -268,12 +268,12 @@ final class CrashingJournal implements Journal {
     }
 
     @Override
-    public List<String> attemptsUnder(Collection<Resource> locks) {
-        return journal.attemptsUnder(locks);
+    public List<String> attemptsHoldingLocks(Collection<Resource> locks) {
+        return journal.attemptsHoldingLocks(locks);
     }
 
     @Override
-    public Survey survey() {
+    public Statistics survey() {
         return journal.survey();
     }
 

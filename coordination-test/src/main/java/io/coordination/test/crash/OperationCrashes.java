@@ -33,7 +33,7 @@ public final class OperationCrashes {
 
     private final Supplier<CrashingJournal> journal;
     private final DurableOperations operations;
-    private final List<Crash> unrecovered = new CopyOnWriteArrayList<>();
+    private final List<Crash> unrecoveredCrashes = new CopyOnWriteArrayList<>();
 
     OperationCrashes(Supplier<CrashingJournal> journal, DurableOperations operations) {
         this.journal = journal;
@@ -71,13 +71,13 @@ public final class OperationCrashes {
                             + " Remove @Transactional from the test, or begin the transaction within the call.");
         }
         Throwable failure = null;
-        journal.get().plan(crash);
+        journal.get().planCrash(crash);
         try {
             call.execute();
         } catch (Throwable thrown) {
             failure = thrown;
         } finally {
-            journal.get().plan(null);
+            journal.get().planCrash(null);
         }
         if (crash.attempt() == null) {
             throw new AssertionError(
@@ -85,7 +85,7 @@ public final class OperationCrashes {
                             + ". That step must be durable, and the call must await it.",
                     failure);
         }
-        unrecovered.add(crash);
+        unrecoveredCrashes.add(crash);
     }
 
     /**
@@ -95,7 +95,7 @@ public final class OperationCrashes {
      * @throws AssertionError if a rollback fails or takes more than 30 s; calling this method again retries immediately
      */
     public void recover() {
-        for (Crash crash : List.copyOf(unrecovered)) {
+        for (Crash crash : List.copyOf(unrecoveredCrashes)) {
             if (!crash.recovery.getNow("").isEmpty()) {
                 crash.recovery = new CompletableFuture<>();
                 boolean unused = operations.retry(Objects.requireNonNull(crash.attempt()));
@@ -103,15 +103,15 @@ public final class OperationCrashes {
             crash.isHidden = false;
             // Triggers an immediate poll
             operations.startRecovery();
-            String problem = await(crash);
+            String problem = awaitRecovery(crash);
             if (!problem.isEmpty()) {
                 throw new AssertionError("The operation that crashed " + crash + " was not undone. " + problem);
             }
-            unrecovered.remove(crash);
+            unrecoveredCrashes.remove(crash);
         }
     }
 
-    private static String await(Crash crash) {
+    private static String awaitRecovery(Crash crash) {
         try {
             return crash.recovery.get(RECOVERY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException timedOut) {
@@ -124,7 +124,7 @@ public final class OperationCrashes {
     }
 
     void reset() {
-        unrecovered.forEach(crash -> journal.get().discard(Objects.requireNonNull(crash.attempt())));
-        unrecovered.clear();
+        unrecoveredCrashes.forEach(crash -> journal.get().discard(Objects.requireNonNull(crash.attempt())));
+        unrecoveredCrashes.clear();
     }
 }

@@ -22,7 +22,7 @@ public final class Wire implements AutoCloseable {
     private static final int BUFFER_SIZE = 4_096;
 
     private final ServerSocket server;
-    private final IntSupplier target;
+    private final IntSupplier targetPort;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Set<Socket> sockets = new HashSet<>();
@@ -35,21 +35,21 @@ public final class Wire implements AutoCloseable {
      * Creates a proxy that forwards all traffic.
      *
      * @param port the port to listen on; 0 for a free port
-     * @param target the local port to forward to
+     * @param targetPort the local port to forward to
      */
-    public Wire(int port, int target) {
-        this(port, () -> target);
+    public Wire(int port, int targetPort) {
+        this(port, () -> targetPort);
     }
 
     /** Creates a proxy that looks up the target port for each connection, like a load balancer. */
-    public Wire(int port, IntSupplier target) {
-        this.target = target;
+    public Wire(int port, IntSupplier targetPort) {
+        this.targetPort = targetPort;
         try {
             server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        start("accept", this::accept);
+        startThread("accept", this::accept);
     }
 
     /** {@return the port on which this proxy listens} */
@@ -116,9 +116,9 @@ public final class Wire implements AutoCloseable {
     private void accept() {
         while (!server.isClosed()) {
             try {
-                Socket dialer = server.accept();
-                if (add(dialer)) {
-                    start("connect", () -> connect(dialer));
+                Socket clientSocket = server.accept();
+                if (add(clientSocket)) {
+                    startThread("connect", () -> connect(clientSocket));
                 }
             } catch (IOException e) {
                 if (!server.isClosed()) {
@@ -128,18 +128,18 @@ public final class Wire implements AutoCloseable {
         }
     }
 
-    private void connect(Socket dialer) {
-        if (!awaitForwarding(true, dialer)) {
+    private void connect(Socket clientSocket) {
+        if (!awaitForwarding(true, clientSocket)) {
             return;
         }
         try {
-            Socket acceptor = new Socket(InetAddress.getLoopbackAddress(), target.getAsInt());
-            if (add(acceptor)) {
-                start("there", () -> forward(dialer, acceptor, true));
-                forward(acceptor, dialer, false);
+            Socket targetSocket = new Socket(InetAddress.getLoopbackAddress(), targetPort.getAsInt());
+            if (add(targetSocket)) {
+                startThread("there", () -> forward(clientSocket, targetSocket, true));
+                forward(targetSocket, clientSocket, false);
             }
         } catch (IOException connectionRefused) {
-            remove(dialer);
+            remove(clientSocket);
         }
     }
 
@@ -207,7 +207,7 @@ public final class Wire implements AutoCloseable {
         }
     }
 
-    private static void start(String name, Runnable task) {
+    private static void startThread(String name, Runnable task) {
         Thread thread = new Thread(task, "wire-" + name);
         thread.setDaemon(true);
         thread.start();

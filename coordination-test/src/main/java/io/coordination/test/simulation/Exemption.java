@@ -10,7 +10,7 @@ enum Exemption {
     /** A clock rate deviates from true time by more than one percent. */
     CLOCK_RATES(true, false) {
         @Override
-        boolean applies(OccurredFaults faults) {
+        boolean isApplicable(OccurredFaults faults) {
             return faults.rateBeyondOnePercent;
         }
     },
@@ -21,7 +21,7 @@ enum Exemption {
      */
     WALL_CLOCKS(false, true) {
         @Override
-        boolean applies(OccurredFaults faults) {
+        boolean isApplicable(OccurredFaults faults) {
             return faults.wallClocksTooFarApart && faults.floorsLost;
         }
     },
@@ -32,7 +32,7 @@ enum Exemption {
      */
     BOTH_CLOCKS_LIE(true, false) {
         @Override
-        boolean applies(OccurredFaults faults) {
+        boolean isApplicable(OccurredFaults faults) {
             return faults.clockSetBackAndStopped;
         }
     },
@@ -40,16 +40,16 @@ enum Exemption {
     /** Two processes of the same voter are running. */
     TWO_LIVE_PROCESSES(true, true) {
         @Override
-        boolean applies(OccurredFaults faults) {
-            return faults.duplicateVoterProcess && !faults.fresh;
+        boolean isApplicable(OccurredFaults faults) {
+            return faults.duplicateVoterProcess && !faults.coldStartAllowed;
         }
     },
 
     /** An earlier process of a voter has survived a cold start. */
     FRESH_WITH_SURVIVOR(true, true) {
         @Override
-        boolean applies(OccurredFaults faults) {
-            return faults.duplicateVoterProcess && faults.fresh;
+        boolean isApplicable(OccurredFaults faults) {
+            return faults.duplicateVoterProcess && faults.coldStartAllowed;
         }
     };
 
@@ -61,7 +61,7 @@ enum Exemption {
         this.allowsDecreasingTokens = allowsDecreasingTokens;
     }
 
-    abstract boolean applies(OccurredFaults faults);
+    abstract boolean isApplicable(OccurredFaults faults);
 
     /** The faults that occurred in one run. */
     static final class OccurredFaults {
@@ -70,15 +70,15 @@ enum Exemption {
         boolean floorsLost;
         boolean clockSetBackAndStopped;
         boolean duplicateVoterProcess;
-        boolean fresh;
+        boolean coldStartAllowed;
 
         boolean allowsTwoHolders() {
-            return Arrays.stream(values()).anyMatch(exemption -> exemption.allowsTwoHolders && exemption.applies(this));
+            return Arrays.stream(values()).anyMatch(exemption -> exemption.allowsTwoHolders && exemption.isApplicable(this));
         }
 
         boolean allowsDecreasingTokens() {
             return Arrays.stream(values())
-                    .anyMatch(exemption -> exemption.allowsDecreasingTokens && exemption.applies(this));
+                    .anyMatch(exemption -> exemption.allowsDecreasingTokens && exemption.isApplicable(this));
         }
     }
 }

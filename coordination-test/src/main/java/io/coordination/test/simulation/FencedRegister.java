@@ -9,22 +9,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class FencedRegister {
 
-    private long highest = Long.MIN_VALUE;
-    private @Nullable Lease writer;
+    private long highestToken = Long.MIN_VALUE;
+    private @Nullable Lease lastWriter;
 
     /** Returns whether the write was accepted. */
     boolean write(Lease lease) {
         long token = lease.token().value();
-        if (token < highest) {
+        if (token < highestToken) {
             return false;
         }
-        Lease previous = writer;
-        if (token == highest && previous != null && !isSame(previous, lease)) {
+        Lease previous = lastWriter;
+        if (token == highestToken && previous != null && !isSame(previous, lease)) {
             throw new SimulationViolation("a fenced register accepted writes from two leases with the same token: "
                     + previous + " and " + lease);
         }
-        highest = token;
-        writer = lease;
+        highestToken = token;
+        lastWriter = lease;
         return true;
     }
 

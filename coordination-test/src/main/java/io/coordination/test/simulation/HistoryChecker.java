@@ -22,14 +22,14 @@ final class HistoryChecker {
      * The maximum clock difference. Unless a fault occurs, a request that is later than another by more than this must
      * not be served first.
      */
-    private static final long MAX_CLOCK_DIFFERENCE = 1_000_000_000L;
+    private static final long MAX_CLOCK_DIFFERENCE_NANOS = 1_000_000_000L;
 
     final Exemption.OccurredFaults occurredFaults = new Exemption.OccurredFaults();
     final Map<String, Integer> counts = new TreeMap<>();
 
-    private final Map<SimulatedProcess, List<Lease>> held = new LinkedHashMap<>();
+    private final Map<SimulatedProcess, List<Lease>> heldLeases = new LinkedHashMap<>();
     private final Map<SimulatedProcess, Wait> waiting = new LinkedHashMap<>();
-    private final Map<Resource, Long> lastToken = new HashMap<>();
+    private final Map<Resource, Long> lastTokens = new HashMap<>();
     private final Map<Resource, FencedMutexHistory> histories = new HashMap<>();
     private final Map<Resource, FencedRegister> registers = new HashMap<>();
     private @Nullable String violation;
@@ -37,46 +37,46 @@ final class HistoryChecker {
     private final EventQueue eventQueue;
     private final @Nullable StringBuilder trace;
 
-    HistoryChecker(EventQueue eventQueue, boolean traced) {
+    HistoryChecker(EventQueue eventQueue, boolean isTracing) {
         this.eventQueue = eventQueue;
-        this.trace = traced ? new StringBuilder() : null;
+        this.trace = isTracing ? new StringBuilder() : null;
     }
 
     private record Wait(Resource resource, long since) {}
 
     // ---- events
 
-    void started(SimulatedProcess process) {
-        held.put(process, new ArrayList<>());
+    void onStarted(SimulatedProcess process) {
+        heldLeases.put(process, new ArrayList<>());
     }
 
-    void died(SimulatedProcess process) {
-        held.remove(process);
+    void onDied(SimulatedProcess process) {
+        heldLeases.remove(process);
         waiting.remove(process);
     }
 
-    void startedWaiting(SimulatedProcess process, Resource resource) {
+    void onWaitStarted(SimulatedProcess process, Resource resource) {
         waiting.put(process, new Wait(resource, eventQueue.now()));
     }
 
-    void stoppedWaiting(SimulatedProcess process) {
+    void onWaitEnded(SimulatedProcess process) {
         waiting.remove(process);
     }
 
-    void granted(SimulatedProcess process, Lease lease, long requestedAt) {
+    void onGranted(SimulatedProcess process, Lease lease, long requestedAt) {
         count("grants");
         log("%s acquires %s", process, lease);
         history(lease.resource()).granted(lease.token(), requestedAt, eventQueue.now());
-        List<Lease> leases = held.get(process);
+        List<Lease> leases = heldLeases.get(process);
         if (leases != null) {
             leases.add(lease);
         }
         if (waiting.values().stream()
                 .anyMatch(wait -> wait.resource().equals(lease.resource())
-                        && wait.since() < requestedAt - MAX_CLOCK_DIFFERENCE)) {
+                        && wait.since() < requestedAt - MAX_CLOCK_DIFFERENCE_NANOS)) {
             count("out of order");
         }
-        Long last = lastToken.put(lease.resource(), lease.token().value());
+        Long last = lastTokens.put(lease.resource(), lease.token().value());
         if (last != null && last >= lease.token().value()) {
             reportUnlessExempt(
                     occurredFaults.allowsDecreasingTokens(),
@@ -116,7 +116,7 @@ final class HistoryChecker {
 
     void check() {
         Map<Resource, Lease> holders = new HashMap<>();
-        held.forEach((process, leases) -> {
+        heldLeases.forEach((process, leases) -> {
             if (process.machine.isRunning()) {
                 leases.removeIf(lease -> checkLease(lease, holders));
             }
@@ -144,7 +144,7 @@ final class HistoryChecker {
 
     void finish() {
         for (Exemption exemption : Exemption.values()) {
-            if (exemption.applies(occurredFaults)) {
+            if (exemption.isApplicable(occurredFaults)) {
                 count("runs with " + exemption);
             }
         }

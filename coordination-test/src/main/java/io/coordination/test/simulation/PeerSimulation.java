@@ -13,15 +13,15 @@ import java.util.SplittableRandom;
  */
 public final class PeerSimulation {
 
-    private static final long MILLIS = 1_000_000;
-    private static final long GRANT = SimulatedNodes.GRANT_NANOS;
-    private static final long FAULT_PHASE_NANOS = 40 * GRANT;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long GRANT_NANOS = SimulatedNodes.GRANT_DURATION_NANOS;
+    private static final long FAULT_PHASE_NANOS = 40 * GRANT_NANOS;
 
     /** Enough time to serve all waiters in turn, after the leases of dead processes have expired. */
-    private static final long RECOVERY_PHASE_NANOS = 60 * GRANT;
+    private static final long RECOVERY_PHASE_NANOS = 60 * GRANT_NANOS;
 
     /** Voters retain unused records for up to four times the clock difference after the lease has expired. */
-    private static final long DRAIN_PHASE_NANOS = 4 * GRANT;
+    private static final long DRAIN_PHASE_NANOS = 4 * GRANT_NANOS;
 
     private static final List<Resource> RESOURCES = List.of(Resource.named("report"), Resource.of("seat", "1"));
 
@@ -32,7 +32,7 @@ public final class PeerSimulation {
     private final SimulatedNodes nodes;
     private final SimulatedFaults faults;
     private boolean healed;
-    private int unserved;
+    private int unservedWaiters;
 
     /**
      * Creates a simulation.
@@ -42,12 +42,12 @@ public final class PeerSimulation {
      */
     public PeerSimulation(long seed, boolean traced) {
         this.random = new SplittableRandom(seed);
-        SimulationSetting setting = SimulationSetting.draw(random);
+        SimulationSetting setting = SimulationSetting.random(random);
         this.checker = new HistoryChecker(eventQueue, traced);
-        checker.occurredFaults.fresh = setting.fresh();
+        checker.occurredFaults.coldStartAllowed = setting.fresh();
         checker.log("%s", setting);
         this.network = new SimulatedNetwork(
-                eventQueue, random.split(), setting.loss(), setting.duplication(), MILLIS * setting.delayMillis());
+                eventQueue, random.split(), setting.lossRate(), setting.duplicationRate(), NANOS_PER_MILLI * setting.delayMillis());
         this.nodes =
                 new SimulatedNodes(eventQueue, random.split(), setting, network, checker, this::scheduleNextRequest);
         this.faults = new SimulatedFaults(eventQueue, random.split(), setting, network, nodes, checker);
@@ -58,7 +58,7 @@ public final class PeerSimulation {
      * invariant.
      */
     public void run() {
-        nodes.names.forEach(nodes::start);
+        nodes.nodeIds.forEach(nodes::start);
         faults.begin();
         runUntil(FAULT_PHASE_NANOS);
         heal();
@@ -67,8 +67,8 @@ public final class PeerSimulation {
 
     /** {@return the number of occurrences of each kind of event} */
     public Map<String, Integer> counts() {
-        checker.counts.put("messages", (int) network.messages());
-        checker.counts.put("simulated seconds", (int) (eventQueue.now() / (1_000 * MILLIS)));
+        checker.counts.put("messages", (int) network.messageCount());
+        checker.counts.put("simulated seconds", (int) (eventQueue.now() / (1_000 * NANOS_PER_MILLI)));
         return checker.counts;
     }
 
@@ -89,45 +89,45 @@ public final class PeerSimulation {
         healed = true;
         checker.log("the faults stop");
         faults.end();
-        for (SimulatedProcess process : List.copyOf(nodes.running.values())) {
+        for (SimulatedProcess process : List.copyOf(nodes.newestProcesses.values())) {
             for (Resource resource : RESOURCES) {
-                unserved++;
-                serveOnce(process, resource);
+                unservedWaiters++;
+                acquireAndRelease(process, resource);
             }
         }
         long end = eventQueue.now() + RECOVERY_PHASE_NANOS;
-        while (unserved > 0 && eventQueue.next(end)) {
+        while (unservedWaiters > 0 && eventQueue.next(end)) {
             checker.check();
         }
-        if (unserved > 0) {
-            throw new SimulationViolation(unserved + " waiters were not served within " + RECOVERY_PHASE_NANOS / GRANT
+        if (unservedWaiters > 0) {
+            throw new SimulationViolation(unservedWaiters + " waiters were not served within " + RECOVERY_PHASE_NANOS / GRANT_NANOS
                     + " lease lengths after the faults had stopped");
         }
         runUntil(eventQueue.now() + DRAIN_PHASE_NANOS);
-        nodes.running.values().forEach(PeerSimulation::requireNoLeftoverState);
+        nodes.newestProcesses.values().forEach(PeerSimulation::requireNoLeftoverState);
     }
 
     private static void requireNoLeftoverState(SimulatedProcess process) {
-        if (!process.locks.locks().isEmpty() || process.member.claims() > 0 || process.member.records() > 0) {
+        if (!process.locks.locks().isEmpty() || process.leaseStore.claims() > 0 || process.leaseStore.records() > 0) {
             throw new SimulationViolation(process + " has leftover state: " + process.locks.locks() + ", "
-                    + process.member.claims() + " claims, " + process.member.records() + " records");
+                    + process.leaseStore.claims() + " claims, " + process.leaseStore.records() + " records");
         }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a failure in the stage is recorded, and thrown by the next check
-    private void serveOnce(SimulatedProcess process, Resource resource) {
+    private void acquireAndRelease(SimulatedProcess process, Resource resource) {
         LockOptions longWait = LockOptions.defaults()
-                .withLease(Duration.ofNanos(GRANT))
+                .withLease(Duration.ofNanos(GRANT_NANOS))
                 .withWaitAtMost(Duration.ofNanos(2 * RECOVERY_PHASE_NANOS));
         long requestedAt = eventQueue.now();
-        process.locks.acquireAsync(resource, longWait).whenComplete((lease, refused) -> {
+        process.locks.acquireAsync(resource, longWait).whenComplete((lease, failure) -> {
             if (lease == null) {
-                checker.recordViolation(process + " was refused after the faults had stopped: " + refused);
+                checker.recordViolation(process + " was refused after the faults had stopped: " + failure);
                 return;
             }
-            unserved--;
-            checker.granted(process, lease, requestedAt);
-            eventQueue.schedule(5 * MILLIS, () -> process.machine.execute(() -> checker.close(lease)));
+            unservedWaiters--;
+            checker.onGranted(process, lease, requestedAt);
+            eventQueue.schedule(5 * NANOS_PER_MILLI, () -> process.machine.execute(() -> checker.close(lease)));
         });
     }
 
@@ -137,7 +137,7 @@ public final class PeerSimulation {
         if (healed) {
             return;
         }
-        eventQueue.schedule(random.nextInt(3_000) * MILLIS, () -> process.machine.execute(() -> requestLock(process)));
+        eventQueue.schedule(random.nextInt(3_000) * NANOS_PER_MILLI, () -> process.machine.execute(() -> requestLock(process)));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a failure in the stage is recorded, and thrown by the next check
@@ -147,28 +147,28 @@ public final class PeerSimulation {
         }
         Resource resource = RESOURCES.get(random.nextInt(RESOURCES.size()));
         LockOptions options = LockOptions.defaults()
-                .withLease(Duration.ofNanos(GRANT + random.nextInt(2) * GRANT))
+                .withLease(Duration.ofNanos(GRANT_NANOS + random.nextInt(2) * GRANT_NANOS))
                 .withWaitAtMost(Duration.ofMillis(random.nextInt(4) == 0 ? 0 : random.nextInt(20_000)));
         checker.log("%s requests %s", process, resource);
         long requestedAt = eventQueue.now();
-        checker.startedWaiting(process, resource);
-        process.locks.acquireAsync(resource, options).whenComplete((lease, refused) -> {
-            checker.stoppedWaiting(process);
+        checker.onWaitStarted(process, resource);
+        process.locks.acquireAsync(resource, options).whenComplete((lease, failure) -> {
+            checker.onWaitEnded(process);
             if (lease == null) {
                 checker.count("refused");
-                checker.log("%s is refused %s: %s", process, resource, refused.getMessage());
+                checker.log("%s is refused %s: %s", process, resource, failure.getMessage());
                 scheduleNextRequest(process);
             } else {
-                checker.granted(process, lease, requestedAt);
-                long work = random.nextInt(6) == 0 ? random.nextInt(6_000) : random.nextInt(300);
+                checker.onGranted(process, lease, requestedAt);
+                long workMillis = random.nextInt(6) == 0 ? random.nextInt(6_000) : random.nextInt(300);
                 // One of the writes may come long after the lease has ended.
                 for (int i = 0; i < 2; i++) {
                     eventQueue.schedule(
-                            random.nextLong(2 * work + 1) * MILLIS,
+                            random.nextLong(2 * workMillis + 1) * NANOS_PER_MILLI,
                             () -> process.machine.execute(() -> checker.write(lease)));
                 }
                 eventQueue.schedule(
-                        work * MILLIS,
+                        workMillis * NANOS_PER_MILLI,
                         () -> process.machine.execute(() -> {
                             checker.log("%s releases %s", process, lease);
                             lease.close();

@@ -21,12 +21,12 @@ final class Rollout {
     private final List<String> candidates;
     private final Map<String, List<String>> listsByNode = new HashMap<>();
     private List<String> voters;
-    private List<String> previous;
+    private List<String> previousVoters;
 
     Rollout(List<String> candidates, int voters) {
         this.candidates = candidates;
         this.voters = candidates.subList(0, voters);
-        this.previous = this.voters;
+        this.previousVoters = this.voters;
     }
 
     List<String> voters() {
@@ -37,32 +37,32 @@ final class Rollout {
         return group.voters().equals(voters);
     }
 
-    List<String> listFor(String node, boolean rollsOut) {
-        List<String> list = rollsOut ? voters : listsByNode.getOrDefault(node, voters);
+    List<String> assignVoterList(String node, boolean useTargetList) {
+        List<String> list = useTargetList ? voters : listsByNode.getOrDefault(node, voters);
         listsByNode.put(node, list);
         return list;
     }
 
     /** Returns the previous list of voters while a change is in progress. */
-    List<String> previousOf(List<String> list) {
-        return list.equals(voters) ? previous : list;
+    List<String> previousVotersFor(List<String> list) {
+        return list.equals(voters) ? previousVoters : list;
     }
 
     boolean isComplete(Collection<SimulatedProcess> running) {
         return running.stream()
-                .allMatch(process -> hasCurrentVoters(process.group) && process.member.state() == PeerState.READY);
+                .allMatch(process -> hasCurrentVoters(process.group) && process.leaseStore.state() == PeerState.READY);
     }
 
     /**
      * Removes the previous list from the settings, so that instances that start from now on may again recover by
      * reading the state of other voters.
      */
-    void settle() {
-        previous = voters;
+    void complete() {
+        previousVoters = voters;
     }
 
-    void next(SplittableRandom random) {
-        previous = voters;
+    void changeOneVoter(SplittableRandom random) {
+        previousVoters = voters;
         List<String> changed = new ArrayList<>(voters);
         String candidate = candidates.get(random.nextInt(candidates.size()));
         if (!changed.remove(candidate)) {

@@ -20,7 +20,7 @@ final class SimulatedDisk {
     }
 
     /** Returns the view that one process of the instance has of this disk. */
-    TokenCeiling of(SimulatedMachine machine) {
+    TokenCeiling createTokenCeiling(SimulatedMachine machine) {
         return new TokenCeiling() {
             @Override
             public long stored() {
@@ -41,7 +41,7 @@ final class SimulatedDisk {
         };
     }
 
-    void lose() {
+    void erase() {
         stored = 0;
     }
 }

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /** Injects the faults of a run. */
 final class SimulatedFaults {
 
-    private static final long MILLIS = 1_000_000;
-    private static final long RECENT_WINDOW = 3 * SimulatedNodes.GRANT_NANOS;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long RECENT_WINDOW = 3 * SimulatedNodes.GRANT_DURATION_NANOS;
 
     private final EventQueue eventQueue;
     private final SplittableRandom random;
@@ -33,7 +33,7 @@ final class SimulatedFaults {
     }
 
     void begin() {
-        eventQueue.schedule(random.nextInt(1_000) * MILLIS, this::scheduleFaults);
+        eventQueue.schedule(random.nextInt(1_000) * NANOS_PER_MILLI, this::scheduleFaults);
     }
 
     void end() {
@@ -47,9 +47,9 @@ final class SimulatedFaults {
             return;
         }
         for (int i = 0; i < setting.faultsPerGrant(); i++) {
-            eventQueue.schedule(random.nextLong(SimulatedNodes.GRANT_NANOS), this::injectFault);
+            eventQueue.schedule(random.nextLong(SimulatedNodes.GRANT_DURATION_NANOS), this::injectFault);
         }
-        eventQueue.schedule(SimulatedNodes.GRANT_NANOS, this::scheduleFaults);
+        eventQueue.schedule(SimulatedNodes.GRANT_DURATION_NANOS, this::scheduleFaults);
     }
 
     private void injectFault() {
@@ -57,20 +57,20 @@ final class SimulatedFaults {
             return;
         }
         String node = nodes.randomNode();
-        SimulatedProcess process = nodes.running.get(node);
+        SimulatedProcess process = nodes.newestProcesses.get(node);
         if (setting.rollouts() && random.nextInt(3) == 0) {
             nodes.rollOut();
             return;
         }
         switch (random.nextInt(9)) {
             case 0, 1 -> crash(node, process);
-            case 8 -> startTwice(node, process);
+            case 8 -> startDuplicateProcess(node, process);
             case 2 -> pause(process, false);
             case 3 -> pause(process, true);
             case 4 -> cutOneWay(node, nodes.randomNode());
             case 5 -> isolate(node);
             case 6 -> stepWallClock(process);
-            default -> slow(node);
+            default -> slowDownLink(node);
         }
     }
 
@@ -81,10 +81,10 @@ final class SimulatedFaults {
         checker.count("crashes");
         checker.log("%s crashes", process);
         nodes.kill(process);
-        nodes.running.remove(node);
+        nodes.newestProcesses.remove(node);
         maybeLoseDataDirectory(node);
-        eventQueue.schedule(random.nextLong(2 * SimulatedNodes.GRANT_NANOS), () -> {
-            if (!nodes.running.containsKey(node)) {
+        eventQueue.schedule(random.nextLong(2 * SimulatedNodes.GRANT_DURATION_NANOS), () -> {
+            if (!nodes.newestProcesses.containsKey(node)) {
                 nodes.start(node);
             }
         });
@@ -94,7 +94,7 @@ final class SimulatedFaults {
     private void maybeLoseDataDirectory(String node) {
         if (setting.dataDirectories() && random.nextInt(4) == 0) {
             checker.count("data directories lost");
-            nodes.disk(node).lose();
+            nodes.disk(node).erase();
             checker.occurredFaults.floorsLost = true;
         }
     }
@@ -103,21 +103,21 @@ final class SimulatedFaults {
      * Starts a second process with the same node id. This is legal for a worker, whose processes are different lease
      * owners, but not for a voter.
      */
-    private void startTwice(String node, @Nullable SimulatedProcess process) {
+    private void startDuplicateProcess(String node, @Nullable SimulatedProcess process) {
         boolean injected =
-                setting.injects(Exemption.TWO_LIVE_PROCESSES) || setting.injects(Exemption.FRESH_WITH_SURVIVOR);
+                setting.isInjected(Exemption.TWO_LIVE_PROCESSES) || setting.isInjected(Exemption.FRESH_WITH_SURVIVOR);
         if (process == null
-                || nodes.older.containsKey(node)
+                || nodes.olderProcesses.containsKey(node)
                 || !injected && process.group.voters().contains(node)) {
             return;
         }
         checker.count("started twice");
         checker.occurredFaults.duplicateVoterProcess |= process.group.voters().contains(node);
         checker.log("%s keeps running while another process with its node id starts", process);
-        nodes.older.put(node, process);
+        nodes.olderProcesses.put(node, process);
         nodes.start(node);
-        eventQueue.schedule(SimulatedNodes.GRANT_NANOS + random.nextLong(4 * SimulatedNodes.GRANT_NANOS), () -> {
-            if (nodes.older.remove(node, process)) {
+        eventQueue.schedule(SimulatedNodes.GRANT_DURATION_NANOS + random.nextLong(4 * SimulatedNodes.GRANT_DURATION_NANOS), () -> {
+            if (nodes.olderProcesses.remove(node, process)) {
                 checker.log("%s ends", process);
                 nodes.kill(process);
             }
@@ -128,15 +128,15 @@ final class SimulatedFaults {
         if (process == null || !process.machine.isRunning()) {
             return;
         }
-        if (suspended && process.machine.wasSetBack(RECENT_WINDOW) && !allowsBothClockFaults()) {
+        if (suspended && process.machine.wasSetBack(RECENT_WINDOW) && !tryAllowBothClockFaults()) {
             return;
         }
-        long length = random.nextLong(SimulatedNodes.GRANT_NANOS + SimulatedNodes.GRANT_NANOS / 2);
+        long length = random.nextLong(SimulatedNodes.GRANT_DURATION_NANOS + SimulatedNodes.GRANT_DURATION_NANOS / 2);
         checker.count(suspended ? "suspensions" : "pauses");
-        checker.log("%s is %s for %s ms", process, suspended ? "suspended" : "paused", length / MILLIS);
-        process.machine.stop();
+        checker.log("%s is %s for %s ms", process, suspended ? "suspended" : "paused", length / NANOS_PER_MILLI);
+        process.machine.pause();
         eventQueue.schedule(length, () -> {
-            if (!process.machine.isRunning() && nodes.running.get(process.id.nodeId()) == process) {
+            if (!process.machine.isRunning() && nodes.newestProcesses.get(process.id.nodeId()) == process) {
                 checker.log("%s resumes", process);
                 process.machine.resume(suspended ? length : 0);
             }
@@ -147,18 +147,18 @@ final class SimulatedFaults {
         checker.count("one-way cuts");
         checker.log("%s cannot reach %s", from, to);
         network.cut(from, to);
-        eventQueue.schedule(random.nextLong(3 * SimulatedNodes.GRANT_NANOS), () -> network.restore(from, to));
+        eventQueue.schedule(random.nextLong(3 * SimulatedNodes.GRANT_DURATION_NANOS), () -> network.restore(from, to));
     }
 
     private void isolate(String node) {
         checker.count("isolations");
         checker.log("%s is isolated", node);
-        for (String other : nodes.names) {
+        for (String other : nodes.nodeIds) {
             network.cut(node, other);
             network.cut(other, node);
         }
-        eventQueue.schedule(random.nextLong(3 * SimulatedNodes.GRANT_NANOS), () -> {
-            for (String other : nodes.names) {
+        eventQueue.schedule(random.nextLong(3 * SimulatedNodes.GRANT_DURATION_NANOS), () -> {
+            for (String other : nodes.nodeIds) {
                 network.restore(node, other);
                 network.restore(other, node);
             }
@@ -168,22 +168,22 @@ final class SimulatedFaults {
     private void stepWallClock(@Nullable SimulatedProcess process) {
         boolean isClockStopped =
                 process != null && (!process.machine.isRunning() || process.machine.wasClockStopped(RECENT_WINDOW));
-        if (process != null && (!isClockStopped || allowsBothClockFaults())) {
+        if (process != null && (!isClockStopped || tryAllowBothClockFaults())) {
             checker.count("clock steps");
-            process.machine.setWallOffset(nodes.wallOffset());
+            process.machine.setWallOffset(nodes.randomWallClockOffset());
         }
     }
 
-    private boolean allowsBothClockFaults() {
-        boolean injected = setting.injects(Exemption.BOTH_CLOCKS_LIE);
+    private boolean tryAllowBothClockFaults() {
+        boolean injected = setting.isInjected(Exemption.BOTH_CLOCKS_LIE);
         checker.occurredFaults.clockSetBackAndStopped |= injected;
         return injected;
     }
 
-    private void slow(String node) {
+    private void slowDownLink(String node) {
         checker.count("slow links");
         String other = nodes.randomNode();
-        network.slow(node, other, 20);
-        eventQueue.schedule(random.nextLong(2 * SimulatedNodes.GRANT_NANOS), () -> network.slow(node, other, 1));
+        network.setDelayFactor(node, other, 20);
+        eventQueue.schedule(random.nextLong(2 * SimulatedNodes.GRANT_DURATION_NANOS), () -> network.setDelayFactor(node, other, 1));
     }
 }

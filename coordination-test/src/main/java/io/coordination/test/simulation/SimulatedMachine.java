@@ -22,7 +22,7 @@ final class SimulatedMachine implements TimeSource, Scheduler {
     private long suspendedNanos;
     private long clockStoppedAt = Long.MIN_VALUE / 2;
     private long setBackAt = Long.MIN_VALUE / 2;
-    private boolean stopped;
+    private boolean paused;
     private boolean dead;
 
     /**
@@ -54,7 +54,7 @@ final class SimulatedMachine implements TimeSource, Scheduler {
 
     /** Runs the action now, or when the process resumes. Never runs it if the process is dead. */
     void execute(Runnable action) {
-        if (stopped) {
+        if (paused) {
             deferred.add(action);
         } else if (!dead) {
             action.run();
@@ -62,15 +62,15 @@ final class SimulatedMachine implements TimeSource, Scheduler {
     }
 
     /** Pauses the process, as a garbage collection would. Its clocks keep running. */
-    void stop() {
-        stopped = true;
+    void pause() {
+        paused = true;
     }
 
     /** Resumes the process. If the machine was suspended, its monotonic clock may have been stopped in the meantime. */
     void resume(long clockStoppedNanos) {
         suspendedNanos += clockStoppedNanos;
         clockStoppedAt = clockStoppedNanos > 0 ? eventQueue.now() : clockStoppedAt;
-        stopped = false;
+        paused = false;
         for (int i = deferred.size(); i > 0; i--) {
             execute(deferred.remove());
         }
@@ -82,23 +82,23 @@ final class SimulatedMachine implements TimeSource, Scheduler {
     }
 
     /** Returns whether the monotonic clock was stopped within the given time. */
-    boolean wasClockStopped(long within) {
-        return eventQueue.now() - clockStoppedAt < within;
+    boolean wasClockStopped(long windowNanos) {
+        return eventQueue.now() - clockStoppedAt < windowNanos;
     }
 
     /** Returns whether the wall clock was set back within the given time. */
-    boolean wasSetBack(long within) {
-        return eventQueue.now() - setBackAt < within;
+    boolean wasSetBack(long windowNanos) {
+        return eventQueue.now() - setBackAt < windowNanos;
     }
 
-    void die() {
+    void kill() {
         dead = true;
-        stopped = false;
+        paused = false;
         deferred.clear();
     }
 
     boolean isRunning() {
-        return !stopped && !dead;
+        return !paused && !dead;
     }
 
     @Override

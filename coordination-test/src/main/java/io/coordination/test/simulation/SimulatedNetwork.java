@@ -7,35 +7,35 @@ import java.util.SplittableRandom;
 /** Simulates the links between instances, with independent delays, losses, duplicates and cuts in each direction. */
 final class SimulatedNetwork {
 
-    private static final long MILLIS = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final EventQueue eventQueue;
     private final SplittableRandom random;
     private final Map<String, Link> links = new HashMap<>();
-    private final double loss;
-    private final double duplication;
+    private final double lossRate;
+    private final double duplicationRate;
     private final long typicalDelay;
     private boolean healed;
-    private long messages;
+    private long messageCount;
 
     SimulatedNetwork(
-            EventQueue eventQueue, SplittableRandom random, double loss, double duplication, long typicalDelay) {
+            EventQueue eventQueue, SplittableRandom random, double lossRate, double duplicationRate, long typicalDelay) {
         this.eventQueue = eventQueue;
         this.random = random;
-        this.loss = loss;
-        this.duplication = duplication;
+        this.lossRate = lossRate;
+        this.duplicationRate = duplicationRate;
         this.typicalDelay = typicalDelay;
     }
 
-    void send(String from, String to, Runnable arrival) {
-        messages++;
+    void send(String from, String to, Runnable delivery) {
+        messageCount++;
         Link link = link(from, to);
-        if (!healed && (link.cut || random.nextDouble() < loss)) {
+        if (!healed && (link.cut || random.nextDouble() < lossRate)) {
             return;
         }
-        eventQueue.schedule(delay(link), arrival);
-        if (!healed && random.nextDouble() < duplication) {
-            eventQueue.schedule(delay(link), arrival);
+        eventQueue.schedule(delay(link), delivery);
+        if (!healed && random.nextDouble() < duplicationRate) {
+            eventQueue.schedule(delay(link), delivery);
         }
     }
 
@@ -48,7 +48,7 @@ final class SimulatedNetwork {
         link(from, to).cut = false;
     }
 
-    void slow(String from, String to, long factor) {
+    void setDelayFactor(String from, String to, long factor) {
         link(from, to).delayFactor = factor;
     }
 
@@ -58,17 +58,17 @@ final class SimulatedNetwork {
         links.clear();
     }
 
-    long messages() {
-        return messages;
+    long messageCount() {
+        return messageCount;
     }
 
     private long delay(Link link) {
         if (healed) {
-            return MILLIS;
+            return NANOS_PER_MILLI;
         }
         // Mostly short, with a long tail, so that messages overtake each other.
-        double tail = random.nextInt(20) == 0 ? 20 : 1;
-        return (long) (typicalDelay * (0.5 + random.nextDouble()) * tail * link.delayFactor);
+        double tailFactor = random.nextInt(20) == 0 ? 20 : 1;
+        return (long) (typicalDelay * (0.5 + random.nextDouble()) * tailFactor * link.delayFactor);
     }
 
     private Link link(String from, String to) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The instances of a simulation run: their processes, their clocks, and the state that survives their crashes. */
 final class SimulatedNodes {
 
-    static final long GRANT_NANOS = 2_000_000_000L;
+    static final long GRANT_DURATION_NANOS = 2_000_000_000L;
 
     /**
      * The maximum difference between wall clocks. The configured limit is one second, and the remainder is reserved for
@@ -26,13 +26,13 @@ final class SimulatedNodes {
      */
     private static final int MAX_WALL_OFFSET_MICROS = 900_000;
 
-    final List<String> names = new ArrayList<>();
+    final List<String> nodeIds = new ArrayList<>();
 
     /** The newest process of each instance. */
-    final Map<String, SimulatedProcess> running = new LinkedHashMap<>();
+    final Map<String, SimulatedProcess> newestProcesses = new LinkedHashMap<>();
 
     /** The processes that are still running although their instance has a newer process. */
-    final Map<String, SimulatedProcess> older = new LinkedHashMap<>();
+    final Map<String, SimulatedProcess> olderProcesses = new LinkedHashMap<>();
 
     private final EventQueue eventQueue;
     private final SplittableRandom random;
@@ -64,16 +64,16 @@ final class SimulatedNodes {
         this.onStart = onStart;
         int maxVoters = setting.rollouts() ? 5 : setting.voters();
         for (int i = 1; i <= maxVoters; i++) {
-            names.add("voter-" + i);
+            nodeIds.add("voter-" + i);
         }
-        this.rollout = new Rollout(List.copyOf(names), setting.voters());
+        this.rollout = new Rollout(List.copyOf(nodeIds), setting.voters());
         for (int i = 1; i <= setting.workers(); i++) {
-            names.add("worker-" + i);
+            nodeIds.add("worker-" + i);
         }
     }
 
     String randomNode() {
-        return names.get(random.nextInt(names.size()));
+        return nodeIds.get(random.nextInt(nodeIds.size()));
     }
 
     // ---- processes
@@ -86,40 +86,40 @@ final class SimulatedNodes {
     /**
      * Starts a process.
      *
-     * @param rollsOut whether the process is configured with the current list of voters
+     * @param usesCurrentVoters whether the process is configured with the current list of voters
      */
-    void start(String node, boolean rollsOut) {
+    void start(String node, boolean usesCurrentVoters) {
         long incarnation = incarnations.merge(node, 1L, Long::sum);
-        List<String> voters = rollout.listFor(node, rollsOut);
-        SimulatedMachine machine = new SimulatedMachine(eventQueue, rate(), wallOffset());
+        List<String> voters = rollout.assignVoterList(node, usesCurrentVoters);
+        SimulatedMachine machine = new SimulatedMachine(eventQueue, randomClockRate(), randomWallClockOffset());
         SimulatedProcess process =
                 new SimulatedProcess(new ProcessId(node, incarnation), group(voters), machine, this::send, member -> {
-                    member.previousVoters(rollout.previousOf(voters)).fresh(setting.fresh());
+                    member.previousVoters(rollout.previousVotersFor(voters)).fresh(setting.fresh());
                     if (setting.dataDirectories()) {
-                        member.tokenCeiling(disk(node).of(machine));
+                        member.tokenCeiling(disk(node).createTokenCeiling(machine));
                     }
                 });
-        running.put(node, process);
-        checker.started(process);
+        newestProcesses.put(node, process);
+        checker.onStarted(process);
         checker.log("%s starts", process);
         onStart.accept(process);
     }
 
     private PeerGroup group(List<String> voters) {
-        return new PeerGroup(voters, Duration.ofNanos(GRANT_NANOS), Duration.ofSeconds(1), !setting.fresh());
+        return new PeerGroup(voters, Duration.ofNanos(GRANT_DURATION_NANOS), Duration.ofSeconds(1), !setting.fresh());
     }
 
-    private double rate() {
+    private double randomClockRate() {
         double maxDrift = 0.01;
-        if (setting.injects(Exemption.CLOCK_RATES) && random.nextInt(3) == 0) {
+        if (setting.isInjected(Exemption.CLOCK_RATES) && random.nextInt(3) == 0) {
             maxDrift = 0.2;
             checker.occurredFaults.rateBeyondOnePercent = true;
         }
         return 1 - maxDrift + 2 * maxDrift * random.nextDouble();
     }
 
-    int wallOffset() {
-        if (setting.injects(Exemption.WALL_CLOCKS) && random.nextInt(3) == 0) {
+    int randomWallClockOffset() {
+        if (setting.isInjected(Exemption.WALL_CLOCKS) && random.nextInt(3) == 0) {
             checker.occurredFaults.wallClocksTooFarApart = true;
             return random.nextInt(10 * MAX_WALL_OFFSET_MICROS);
         }
@@ -132,10 +132,10 @@ final class SimulatedNodes {
 
     private void send(Envelope envelope) {
         network.send(envelope.from().nodeId(), envelope.to(), () -> {
-            Envelope arrived = roundTrip(envelope);
-            SimulatedProcess to = recipientOf(arrived);
-            if (to != null) {
-                to.machine.execute(() -> to.member.receive(arrived));
+            Envelope decoded = roundTrip(envelope);
+            SimulatedProcess recipient = recipientOf(decoded);
+            if (recipient != null) {
+                recipient.machine.execute(() -> recipient.leaseStore.receive(decoded));
             }
         });
     }
@@ -151,22 +151,22 @@ final class SimulatedNodes {
 
     /** If two processes of an instance are running, either may have the link. */
     private @Nullable SimulatedProcess recipientOf(Envelope envelope) {
-        SimulatedProcess newest = running.get(envelope.to());
-        SimulatedProcess other = older.get(envelope.to());
-        if (other == null) {
+        SimulatedProcess newest = newestProcesses.get(envelope.to());
+        SimulatedProcess olderProcess = olderProcesses.get(envelope.to());
+        if (olderProcess == null) {
             return newest;
         }
-        boolean isForOther = envelope.incarnation() == Envelope.ANY
+        boolean isForOlderProcess = envelope.incarnation() == Envelope.ANY
                 ? random.nextBoolean()
-                : envelope.incarnation() == other.id.incarnation();
-        return isForOther ? other : newest;
+                : envelope.incarnation() == olderProcess.id.incarnation();
+        return isForOlderProcess ? olderProcess : newest;
     }
 
     void kill(SimulatedProcess process) {
         checker.occurredFaults.floorsLost |= !setting.dataDirectories();
-        process.machine.die();
-        process.member.close();
-        checker.died(process);
+        process.machine.kill();
+        process.leaseStore.close();
+        checker.onDied(process);
     }
 
     // ---- the list of voters
@@ -176,17 +176,17 @@ final class SimulatedNodes {
      * ready, it may change again.
      */
     void rollOut() {
-        for (SimulatedProcess process : List.copyOf(running.values())) {
+        for (SimulatedProcess process : List.copyOf(newestProcesses.values())) {
             if (!rollout.hasCurrentVoters(process.group) && process.machine.isRunning()) {
                 kill(process);
                 start(process.id.nodeId(), true);
                 return;
             }
         }
-        if (running.size() == names.size() && older.isEmpty() && rollout.isComplete(running.values())) {
-            rollout.settle();
+        if (newestProcesses.size() == nodeIds.size() && olderProcesses.isEmpty() && rollout.isComplete(newestProcesses.values())) {
+            rollout.complete();
             if (random.nextBoolean()) {
-                rollout.next(random);
+                rollout.changeOneVoter(random);
                 checker.count("rollouts");
                 checker.log("the voters change to %s", rollout.voters());
             }
@@ -198,10 +198,10 @@ final class SimulatedNodes {
      * voters.
      */
     void heal() {
-        older.values().forEach(this::kill);
-        older.clear();
-        for (String node : names) {
-            SimulatedProcess process = running.get(node);
+        olderProcesses.values().forEach(this::kill);
+        olderProcesses.clear();
+        for (String node : nodeIds) {
+            SimulatedProcess process = newestProcesses.get(node);
             if (process != null && rollout.hasCurrentVoters(process.group)) {
                 if (!process.machine.isRunning()) {
                     process.machine.resume(0);

@@ -16,7 +16,7 @@ final class SimulatedProcess {
     final ProcessId id;
     final PeerGroup group;
     final SimulatedMachine machine;
-    final PeerLeaseStore member;
+    final PeerLeaseStore leaseStore;
     final DistributedLockManager locks;
 
     /**
@@ -36,16 +36,16 @@ final class SimulatedProcess {
         HybridClock clock = new HybridClock();
         PeerLeaseStoreBuilder builder = new PeerLeaseStoreBuilder(id, group, machine, machine, network).clock(clock);
         customizer.accept(builder);
-        this.member = builder.build();
+        this.leaseStore = builder.build();
         this.locks = new LockManagerBuilder()
                 .process(id)
                 .clock(clock)
-                .store(member)
+                .store(leaseStore)
                 .timeSource(machine)
                 .scheduler(machine)
                 .executor(Runnable::run)
                 .build();
-        member.start();
+        leaseStore.start();
     }
 
     @Override

@@ -10,30 +10,30 @@ import org.jspecify.annotations.Nullable;
  * @param voters the initial number of voters
  * @param workers the number of instances that never vote
  * @param faultsPerGrant the number of faults per lease duration
- * @param loss the fraction of messages that is lost
+ * @param lossRate the fraction of messages that is lost
  * @param delayMillis the typical delay of a message
  * @param dataDirectories whether voters store an upper bound for their fencing tokens on disk
  * @param rollouts whether the list of voters changes
  * @param fresh whether voters may vote immediately after all of them have restarted
- * @param injected a fault that the guarantees exclude but that is injected anyway; null in most runs
+ * @param injectedFault a fault that the guarantees exclude but that is injected anyway; null in most runs
  */
 record SimulationSetting(
         int voters,
         int workers,
         int faultsPerGrant,
-        double loss,
-        double duplication,
+        double lossRate,
+        double duplicationRate,
         int delayMillis,
         boolean dataDirectories,
         boolean rollouts,
         boolean fresh,
-        @Nullable Exemption injected) {
+        @Nullable Exemption injectedFault) {
 
-    static SimulationSetting draw(SplittableRandom random) {
-        Exemption injected = random.nextInt(5) == 0
+    static SimulationSetting random(SplittableRandom random) {
+        Exemption injectedFault = random.nextInt(5) == 0
                 ? List.of(Exemption.values()).get(random.nextInt(Exemption.values().length))
                 : null;
-        boolean fresh = injected == Exemption.FRESH_WITH_SURVIVOR || injected == null && random.nextInt(8) == 0;
+        boolean fresh = injectedFault == Exemption.FRESH_WITH_SURVIVOR || injectedFault == null && random.nextInt(8) == 0;
         boolean rollouts = !fresh && random.nextInt(3) == 0;
         return new SimulationSetting(
                 !rollouts && random.nextInt(3) == 0 ? 5 : 3,
@@ -45,10 +45,10 @@ record SimulationSetting(
                 random.nextInt(2) == 0,
                 rollouts,
                 fresh,
-                injected);
+                injectedFault);
     }
 
-    boolean injects(Exemption exemption) {
-        return injected == exemption;
+    boolean isInjected(Exemption exemption) {
+        return injectedFault == exemption;
     }
 }

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 /** Verifies which calls pass {@code assertLocked}, and the failure messages of those that do not. */
 class AssertLockedTests {
 
-    private static final Duration SHORT = Duration.ofMillis(20);
+    private static final Duration SHORT_TIMEOUT = Duration.ofMillis(20);
     private static final Resource SEAT = Resource.of("seat", "12");
 
-    private final CompetingLeaseStore store = new CompetingLeaseStore(SHORT);
-    private final LockRecorder recorder = new LockRecorder(SHORT);
+    private final CompetingLeaseStore store = new CompetingLeaseStore(SHORT_TIMEOUT);
+    private final LockRecorder recorder = new LockRecorder(SHORT_TIMEOUT);
     private final DistributedLockManager locks = FailFastInvocationHandler.decorate(
             new LockManagerBuilder().store(store).observer(recorder).build(), store);
-    private final OtherInstance other = new OtherInstance(store, recorder, () -> null);
+    private final OtherInstance otherInstance = new OtherInstance(store, recorder, () -> null);
 
     @AfterEach
     void close() {
@@ -37,28 +37,28 @@ class AssertLockedTests {
     void passesIfLockIsAcquiredAndReleased() {
         List<String> sold = new ArrayList<>();
 
-        other.assertLocked(
+        otherInstance.assertLocked(
                 "seat",
                 12,
                 () -> locks.run(SEAT, lease -> {
-                    other.assertLocked("seat", 12);
+                    otherInstance.assertLocked("seat", 12);
                     sold.add("once");
                 }));
-        other.assertLocked("house", () -> sell(Resource.named("house")));
+        otherInstance.assertLocked("house", () -> sell(Resource.named("house")));
 
         assertThat(sold).containsExactly("once");
     }
 
     @Test
     void passesForEachOfTwoLocks() {
-        other.assertLocked(
+        otherInstance.assertLocked(
                 "house",
-                () -> other.assertLocked("seat", 12, () -> locks.run(Resource.named("house"), lease -> sell(SEAT))));
+                () -> otherInstance.assertLocked("seat", 12, () -> locks.run(Resource.named("house"), lease -> sell(SEAT))));
     }
 
     @Test
     void rethrowsExceptionOfLockedMethod() {
-        assertThatThrownBy(() -> other.assertLocked(
+        assertThatThrownBy(() -> otherInstance.assertLocked(
                         "seat",
                         12,
                         () -> locks.run(SEAT, lease -> {
@@ -70,7 +70,7 @@ class AssertLockedTests {
 
     @Test
     void failureNamesTheLocksAcquiredInstead() {
-        assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> {
+        assertThatThrownBy(() -> otherInstance.assertLocked("seat", 12, () -> {
                     sell(Resource.of("seat", "13"));
                     sell(Resource.named("house"));
                 }))
@@ -80,7 +80,7 @@ class AssertLockedTests {
 
     @Test
     void failsIfNoLockIsAcquired() {
-        assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> {}))
+        assertThatThrownBy(() -> otherInstance.assertLocked("seat", 12, () -> {}))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("Expected the call to take the lock \"seat\" [12], but it took none."
                         + " An annotated method takes its lock only when it is called on a bean of the"
@@ -89,9 +89,9 @@ class AssertLockedTests {
 
     @Test
     void acquisitionFailureIsAttachedAsCause() {
-        other.holds("seat", 12);
+        otherInstance.holds("seat", 12);
 
-        assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> sell(SEAT)))
+        assertThatThrownBy(() -> otherInstance.assertLocked("seat", 12, () -> sell(SEAT)))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("but it took none")
                 .cause()
@@ -102,7 +102,7 @@ class AssertLockedTests {
     void failsIfLockWasAlreadyHeld() throws Exception {
         locks.run(
                 SEAT,
-                lease -> assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> sell(SEAT)))
+                lease -> assertThatThrownBy(() -> otherInstance.assertLocked("seat", 12, () -> sell(SEAT)))
                         .isInstanceOf(AssertionError.class)
                         .hasMessage("Expected the call to take the lock \"seat\" [12], but it took none: the"
                                 + " application already held it before the call."));
@@ -110,7 +110,7 @@ class AssertLockedTests {
 
     @Test
     void failsIfLockIsNotReleased() {
-        assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> {
+        assertThatThrownBy(() -> otherInstance.assertLocked("seat", 12, () -> {
                     Object leaked = locks.acquire(SEAT);
                 }))
                 .isInstanceOf(AssertionError.class)
@@ -121,19 +121,19 @@ class AssertLockedTests {
     @Test
     void failsIfLockIsLostDuringCall() {
         assertThatThrownBy(() ->
-                        other.assertLocked("seat", 12, () -> locks.run(SEAT, lease -> other.takesAway("seat", 12))))
+                        otherInstance.assertLocked("seat", 12, () -> locks.run(SEAT, lease -> otherInstance.takesAway("seat", 12))))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("Expected the call to keep the lock \"seat\" [12], but it was lost: TAKEN.");
     }
 
     @Test
     void failureNamesTheLocksCurrentlyHeld() throws Exception {
-        assertThatThrownBy(() -> other.assertLocked("seat", 12))
+        assertThatThrownBy(() -> otherInstance.assertLocked("seat", 12))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("Expected the application to have the lock \"seat\" [12] now, but it has none.");
         locks.run(
                 Resource.of("seat", "13"),
-                lease -> assertThatThrownBy(() -> other.assertLocked("seat", 12))
+                lease -> assertThatThrownBy(() -> otherInstance.assertLocked("seat", 12))
                         .hasMessageEndingWith("but it has \"seat\" [13]."));
     }
 
@@ -143,7 +143,7 @@ class AssertLockedTests {
     void otherInstanceCannotHoldLockHeldByApplication() throws Exception {
         locks.run(
                 SEAT,
-                lease -> assertThatThrownBy(() -> other.holds("seat", 12))
+                lease -> assertThatThrownBy(() -> otherInstance.holds("seat", 12))
                         .isInstanceOf(IllegalStateException.class)
                         .hasMessage("The application holds the lock \"seat\" [12] and does not release it, so the"
                                 + " other instance cannot hold it. Let the other instance hold the lock before"
@@ -154,7 +154,7 @@ class AssertLockedTests {
     void otherInstanceCanTakeAwayOnlyHeldLocks() throws Exception {
         locks.run(
                 Resource.of("seat", "13"),
-                lease -> assertThatThrownBy(() -> other.takesAway("seat", 12))
+                lease -> assertThatThrownBy(() -> otherInstance.takesAway("seat", 12))
                         .isInstanceOf(IllegalStateException.class)
                         .hasMessage("The application does not hold the lock \"seat\" [12], so the other"
                                 + " instance cannot take it away. The application holds \"seat\" [13]."

@@ -23,7 +23,7 @@ class OtherInstanceLeaderTests {
             .group("expiry", GroupSettings.defaults())
             .group("reports", GroupSettings.defaults().withMayLead(false))
             .build();
-    private final OtherInstance other =
+    private final OtherInstance otherInstance =
             new OtherInstance(store, new LockRecorder(Monitor.DEFAULT_TIMEOUT), () -> coordinator);
 
     @BeforeEach
@@ -40,28 +40,28 @@ class OtherInstanceLeaderTests {
     @Test
     void applicationLeadsWhenOtherInstanceStepsDown() {
         for (int i = 0; i < 3; i++) {
-            other.leads("expiry");
+            otherInstance.leads("expiry");
             assertThat(coordinator.isLeader("expiry")).isFalse();
 
-            other.stepsDown("expiry");
+            otherInstance.stepsDown("expiry");
             assertThat(coordinator.isLeader("expiry")).isTrue();
         }
     }
 
     @Test
     void applicationLeadsAgainAfterTheTest() {
-        other.leads("expiry");
-        other.disconnects();
+        otherInstance.leads("expiry");
+        otherInstance.disconnects();
 
-        other.reset();
+        otherInstance.reset();
 
         assertThat(coordinator.isLeader("expiry")).isTrue();
     }
 
     @Test
     void stepDownDoesNotWaitForIneligibleApplication() {
-        other.leads("reports");
-        other.stepsDown("reports");
+        otherInstance.leads("reports");
+        otherInstance.stepsDown("reports");
 
         assertThat(coordinator.isLeader("reports")).isFalse();
     }
@@ -69,7 +69,7 @@ class OtherInstanceLeaderTests {
     @Test
     void unknownGroupIsRejected() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> other.leads("expiri"))
+                .isThrownBy(() -> otherInstance.leads("expiri"))
                 .withMessageContaining("expiri")
                 .withMessageContaining("[expiry, reports]");
     }

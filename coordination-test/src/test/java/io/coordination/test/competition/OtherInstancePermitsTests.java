@@ -23,45 +23,45 @@ class OtherInstancePermitsTests {
             LockOptions.defaults().withWaitAtMost(Duration.ofDays(1)).withPermits(3);
 
     @Test
-    void holdingLockHoldsAllItsPermits(DistributedLockManager locks, OtherInstance other) throws Exception {
-        other.holds("exports", "acme");
+    void holdingLockHoldsAllItsPermits(DistributedLockManager locks, OtherInstance otherInstance) throws Exception {
+        otherInstance.holds("exports", "acme");
         assertThat(locks.tryAcquire(EXPORTS, THREE_PERMITS)).isEmpty();
 
-        other.releases("exports", "acme");
+        otherInstance.releases("exports", "acme");
         assertThat(locks.tryAcquire(EXPORTS, THREE_PERMITS)).isPresent();
     }
 
     @Test
-    void applicationGetsRemainingPermits(DistributedLockManager locks, OtherInstance other) throws Exception {
-        other.holdsPermits("exports", "acme", 2);
-        other.assertLocked(
+    void applicationGetsRemainingPermits(DistributedLockManager locks, OtherInstance otherInstance) throws Exception {
+        otherInstance.holdsPermits("exports", "acme", 2);
+        otherInstance.assertLocked(
                 "exports",
                 "acme",
                 () -> locks.run(EXPORTS, THREE_PERMITS, lease -> {
-                    other.assertLocked("exports", "acme");
+                    otherInstance.assertLocked("exports", "acme");
                     assertThat(locks.permits()).containsExactly(new PermitStatus(EXPORTS, 3, 1, 0));
                 }));
 
-        other.holdsPermits("exports", "acme", 3);
+        otherInstance.holdsPermits("exports", "acme", 3);
         assertThat(locks.tryAcquire(EXPORTS, THREE_PERMITS)).isEmpty();
     }
 
     @Test
-    void waiterGetsPermitAfterOtherInstanceFinishes(DistributedLockManager locks, OtherInstance other)
+    void waiterGetsPermitAfterOtherInstanceFinishes(DistributedLockManager locks, OtherInstance otherInstance)
             throws Exception {
         AtomicInteger exports = new AtomicInteger();
-        other.holds("exports", "acme").untilAsked(exports::incrementAndGet);
+        otherInstance.holds("exports", "acme").untilAsked(exports::incrementAndGet);
 
-        int seen = locks.call(EXPORTS, THREE_PERMITS, lease -> exports.get());
+        int completedExports = locks.call(EXPORTS, THREE_PERMITS, lease -> exports.get());
 
-        assertThat(seen).isEqualTo(1);
+        assertThat(completedExports).isEqualTo(1);
     }
 
     @Test
-    void takingLockAwayRevokesAllItsPermits(DistributedLockManager locks, OtherInstance other) throws Exception {
+    void takingLockAwayRevokesAllItsPermits(DistributedLockManager locks, OtherInstance otherInstance) throws Exception {
         List<Lease> held = List.of(locks.acquire(EXPORTS, THREE_PERMITS), locks.acquire(EXPORTS, THREE_PERMITS));
 
-        other.takesAway("exports", "acme");
+        otherInstance.takesAway("exports", "acme");
 
         assertThat(held).extracting(Lease::state).containsOnly(LeaseState.LOST);
         assertThat(locks.tryAcquire(EXPORTS, THREE_PERMITS)).isEmpty();

@@ -25,13 +25,13 @@ class OtherInstanceTests {
     private static final LockOptions LONG_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ofDays(1));
 
     @Test
-    void heldLockIsRefusedImmediately(DistributedLockManager locks, OtherInstance other) {
-        other.holds("report", 11);
+    void heldLockIsRefusedImmediately(DistributedLockManager locks, OtherInstance otherInstance) {
+        otherInstance.holds("report", 11);
 
         assertThatThrownBy(() -> locks.run(REPORT, LONG_WAIT, lease -> {}))
                 .isInstanceOfSatisfying(
                         LockNotAcquiredException.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(Reason.BUSY))
+                        exception -> assertThat(exception.reason()).isEqualTo(Reason.BUSY))
                 .hasMessageContaining("held by other-instance/1 (as the test says)");
         assertThat(locks.acquireAsync(REPORT, LONG_WAIT)).isCompletedExceptionally();
         assertThat(locks.callAsync(REPORT, LONG_WAIT, lease -> CompletableFuture.completedFuture(1)))
@@ -39,27 +39,27 @@ class OtherInstanceTests {
     }
 
     @Test
-    void tryAcquireOfHeldLockReturnsEmpty(DistributedLockManager locks, OtherInstance other) throws Exception {
-        other.holds("report");
+    void tryAcquireOfHeldLockReturnsEmpty(DistributedLockManager locks, OtherInstance otherInstance) throws Exception {
+        otherInstance.holds("report");
 
         assertThat(locks.tryAcquire(Resource.named("report"), LockOptions.defaults()))
                 .isEmpty();
     }
 
     @Test
-    void releasedLockIsFree(DistributedLockManager locks, OtherInstance other) throws Exception {
-        other.holds("report");
+    void releasedLockIsFree(DistributedLockManager locks, OtherInstance otherInstance) throws Exception {
+        otherInstance.holds("report");
 
-        other.releases("report");
-        other.releases("report");
+        otherInstance.releases("report");
+        otherInstance.releases("report");
 
         assertThat(locks.tryAcquire(Resource.named("report"), LONG_WAIT)).isPresent();
     }
 
     @Test
-    void waiterSeesFinalActionOfUntilAsked(DistributedLockManager locks, OtherInstance other) throws Exception {
+    void waiterSeesChangesMadeBeforeTheRelease(DistributedLockManager locks, OtherInstance otherInstance) throws Exception {
         AtomicInteger seats = new AtomicInteger(1);
-        other.holds("report", 11).untilAsked(() -> seats.set(0));
+        otherInstance.holds("report", 11).untilAsked(() -> seats.set(0));
         assertThat(seats).hasValue(1);
 
         int remainingSeats = locks.call(REPORT, LONG_WAIT, lease -> seats.get());
@@ -68,9 +68,9 @@ class OtherInstanceTests {
     }
 
     @Test
-    void existingWaiterIsServedByUntilAsked(DistributedLockManager locks, OtherInstance other) {
-        HeldLock held = other.holds("report", 11);
-        held.failsFast = false;
+    void existingWaiterTriggersTheRelease(DistributedLockManager locks, OtherInstance otherInstance) {
+        HeldLock held = otherInstance.holds("report", 11);
+        held.failFast = false;
         CompletableFuture<?> waiting = locks.acquireAsync(REPORT, LONG_WAIT);
         assertThat(waiting).isNotDone();
 
@@ -80,17 +80,17 @@ class OtherInstanceTests {
     }
 
     @Test
-    void lockTakenAwayIsReportedAsLost(DistributedLockManager locks, OtherInstance other) {
+    void lockTakenAwayIsReportedAsLost(DistributedLockManager locks, OtherInstance otherInstance) {
         CompletableFuture<LeaseLoss> reportedLoss = new CompletableFuture<>();
 
         assertThatThrownBy(() -> locks.run(REPORT, lease -> {
                     lease.onLost(reportedLoss::complete);
                     lease.ensureHeld();
 
-                    HeldLock taken = other.takesAway("report", 11);
+                    HeldLock stolenLock = otherInstance.takesAway("report", 11);
 
                     assertThatThrownBy(lease::ensureHeld).isInstanceOf(LeaseLostException.class);
-                    assertThat(taken.token()).isGreaterThan(lease.token());
+                    assertThat(stolenLock.token()).isGreaterThan(lease.token());
                 }))
                 .isInstanceOf(LeaseLostException.class);
 
@@ -102,13 +102,13 @@ class OtherInstanceTests {
     }
 
     @Test
-    void nonRenewingLeaseCanBeTakenAway(DistributedLockManager locks, OtherInstance other) {
-        assertThatThrownBy(() -> locks.run(REPORT, LONG_WAIT.withRenew(false), lease -> other.takesAway("report", 11)))
+    void nonRenewingLeaseCanBeTakenAway(DistributedLockManager locks, OtherInstance otherInstance) {
+        assertThatThrownBy(() -> locks.run(REPORT, LONG_WAIT.withRenew(false), lease -> otherInstance.takesAway("report", 11)))
                 .isInstanceOf(LeaseLostException.class);
     }
 
     @Test
-    void takesAwayLockThatAnotherThreadIsAcquiring(DistributedLockManager locks, OtherInstance other) {
+    void takesAwayLockThatAnotherThreadIsAcquiring(DistributedLockManager locks, OtherInstance otherInstance) {
         CompletableFuture<?> application = CompletableFuture.runAsync(() -> {
             try {
                 locks.run(REPORT, lease -> {
@@ -121,7 +121,7 @@ class OtherInstanceTests {
             }
         });
 
-        other.takesAway("report", 11);
+        otherInstance.takesAway("report", 11);
 
         assertThat(application)
                 .failsWithin(Duration.ofMinutes(1))
@@ -130,19 +130,19 @@ class OtherInstanceTests {
     }
 
     @Test
-    void noLockIsGrantedWhileDisconnected(DistributedLockManager locks, OtherInstance other) throws Exception {
-        try (var before = locks.acquire(Resource.named("before"))) {
-            other.disconnects();
+    void noLockIsGrantedWhileDisconnected(DistributedLockManager locks, OtherInstance otherInstance) throws Exception {
+        try (var existingLease = locks.acquire(Resource.named("before"))) {
+            otherInstance.disconnects();
 
             assertThatThrownBy(() -> locks.run(REPORT, LONG_WAIT, lease -> {}))
                     .isInstanceOfSatisfying(
                             LockNotAcquiredException.class,
-                            refused -> assertThat(refused.reason()).isEqualTo(Reason.STORE_UNAVAILABLE))
+                            exception -> assertThat(exception.reason()).isEqualTo(Reason.STORE_UNAVAILABLE))
                     .hasMessageContaining("the test has disconnected the application from the store");
-            before.ensureHeld();
+            existingLease.ensureHeld();
         }
 
-        other.reconnects();
+        otherInstance.reconnects();
 
         locks.run(REPORT, lease -> {});
         locks.run(Resource.named("before"), lease -> {});

@@ -24,8 +24,8 @@ class TestIsolationTests {
 
     /** Injecting the other instance here makes all tests of this class share it. */
     @BeforeAll
-    static void shareOtherInstance(OtherInstance other) {
-        assertThat(other).isNotNull();
+    static void shareOtherInstance(OtherInstance otherInstance) {
+        assertThat(otherInstance).isNotNull();
     }
 
     @Test
@@ -36,26 +36,26 @@ class TestIsolationTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"before", "after"})
-    void previousTestLeavesNoState(String run, DistributedLockManager locks, OtherInstance other) throws Exception {
-        other.assertLocked("seat", () -> locks.run(SEAT, lease -> {}));
-        other.assertLocked("leader", "expiry", () -> locks.run(Resource.of("leader", "expiry"), lease -> {}));
+    void previousTestLeavesNoState(String run, DistributedLockManager locks, OtherInstance otherInstance) throws Exception {
+        otherInstance.assertLocked("seat", () -> locks.run(SEAT, lease -> {}));
+        otherInstance.assertLocked("leader", "expiry", () -> locks.run(Resource.of("leader", "expiry"), lease -> {}));
 
-        other.leads("expiry");
-        other.holds("seat");
-        other.disconnects();
+        otherInstance.leads("expiry");
+        otherInstance.holds("seat");
+        otherInstance.disconnects();
         assertThatThrownBy(() -> locks.run(SEAT, lease -> {})).isInstanceOf(LockNotAcquiredException.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"before", "after"})
-    void failureOnOtherInstancesThreadFailsTheTest(String run, DistributedLockManager locks, OtherInstance other)
+    void failureOnOtherInstancesThreadFailsTheTest(String run, DistributedLockManager locks, OtherInstance otherInstance)
             throws Exception {
-        other.holds("seat").untilAsked(() -> {
+        otherInstance.holds("seat").untilAsked(() -> {
             throw new java.io.IOException("out of paper");
         });
         locks.run(SEAT, lease -> {});
 
-        assertThatThrownBy(other::reset)
+        assertThatThrownBy(otherInstance::reset)
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("out of paper")
                 .hasCauseInstanceOf(java.io.IOException.class);

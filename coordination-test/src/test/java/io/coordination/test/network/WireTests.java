@@ -18,19 +18,19 @@ class WireTests {
     private static final int SHORT_TIMEOUT_MILLIS = 200;
     private static final int LONG_TIMEOUT_MILLIS = 30_000;
 
-    private ServerSocket listener;
+    private ServerSocket serverSocket;
     private Wire wire;
 
     @BeforeEach
     void setUp() throws IOException {
-        listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        wire = new Wire(0, listener.getLocalPort());
+        serverSocket = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        wire = new Wire(0, serverSocket.getLocalPort());
     }
 
     @AfterEach
     void closeAll() throws IOException {
         wire.close();
-        listener.close();
+        serverSocket.close();
     }
 
     @Test
@@ -39,51 +39,51 @@ class WireTests {
     }
 
     @Test
-    void bytesSentDuringSilenceArriveAfterHealing() throws IOException {
-        try (Socket dialer = dial();
-                Socket acceptor = listener.accept()) {
+    void bytesSentDuringOutageArriveAfterRecovery() throws IOException {
+        try (Socket client = connect();
+                Socket server = serverSocket.accept()) {
             wire.silence(true, false);
-            dialer.getOutputStream().write(1);
-            acceptor.getOutputStream().write(2);
-            assertThat(dialer.getInputStream().read()).isEqualTo(2);
-            acceptor.setSoTimeout(SHORT_TIMEOUT_MILLIS);
+            client.getOutputStream().write(1);
+            server.getOutputStream().write(2);
+            assertThat(client.getInputStream().read()).isEqualTo(2);
+            server.setSoTimeout(SHORT_TIMEOUT_MILLIS);
             assertThatExceptionOfType(SocketTimeoutException.class)
-                    .isThrownBy(() -> acceptor.getInputStream().read());
+                    .isThrownBy(() -> server.getInputStream().read());
 
             wire.heal();
 
-            acceptor.setSoTimeout(LONG_TIMEOUT_MILLIS);
-            assertThat(acceptor.getInputStream().read()).isEqualTo(1);
+            server.setSoTimeout(LONG_TIMEOUT_MILLIS);
+            assertThat(server.getInputStream().read()).isEqualTo(1);
         }
     }
 
     @Test
-    void endOfStreamIsDelayedDuringSilence() throws IOException {
-        try (Socket dialer = dial();
-                Socket acceptor = listener.accept()) {
+    void endOfStreamIsDelayedDuringOutage() throws IOException {
+        try (Socket client = connect();
+                Socket server = serverSocket.accept()) {
             wire.silence(true, true);
-            acceptor.shutdownOutput();
-            dialer.setSoTimeout(SHORT_TIMEOUT_MILLIS);
+            server.shutdownOutput();
+            client.setSoTimeout(SHORT_TIMEOUT_MILLIS);
             assertThatExceptionOfType(SocketTimeoutException.class)
-                    .isThrownBy(() -> dialer.getInputStream().read());
+                    .isThrownBy(() -> client.getInputStream().read());
 
             wire.heal();
 
-            dialer.setSoTimeout(LONG_TIMEOUT_MILLIS);
-            assertThat(dialer.getInputStream().read()).isEqualTo(-1);
+            client.setSoTimeout(LONG_TIMEOUT_MILLIS);
+            assertThat(client.getInputStream().read()).isEqualTo(-1);
         }
     }
 
     @Test
     void cutClosesExistingAndNewConnections() throws IOException {
-        try (Socket dialer = dial();
-                Socket acceptor = listener.accept()) {
+        try (Socket client = connect();
+                Socket server = serverSocket.accept()) {
             wire.cut();
 
-            assertThat(dialer.getInputStream().read()).isEqualTo(-1);
-            assertThat(acceptor.getInputStream().read()).isEqualTo(-1);
-            try (Socket later = dial()) {
-                assertThat(later.getInputStream().read()).isEqualTo(-1);
+            assertThat(client.getInputStream().read()).isEqualTo(-1);
+            assertThat(server.getInputStream().read()).isEqualTo(-1);
+            try (Socket newClient = connect()) {
+                assertThat(newClient.getInputStream().read()).isEqualTo(-1);
             }
         }
         wire.heal();
@@ -91,18 +91,18 @@ class WireTests {
     }
 
     private void assertBytesAreForwarded() throws IOException {
-        try (Socket dialer = dial();
-                Socket acceptor = listener.accept()) {
-            dialer.getOutputStream().write(1);
-            assertThat(acceptor.getInputStream().read()).isEqualTo(1);
-            acceptor.getOutputStream().write(2);
-            assertThat(dialer.getInputStream().read()).isEqualTo(2);
+        try (Socket client = connect();
+                Socket server = serverSocket.accept()) {
+            client.getOutputStream().write(1);
+            assertThat(server.getInputStream().read()).isEqualTo(1);
+            server.getOutputStream().write(2);
+            assertThat(client.getInputStream().read()).isEqualTo(2);
         }
     }
 
-    private Socket dial() throws IOException {
-        Socket dialer = new Socket(InetAddress.getLoopbackAddress(), wire.port());
-        dialer.setSoTimeout(LONG_TIMEOUT_MILLIS);
-        return dialer;
+    private Socket connect() throws IOException {
+        Socket client = new Socket(InetAddress.getLoopbackAddress(), wire.port());
+        client.setSoTimeout(LONG_TIMEOUT_MILLIS);
+        return client;
     }
 }

@@ -32,12 +32,12 @@ class CrashController {
     /** The request timeout, which exceeds the sum of a purchase's queue timeout and execution timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
-    private final CrashSwitch crash;
+    private final CrashSwitch crashSwitch;
     private final Instances instances;
     private final InstancesClient client;
 
-    CrashController(CrashSwitch crash, Instances instances, InstancesClient client) {
-        this.crash = crash;
+    CrashController(CrashSwitch crashSwitch, Instances instances, InstancesClient client) {
+        this.crashSwitch = crashSwitch;
         this.instances = instances;
         this.client = client;
     }
@@ -52,32 +52,32 @@ class CrashController {
 
     @GetMapping
     ButtonState buttonState(HttpServletRequest request) {
-        return new ButtonState(otherInstance(), crash.refusal(request).orElse(null));
+        return new ButtonState(otherInstance(), crashSwitch.refusalReason(request).orElse(null));
     }
 
     /** Responds with 502 if the other instance does not respond. If it refuses the purchase, its response is forwarded. */
     @PostMapping
     ResponseEntity<?> buyAndCrash(
             @RequestParam long seat, @RequestParam @NotBlank @Size(max = 60) String buyer, HttpServletRequest request) {
-        crash.requireAllowed(request);
+        crashSwitch.requireAllowed(request);
         String key = UUID.randomUUID().toString();
-        URI timeline = URI.create("/api/purchases/" + key);
+        URI timelineUri = URI.create("/api/purchases/" + key);
         try {
             HttpResponse<String> refusal =
-                    client.send(purchase(seat, buyer, key)).join();
+                    client.send(purchaseRequest(seat, buyer, key)).join();
             return ResponseEntity.status(refusal.statusCode())
-                    .location(timeline)
+                    .location(timelineUri)
                     .contentType(MediaType.APPLICATION_PROBLEM_JSON)
                     .body(refusal.body());
         } catch (CompletionException noResponse) {
             String detail = otherInstance() + " did not respond. If it charged your card, another instance refunds it.";
             return ResponseEntity.of(ProblemDetail.forStatusAndDetail(HttpStatus.BAD_GATEWAY, detail))
-                    .location(timeline)
+                    .location(timelineUri)
                     .build();
         }
     }
 
-    private HttpRequest purchase(long seat, String buyer, String key) {
+    private HttpRequest purchaseRequest(long seat, String buyer, String key) {
         String path = "/api/seats/" + seat + "/purchase?fault=CRASH_AFTER_CHARGE&buyer="
                 + URLEncoder.encode(buyer, StandardCharsets.UTF_8);
         return HttpRequest.newBuilder(instances.address(otherInstance(), path))

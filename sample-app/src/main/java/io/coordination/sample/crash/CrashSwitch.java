@@ -46,7 +46,7 @@ public class CrashSwitch {
      * @throws ResponseStatusException with the reason, if it may not
      */
     public void requireAllowed(HttpServletRequest request) {
-        refusal(request).ifPresent(reason -> {
+        refusalReason(request).ifPresent(reason -> {
             throw new ResponseStatusException(HttpStatus.FORBIDDEN, reason);
         });
     }
@@ -58,7 +58,7 @@ public class CrashSwitch {
     }
 
     /** The reason why this request must not crash an instance, or empty if it may. */
-    Optional<String> refusal(HttpServletRequest request) {
+    Optional<String> refusalReason(HttpServletRequest request) {
         if (!hasOwnProcess) {
             return Optional.of("All instances share one JVM, so none would survive a crash."
                     + " Start one process for each, as sample-app/README.md shows.");
@@ -72,14 +72,14 @@ public class CrashSwitch {
             return Optional.of("A crash must be requested on the machine of the box office, and not by another site."
                     + " Open this page at localhost.");
         }
-        List<String> missing = notReady();
-        return missing.isEmpty()
+        List<String> unreadyInstances = findUnreadyInstances();
+        return unreadyInstances.isEmpty()
                 ? Optional.empty()
                 : Optional.of("All instances must be ready, so that a majority survives the crash. Start "
-                        + String.join(" and ", missing) + " again: repeat the java command in the terminal.");
+                        + String.join(" and ", unreadyInstances) + " again: repeat the java command in the terminal.");
     }
 
-    private List<String> notReady() {
+    private List<String> findUnreadyInstances() {
         Set<String> ready = client.getFromAll("/actuator/health/readiness", JsonNode.class)
                 .join()
                 .keySet();
@@ -91,7 +91,7 @@ public class CrashSwitch {
     private static boolean isFromThisMachine(HttpServletRequest request) {
         try {
             return InetAddress.getByName(request.getRemoteAddr()).isLoopbackAddress();
-        } catch (UnknownHostException notAnAddress) {
+        } catch (UnknownHostException invalidAddress) {
             return false;
         }
     }

@@ -17,18 +17,18 @@ import org.springframework.web.server.ResponseStatusException;
 @RestController
 class HoldController {
 
-    private final EveningShow evening;
+    private final EveningShow eveningShow;
     private final HoldDemo demo;
 
-    HoldController(EveningShow evening, HoldDemo demo) {
-        this.evening = evening;
+    HoldController(EveningShow eveningShow, HoldDemo demo) {
+        this.eveningShow = eveningShow;
         this.demo = demo;
     }
 
     @PostMapping("/api/demo/hold")
     @ResponseStatus(HttpStatus.ACCEPTED)
     CompletableFuture<Hold> hold(@RequestParam(defaultValue = "10") @Min(1) @Max(60) int seconds) {
-        Seat seat = evening.current().seats().stream()
+        Seat seat = eveningShow.current().seats().stream()
                 .filter(candidate -> candidate.status() == SeatStatus.FREE)
                 .findFirst()
                 .orElseThrow(() -> new ResponseStatusException(

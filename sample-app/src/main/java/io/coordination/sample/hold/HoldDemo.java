@@ -23,7 +23,7 @@ class HoldDemo {
     private static final Duration WAITER_HOLD_TIME = Duration.ofSeconds(1);
 
     private final DistributedLockManager locks;
-    private volatile CompletableFuture<@Nullable Void> holdEnd = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<@Nullable Void> holdFinished = CompletableFuture.completedFuture(null);
 
     HoldDemo(DistributedLockManager locks) {
         this.locks = locks;
@@ -38,11 +38,11 @@ class HoldDemo {
         locks.callAsync(
                         DEMO_LOCK,
                         noWait,
-                        demo -> locks.callAsync(seat, options, lease -> {
+                        demoLease -> locks.callAsync(seat, options, lease -> {
                             addWaiters(seat, options);
-                            holdEnd = delay(duration);
+                            holdFinished = delay(duration);
                             held.complete(new Hold(seatId, lease.token().toString(), duration, WAITERS));
-                            return holdEnd;
+                            return holdFinished;
                         }))
                 .exceptionally(failure -> {
                     held.completeExceptionally(failure);
@@ -54,7 +54,7 @@ class HoldDemo {
     /** Releases the lock early, because the shutdown waits for held leases. */
     @EventListener(ContextClosedEvent.class)
     void releaseOnShutdown() {
-        holdEnd.complete(null);
+        holdFinished.complete(null);
     }
 
     private void addWaiters(Resource seat, LockOptions options) {
@@ -64,7 +64,7 @@ class HoldDemo {
         }
     }
 
-    private static CompletableFuture<@Nullable Void> delay(Duration time) {
-        return new CompletableFuture<@Nullable Void>().completeOnTimeout(null, time.toMillis(), TimeUnit.MILLISECONDS);
+    private static CompletableFuture<@Nullable Void> delay(Duration duration) {
+        return new CompletableFuture<@Nullable Void>().completeOnTimeout(null, duration.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

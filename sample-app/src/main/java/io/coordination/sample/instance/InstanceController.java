@@ -39,10 +39,10 @@ class InstanceController {
     CompletableFuture<List<InstanceView>> list() {
         var reports = client.getFromAll("/actuator/coordination?limit=24", JsonNode.class);
         var ready = client.getFromAll("/actuator/health/readiness", JsonNode.class);
-        return reports.thenCombine(ready, this::views);
+        return reports.thenCombine(ready, this::toViews);
     }
 
-    private List<InstanceView> views(Map<String, JsonNode> reports, Map<String, JsonNode> ready) {
+    private List<InstanceView> toViews(Map<String, JsonNode> reports, Map<String, JsonNode> ready) {
         return instances.addresses().entrySet().stream()
                 .map(instance -> new InstanceView(
                         instance.getKey(),

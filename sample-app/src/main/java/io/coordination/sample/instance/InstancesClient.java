@@ -20,17 +20,17 @@ import tools.jackson.databind.json.JsonMapper;
 public class InstancesClient implements DisposableBean {
 
     private final Instances instances;
-    private final JsonMapper json;
-    private final ExecutorService threads =
+    private final JsonMapper jsonMapper;
+    private final ExecutorService executor =
             Executors.newFixedThreadPool(2, new CustomizableThreadFactory("instances-client-"));
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .executor(threads)
+            .executor(executor)
             .build();
 
-    InstancesClient(Instances instances, JsonMapper json) {
+    InstancesClient(Instances instances, JsonMapper jsonMapper) {
         this.instances = instances;
-        this.json = json;
+        this.jsonMapper = jsonMapper;
     }
 
     /**
@@ -60,8 +60,8 @@ public class InstancesClient implements DisposableBean {
 
     @Override
     public void destroy() throws InterruptedException {
-        threads.shutdownNow();
-        threads.awaitTermination(1, TimeUnit.SECONDS);
+        executor.shutdownNow();
+        executor.awaitTermination(1, TimeUnit.SECONDS);
     }
 
     private CompletableFuture<HttpResponse<String>> get(String instance, String pathAndQuery) {
@@ -73,7 +73,7 @@ public class InstancesClient implements DisposableBean {
 
     private <T> T read(HttpResponse<String> response, Class<T> type) {
         try {
-            return json.readValue(response.body(), type);
+            return jsonMapper.readValue(response.body(), type);
         } catch (JacksonException e) {
             throw new IllegalStateException(
                     response.uri() + " sent an unexpected response. Check whether another program uses this port.", e);

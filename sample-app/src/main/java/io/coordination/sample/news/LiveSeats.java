@@ -10,14 +10,14 @@ import org.springframework.transaction.event.TransactionalEventListener;
  */
 @Component
 class LiveSeats {
-    private final SimpMessagingTemplate browsers;
+    private final SimpMessagingTemplate messagingTemplate;
 
-    LiveSeats(SimpMessagingTemplate browsers) {
-        this.browsers = browsers;
+    LiveSeats(SimpMessagingTemplate messagingTemplate) {
+        this.messagingTemplate = messagingTemplate;
     }
 
     @TransactionalEventListener
     void send(SeatNews news) {
-        browsers.convertAndSend("/topic/seats", news);
+        messagingTemplate.convertAndSend("/topic/seats", news);
     }
 }

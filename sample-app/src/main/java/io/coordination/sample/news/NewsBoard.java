@@ -36,7 +36,7 @@ class NewsBoard {
 
     synchronized List<Line> lines() {
         Map<Long, SeatNews> latest = new HashMap<>();
-        news.forEach(item -> latest.merge(item.seatId(), item, NewsBoard::later));
+        news.forEach(item -> latest.merge(item.seatId(), item, NewsBoard::mostRecent));
         return news.stream()
                 .map(item -> new Line(item, item.equals(latest.get(item.seatId()))))
                 .toList();
@@ -47,7 +47,7 @@ class NewsBoard {
      * purchases of one seat on different instances can arrive in either order. The larger fencing token identifies the
      * later purchase.
      */
-    private static SeatNews later(SeatNews previous, SeatNews received) {
+    private static SeatNews mostRecent(SeatNews previous, SeatNews received) {
         return received.token() >= previous.token() ? received : previous;
     }
 }

@@ -18,10 +18,10 @@ class NewsPublisher {
 
     private static final Logger LOG = LoggerFactory.getLogger(NewsPublisher.class);
 
-    private final CrossInstanceSynchronizer messages;
+    private final CrossInstanceSynchronizer synchronizer;
 
-    NewsPublisher(CrossInstanceSynchronizer messages) {
-        this.messages = messages;
+    NewsPublisher(CrossInstanceSynchronizer synchronizer) {
+        this.synchronizer = synchronizer;
     }
 
     /**
@@ -31,7 +31,7 @@ class NewsPublisher {
     @TransactionalEventListener
     void publish(SeatNews news) {
         try {
-            messages.publish("seats", news, NO_WAIT);
+            synchronizer.publish("seats", news, NO_WAIT);
         } catch (MessageRefusedException e) {
             LOG.warn(
                     "The change of seat {} to {} could not be published. {}",

@@ -13,14 +13,14 @@ public class SeatNewsReporter {
     private final JdbcClient jdbc;
     private final DistributedLockManager locks;
     private final Instances instances;
-    private final ApplicationEventPublisher events;
+    private final ApplicationEventPublisher eventPublisher;
 
     SeatNewsReporter(
-            JdbcClient jdbc, DistributedLockManager locks, Instances instances, ApplicationEventPublisher events) {
+            JdbcClient jdbc, DistributedLockManager locks, Instances instances, ApplicationEventPublisher eventPublisher) {
         this.jdbc = jdbc;
         this.locks = locks;
         this.instances = instances;
-        this.events = events;
+        this.eventPublisher = eventPublisher;
     }
 
     /**
@@ -33,6 +33,6 @@ public class SeatNewsReporter {
                 .query(String.class)
                 .single();
         long token = locks.current().orElseThrow().token().value();
-        events.publishEvent(new SeatNews(seatId, seat, change, purchase, instances.self(), token));
+        eventPublisher.publishEvent(new SeatNews(seatId, seat, change, purchase, instances.self(), token));
     }
 }

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 class LockExceptionHandler {
 
     @ExceptionHandler
-    ProblemDetail notAcquired(LockNotAcquiredException e) {
+    ProblemDetail handleLockNotAcquired(LockNotAcquiredException e) {
         return ProblemDetail.forStatusAndDetail(
                 e.reason() == LockNotAcquiredException.Reason.BUSY
                         ? HttpStatus.CONFLICT
@@ -22,7 +22,7 @@ class LockExceptionHandler {
     }
 
     @ExceptionHandler({LeaseLostException.class, StaleTokenException.class})
-    ProblemDetail leaseLost(RuntimeException e) {
+    ProblemDetail handleLeaseLost(RuntimeException e) {
         return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, e.getMessage());
     }
 }

@@ -30,7 +30,7 @@ class OrderRepository {
 
     /** Must be called in the transaction that reserves the seat. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void begin(Order order) {
+    public void create(Order order) {
         jdbc.sql("insert into purchase (id, seat_id) values (:id, :seat)")
                 .param("id", order.id())
                 .param("seat", order.seatId())
@@ -43,12 +43,12 @@ class OrderRepository {
      * @throws PurchaseRefusedException if the transition is not allowed, or a later lock holder has already written
      */
     @Transactional
-    public void move(String order, OrderState to) {
+    public void updateState(String order, OrderState targetState) {
         Lease lease = locks.current().orElseThrow();
         AtomicStateManager<OrderState, Void> state = states.of(OrderState.ORDER, order, lease);
-        if (!transition(state, to)) {
+        if (!tryTransition(state, targetState)) {
             throw new PurchaseRefusedException(
-                    HttpStatus.CONFLICT, "The order is " + state.state() + ", and cannot change to " + to + ".");
+                    HttpStatus.CONFLICT, "The order is " + state.state() + ", and cannot change to " + targetState + ".");
         }
     }
 
@@ -58,12 +58,12 @@ class OrderRepository {
         state(order)
                 .filter(state -> !OrderState.ORDER.ends().contains(state))
                 .ifPresent(
-                        state -> move(order, state == OrderState.RESERVED ? OrderState.EXPIRED : OrderState.REFUNDED));
+                        state -> updateState(order, state == OrderState.RESERVED ? OrderState.EXPIRED : OrderState.REFUNDED));
     }
 
-    private static boolean transition(AtomicStateManager<OrderState, Void> state, OrderState to) {
+    private static boolean tryTransition(AtomicStateManager<OrderState, Void> state, OrderState targetState) {
         try {
-            return state.transitionTo(to).isDone();
+            return state.transitionTo(targetState).isDone();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -18,10 +18,10 @@ class PaymentProvider implements DisposableBean {
     /** The duration of a slow payment, which exceeds the timeout of a purchase. */
     private static final Duration SLOW_PAYMENT_DELAY = Duration.ofSeconds(8);
 
-    private final ExecutorService threads =
+    private final ExecutorService executor =
             Executors.newFixedThreadPool(2, new CustomizableThreadFactory("payment-provider-"));
-    private final Executor delayed =
-            CompletableFuture.delayedExecutor(SLOW_PAYMENT_DELAY.toMillis(), TimeUnit.MILLISECONDS, threads);
+    private final Executor delayedExecutor =
+            CompletableFuture.delayedExecutor(SLOW_PAYMENT_DELAY.toMillis(), TimeUnit.MILLISECONDS, executor);
 
     /** Completes when the card is charged, and fails if it is declined. Ignores cancellation. */
     CompletableFuture<Void> charge(Fault fault) {
@@ -30,14 +30,14 @@ class PaymentProvider implements DisposableBean {
                 CompletableFuture.failedFuture(new PurchaseRefusedException(
                         HttpStatus.PAYMENT_REQUIRED,
                         "The card was declined. Nothing was charged, and the seat is free again."));
-            case SLOW_PAYMENT -> CompletableFuture.runAsync(() -> {}, delayed);
+            case SLOW_PAYMENT -> CompletableFuture.runAsync(() -> {}, delayedExecutor);
             default -> CompletableFuture.completedFuture(null);
         };
     }
 
     @Override
     public void destroy() throws InterruptedException {
-        threads.shutdownNow();
-        threads.awaitTermination(1, TimeUnit.SECONDS);
+        executor.shutdownNow();
+        executor.awaitTermination(1, TimeUnit.SECONDS);
     }
 }

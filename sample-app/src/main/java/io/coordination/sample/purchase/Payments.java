@@ -20,7 +20,7 @@ class Payments {
     private final JdbcClient jdbc;
     private final Timelines timelines;
     private final DistributedLockManager locks;
-    private final JdbcFencingGuard fence;
+    private final JdbcFencingGuard fencingGuard;
     private final TransactionOperations transactions;
 
     Payments(
@@ -28,13 +28,13 @@ class Payments {
             JdbcClient jdbc,
             Timelines timelines,
             DistributedLockManager locks,
-            JdbcFencingGuard fence,
+            JdbcFencingGuard fencingGuard,
             TransactionOperations transactions) {
         this.provider = provider;
         this.jdbc = jdbc;
         this.timelines = timelines;
         this.locks = locks;
-        this.fence = fence;
+        this.fencingGuard = fencingGuard;
         this.transactions = transactions;
     }
 
@@ -44,12 +44,12 @@ class Payments {
      */
     @AtomicOperation(name = "charge", rollback = "refund", durable = true)
     CompletableFuture<Order> charge(Order order) {
-        Lease seat = locks.current().orElseThrow();
+        Lease seatLease = locks.current().orElseThrow();
         return provider.charge(order.fault()).thenApply(charged -> {
             transactions.executeWithoutResult(transaction -> {
-                fence.check(seat);
+                fencingGuard.check(seatLease);
                 recordCharge(order);
-                timelines.ran(order, "45 € charged");
+                timelines.recordStep(order, "45 € charged");
             });
             return order;
         });
@@ -61,14 +61,14 @@ class Payments {
      */
     @Transactional
     void refund(Order order) {
-        fence.check(locks.current().orElseThrow());
+        fencingGuard.check(locks.current().orElseThrow());
         int refunded = jdbc.sql("""
                         insert into payment (purchase, kind, seat_id, buyer, cents)
                         select purchase, 'REFUND', seat_id, buyer, -cents from payment
                         where purchase = :purchase
                         and not exists (select 1 from payment where purchase = :purchase and kind = 'REFUND')""").param("purchase", order.id()).update();
         if (refunded > 0) {
-            timelines.undone(order, "45 € refunded");
+            timelines.recordRollback(order, "45 € refunded");
         }
     }
 

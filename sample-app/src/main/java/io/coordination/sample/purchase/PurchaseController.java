@@ -31,19 +31,19 @@ class PurchaseController {
     private final Timelines timelines;
     private final AtomicOperationExecutor operations;
     private final OrderRepository orders;
-    private final CrashSwitch crash;
+    private final CrashSwitch crashSwitch;
 
     PurchaseController(
             Purchases purchases,
             Timelines timelines,
             AtomicOperationExecutor operations,
             OrderRepository orders,
-            CrashSwitch crash) {
+            CrashSwitch crashSwitch) {
         this.purchases = purchases;
         this.timelines = timelines;
         this.operations = operations;
         this.orders = orders;
-        this.crash = crash;
+        this.crashSwitch = crashSwitch;
     }
 
     /**
@@ -62,10 +62,10 @@ class PurchaseController {
             @RequestParam(defaultValue = "NONE") Fault fault,
             @RequestHeader(name = "Idempotency-Key", required = false) @Pattern(regexp = "[\\w-]{1,60}") @Nullable
                     String key,
-            HttpServletRequest http,
+            HttpServletRequest httpRequest,
             HttpServletResponse response) {
         if (fault == Fault.CRASH_AFTER_CHARGE) {
-            crash.requireAllowed(http);
+            crashSwitch.requireAllowed(httpRequest);
         }
         var request = new PurchaseRequest(key == null ? UUID.randomUUID().toString() : key, id, buyer, fault);
         response.setHeader(HttpHeaders.LOCATION, "/api/purchases/" + request.key());
@@ -82,9 +82,9 @@ class PurchaseController {
     @GetMapping("/api/purchases/{key}")
     ResponseEntity<Timeline> timeline(@PathVariable String key) {
         // Check this before reading the entries, so that a finished timeline is complete
-        boolean runsHere = operations.find(Purchases.OPERATION + ":" + key).isPresent();
-        OrderState state = timelines.latestOrder(key).flatMap(orders::state).orElse(null);
-        boolean finished = !runsHere && state != OrderState.RESERVED && state != OrderState.PAID;
+        boolean isRunningLocally = operations.find(Purchases.OPERATION + ":" + key).isPresent();
+        OrderState state = timelines.findLatestOrderId(key).flatMap(orders::state).orElse(null);
+        boolean finished = !isRunningLocally && state != OrderState.RESERVED && state != OrderState.PAID;
         List<Timelines.Entry> entries = timelines.entries(key);
         return entries.isEmpty()
                 ? ResponseEntity.notFound().build()
@@ -94,7 +94,7 @@ class PurchaseController {
     /** Adds the response to the timeline. A failure is only logged, because the buyer must still get the response. */
     private void recordResponse(PurchaseRequest request, String message) {
         try {
-            timelines.responded(request, message);
+            timelines.recordResponse(request, message);
         } catch (DataAccessException e) {
             LOG.warn("The response to the request {} is missing from its timeline.", request.key(), e);
         }

@@ -19,7 +19,7 @@ class PurchaseExceptionHandler {
     }
 
     @ExceptionHandler
-    ProblemDetail timedOut(OperationTimeoutException e) {
+    ProblemDetail handleTimeout(OperationTimeoutException e) {
         return ProblemDetail.forStatusAndDetail(HttpStatus.GATEWAY_TIMEOUT, message(e));
     }
 
@@ -30,7 +30,7 @@ class PurchaseExceptionHandler {
     }
 
     @ExceptionHandler
-    ProblemDetail refusedByJournal(DurableOperationException e) {
+    ProblemDetail handleJournalFailure(DurableOperationException e) {
         return ProblemDetail.forStatusAndDetail(
                 hasDifferentArguments(e) ? HttpStatus.UNPROCESSABLE_CONTENT : HttpStatus.SERVICE_UNAVAILABLE,
                 message(e));

@@ -22,7 +22,7 @@ final class PurchaseRefusedException extends RuntimeException {
     }
 
     /** Fails the step, and therefore the purchase, unless the buyer got the seat. */
-    static void throwUnlessDone(SaleOutcome outcome) {
+    static void throwUnlessSuccessful(SaleOutcome outcome) {
         if (outcome instanceof Refused refused) {
             throw new PurchaseRefusedException(HttpStatus.CONFLICT, refused.reason());
         }

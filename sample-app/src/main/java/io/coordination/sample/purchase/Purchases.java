@@ -24,7 +24,7 @@ class Purchases {
     private final Tickets tickets;
     private final OrderRepository orders;
     private final Timelines timelines;
-    private final CrashSwitch crash;
+    private final CrashSwitch crashSwitch;
 
     Purchases(
             AtomicOperationExecutor operations,
@@ -33,14 +33,14 @@ class Purchases {
             Tickets tickets,
             OrderRepository orders,
             Timelines timelines,
-            CrashSwitch crash) {
+            CrashSwitch crashSwitch) {
         this.operations = operations;
         this.reservations = reservations;
         this.payments = payments;
         this.tickets = tickets;
         this.orders = orders;
         this.timelines = timelines;
-        this.crash = crash;
+        this.crashSwitch = crashSwitch;
     }
 
     /**
@@ -56,14 +56,14 @@ class Purchases {
             durable = true)
     @WithLock(name = "seat", key = "#request.seatId")
     Receipt buy(PurchaseRequest request) {
-        String attempt = operations.current().orElseThrow().attemptId();
-        var order = new Order(attempt, request.key(), request.seatId(), request.buyer(), request.fault());
+        String attemptId = operations.current().orElseThrow().attemptId();
+        var order = new Order(attemptId, request.key(), request.seatId(), request.buyer(), request.fault());
         reservations.reserve(order);
         await(payments.charge(order));
-        orders.move(order.id(), OrderState.PAID);
+        orders.updateState(order.id(), OrderState.PAID);
         if (order.fault() == Fault.CRASH_AFTER_CHARGE) {
-            timelines.crashed(order);
-            crash.halt();
+            timelines.recordCrash(order);
+            crashSwitch.halt();
         }
         tickets.issue(order);
         return new Receipt(order.id(), order.seatId(), order.buyer(), Payments.PRICE_IN_CENTS);

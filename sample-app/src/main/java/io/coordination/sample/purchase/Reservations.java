@@ -5,7 +5,7 @@ import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.sample.news.SeatNews.Change;
 import io.coordination.sample.news.SeatNewsReporter;
-import io.coordination.sample.sale.CheckThenAct;
+import io.coordination.sample.sale.CheckThenActRepository;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -14,39 +14,39 @@ import org.springframework.transaction.annotation.Transactional;
 @Service
 class Reservations {
 
-    private final CheckThenAct seats;
+    private final CheckThenActRepository seats;
     private final JdbcClient jdbc;
     private final DistributedLockManager locks;
-    private final JdbcFencingGuard fence;
+    private final JdbcFencingGuard fencingGuard;
     private final Timelines timelines;
-    private final SeatNewsReporter news;
+    private final SeatNewsReporter newsReporter;
     private final OrderRepository orders;
 
     Reservations(
-            CheckThenAct seats,
+            CheckThenActRepository seats,
             JdbcClient jdbc,
             DistributedLockManager locks,
-            JdbcFencingGuard fence,
+            JdbcFencingGuard fencingGuard,
             Timelines timelines,
-            SeatNewsReporter news,
+            SeatNewsReporter newsReporter,
             OrderRepository orders) {
         this.seats = seats;
         this.jdbc = jdbc;
         this.locks = locks;
-        this.fence = fence;
+        this.fencingGuard = fencingGuard;
         this.timelines = timelines;
-        this.news = news;
+        this.newsReporter = newsReporter;
         this.orders = orders;
     }
 
     @AtomicOperation(name = "reserve", rollback = "release", durable = true)
     @Transactional
     void reserve(Order order) {
-        fence.check(locks.current().orElseThrow());
-        PurchaseRefusedException.throwUnlessDone(seats.reserveIn(order.id(), order.seatId(), order.buyer()));
-        orders.begin(order);
-        timelines.ran(order, "seat reserved");
-        news.report(order.id(), order.seatId(), Change.RESERVED);
+        fencingGuard.check(locks.current().orElseThrow());
+        PurchaseRefusedException.throwUnlessSuccessful(seats.reserveForPurchase(order.id(), order.seatId(), order.buyer()));
+        orders.create(order);
+        timelines.recordStep(order, "seat reserved");
+        newsReporter.report(order.id(), order.seatId(), Change.RESERVED);
     }
 
     /**
@@ -59,7 +59,7 @@ class Reservations {
             // The reservation was never committed
             return;
         }
-        fence.check(locks.current().orElseThrow());
+        fencingGuard.check(locks.current().orElseThrow());
         int released = jdbc.sql("""
                         update seat set reserved_by = null, reserved_until = null, reserved_in = null
                         where id = :seat and reserved_in = :purchase""")
@@ -69,8 +69,8 @@ class Reservations {
         // This step is rolled back last, so any charge has already been refunded.
         orders.cancel(order.id());
         if (released > 0) {
-            timelines.undone(order, "seat free again");
-            news.report(order.id(), order.seatId(), Change.FREE_AGAIN);
+            timelines.recordRollback(order, "seat free again");
+            newsReporter.report(order.id(), order.seatId(), Change.FREE_AGAIN);
         }
     }
 }

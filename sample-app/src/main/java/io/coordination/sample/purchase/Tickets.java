@@ -5,7 +5,7 @@ import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.sample.news.SeatNews.Change;
 import io.coordination.sample.news.SeatNewsReporter;
-import io.coordination.sample.sale.CheckThenAct;
+import io.coordination.sample.sale.CheckThenActRepository;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
@@ -15,44 +15,44 @@ import org.springframework.transaction.annotation.Transactional;
 @Service
 class Tickets {
 
-    private final CheckThenAct seats;
+    private final CheckThenActRepository seats;
     private final JdbcClient jdbc;
     private final DistributedLockManager locks;
-    private final JdbcFencingGuard fence;
+    private final JdbcFencingGuard fencingGuard;
     private final Timelines timelines;
-    private final SeatNewsReporter news;
+    private final SeatNewsReporter newsReporter;
     private final OrderRepository orders;
 
     Tickets(
-            CheckThenAct seats,
+            CheckThenActRepository seats,
             JdbcClient jdbc,
             DistributedLockManager locks,
-            JdbcFencingGuard fence,
+            JdbcFencingGuard fencingGuard,
             Timelines timelines,
-            SeatNewsReporter news,
+            SeatNewsReporter newsReporter,
             OrderRepository orders) {
         this.seats = seats;
         this.jdbc = jdbc;
         this.locks = locks;
-        this.fence = fence;
+        this.fencingGuard = fencingGuard;
         this.timelines = timelines;
-        this.news = news;
+        this.newsReporter = newsReporter;
         this.orders = orders;
     }
 
     @AtomicOperation(name = "issue", rollback = "recall", durable = true)
     @Transactional
     void issue(Order order) {
-        fence.check(locks.current().orElseThrow());
-        PurchaseRefusedException.throwUnlessDone(seats.sell(order.seatId(), order.buyer(), order.id()));
+        fencingGuard.check(locks.current().orElseThrow());
+        PurchaseRefusedException.throwUnlessSuccessful(seats.sell(order.seatId(), order.buyer(), order.id()));
         if (order.fault() == Fault.OUT_OF_PAPER) {
             throw new PurchaseRefusedException(
                     HttpStatus.SERVICE_UNAVAILABLE,
                     "The printer is out of paper. Your payment was refunded, and the seat is free again.");
         }
-        orders.move(order.id(), OrderState.ISSUED);
-        timelines.ran(order, "ticket issued");
-        news.report(order.id(), order.seatId(), Change.SOLD);
+        orders.updateState(order.id(), OrderState.ISSUED);
+        timelines.recordStep(order, "ticket issued");
+        newsReporter.report(order.id(), order.seatId(), Change.SOLD);
     }
 
     /**
@@ -61,13 +61,13 @@ class Tickets {
      */
     @Transactional
     void recall(Order order) {
-        fence.check(locks.current().orElseThrow());
+        fencingGuard.check(locks.current().orElseThrow());
         int recalled = jdbc.sql("delete from sale where purchase = :purchase")
                 .param("purchase", order.id())
                 .update();
         if (recalled > 0) {
-            timelines.undone(order, "ticket recalled");
-            news.report(order.id(), order.seatId(), Change.RECALLED);
+            timelines.recordRollback(order, "ticket recalled");
+            newsReporter.report(order.id(), order.seatId(), Change.RECALLED);
         }
     }
 }

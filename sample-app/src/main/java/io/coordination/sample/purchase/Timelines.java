@@ -44,19 +44,19 @@ class Timelines {
      */
     record Entry(Kind kind, String text, String instance, long millis) {}
 
-    void ran(Order order, String text) {
+    void recordStep(Order order, String text) {
         add(order.requestKey(), order.id(), Kind.RAN, text);
     }
 
-    void responded(PurchaseRequest request, String text) {
+    void recordResponse(PurchaseRequest request, String text) {
         add(request.key(), null, Kind.RESPONDED, text);
     }
 
-    void crashed(Order order) {
+    void recordCrash(Order order) {
         add(order.requestKey(), order.id(), Kind.CRASHED, "before the ticket was issued");
     }
 
-    void undone(Order order, String text) {
+    void recordRollback(Order order, String text) {
         add(order.requestKey(), order.id(), Kind.UNDONE, text);
     }
 
@@ -66,12 +66,12 @@ class Timelines {
                         select kind, text, instance, written_at, min(written_at) over () as begun_at
                         from timeline_entry where request_key = :key order by id""")
                 .param("key", requestKey)
-                .query((row, number) -> entry(row))
+                .query((row, number) -> mapEntry(row))
                 .list();
     }
 
     /** The id of the request's latest order; empty if it never got a seat. */
-    Optional<String> latestOrder(String requestKey) {
+    Optional<String> findLatestOrderId(String requestKey) {
         return jdbc.sql("""
                         select purchase from timeline_entry
                         where request_key = :key and purchase is not null order by id desc limit 1""").param("key", requestKey).query(String.class).optional();
@@ -95,13 +95,13 @@ class Timelines {
                 .update();
     }
 
-    private static Entry entry(ResultSet row) throws SQLException {
-        Duration since = Duration.between(
+    private static Entry mapEntry(ResultSet row) throws SQLException {
+        Duration elapsed = Duration.between(
                 row.getObject("begun_at", OffsetDateTime.class), row.getObject("written_at", OffsetDateTime.class));
         return new Entry(
                 Kind.valueOf(row.getString("kind")),
                 row.getString("text"),
                 row.getString("instance"),
-                since.toMillis());
+                elapsed.toMillis());
     }
 }

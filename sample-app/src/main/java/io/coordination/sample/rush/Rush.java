@@ -3,7 +3,7 @@ package io.coordination.sample.rush;
 import io.coordination.annotation.WithLock;
 import io.coordination.sample.instance.InstancesClient;
 import io.coordination.sample.show.Show;
-import io.coordination.sample.show.Shows;
+import io.coordination.sample.show.ShowRepository;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,15 +19,15 @@ import tools.jackson.databind.JsonNode;
 @Service
 class Rush {
 
-    private final Shows shows;
+    private final ShowRepository shows;
     private final InstancesClient client;
-    private final Crowd crowd;
+    private final BuyerSimulator buyerSimulator;
     private final RushBoard board;
 
-    Rush(Shows shows, InstancesClient client, Crowd crowd, RushBoard board) {
+    Rush(ShowRepository shows, InstancesClient client, BuyerSimulator buyerSimulator, RushBoard board) {
         this.shows = shows;
         this.client = client;
-        this.crowd = crowd;
+        this.buyerSimulator = buyerSimulator;
         this.board = board;
     }
 
@@ -36,19 +36,19 @@ class Rush {
      */
     @WithLock(name = "rush", waitAtMost = "0s")
     RushResult run(RushKind kind, int buyers, int seats) {
-        List<String> targets = readyInstances();
+        List<String> targets = findReadyInstances();
         Show show = shows.create("Rush", seats);
-        board.started(new RushBoard.Running(kind, show.id()));
+        board.markStarted(new RushBoard.RunningRush(kind, show.id()));
         try {
-            RushResult result = send(kind, buyers, targets, show);
-            board.add(result).ifPresent(dropped -> shows.remove(dropped.show()));
+            RushResult result = sendBuyers(kind, buyers, targets, show);
+            board.add(result).ifPresent(evicted -> shows.remove(evicted.show()));
             return result;
         } finally {
-            board.ended();
+            board.markEnded();
         }
     }
 
-    private List<String> readyInstances() {
+    private List<String> findReadyInstances() {
         var ready =
                 client.getFromAll("/actuator/health/readiness", JsonNode.class).join();
         if (ready.isEmpty()) {
@@ -58,11 +58,11 @@ class Rush {
         return List.copyOf(ready.keySet());
     }
 
-    private RushResult send(RushKind kind, int buyers, List<String> targets, Show show) {
+    private RushResult sendBuyers(RushKind kind, int buyers, List<String> targets, Show show) {
         List<ContestedSeat> seats = ContestedSeat.of(show.seats(), buyers);
         Instant startedAt = Instant.now();
         long start = System.nanoTime();
-        List<Attempt> attempts = crowd.send(kind, seats, targets).join();
+        List<Attempt> attempts = buyerSimulator.send(kind, seats, targets).join();
         Duration duration = Duration.ofNanos(System.nanoTime() - start);
         Show finalShow = shows.find(show.id()).orElseThrow();
         return RushResult.of(kind, finalShow, startedAt, buyers, attempts, duration);

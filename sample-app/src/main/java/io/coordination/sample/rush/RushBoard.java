@@ -17,19 +17,19 @@ class RushBoard {
     private static final int MAX_RESULTS = 20;
 
     private final Deque<RushResult> results = new ArrayDeque<>();
-    private @Nullable Running running;
+    private @Nullable RunningRush running;
 
     /** A rush in progress. */
-    record Running(RushKind kind, long show) {}
+    record RunningRush(RushKind kind, long show) {}
 
     /** A snapshot for the page. */
-    record View(@Nullable Running running, List<RushResult> results) {
+    record Snapshot(@Nullable RunningRush running, List<RushResult> results) {
 
         /** Merges the boards of all instances. */
-        static View of(Collection<View> boards) {
-            return new View(
+        static Snapshot of(Collection<Snapshot> boards) {
+            return new Snapshot(
                     boards.stream()
-                            .map(View::running)
+                            .map(Snapshot::running)
                             .filter(Objects::nonNull)
                             .findFirst()
                             .orElse(null),
@@ -41,15 +41,15 @@ class RushBoard {
         }
     }
 
-    synchronized View view() {
-        return new View(running, List.copyOf(results));
+    synchronized Snapshot view() {
+        return new Snapshot(running, List.copyOf(results));
     }
 
-    synchronized void started(Running rush) {
+    synchronized void markStarted(RunningRush rush) {
         running = rush;
     }
 
-    synchronized void ended() {
+    synchronized void markEnded() {
         running = null;
     }
 

@@ -12,12 +12,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class RushController {
 
-    private final Rush rush;
+    private final Rush rushService;
     private final RushBoard board;
     private final InstancesClient client;
 
-    RushController(Rush rush, RushBoard board, InstancesClient client) {
-        this.rush = rush;
+    RushController(Rush rushService, RushBoard board, InstancesClient client) {
+        this.rushService = rushService;
         this.board = board;
         this.client = client;
     }
@@ -28,18 +28,18 @@ class RushController {
             @RequestParam boolean locked,
             @RequestParam(defaultValue = "64") @Min(1) @Max(500) int buyers,
             @RequestParam(defaultValue = "72") @Min(1) @Max(500) int seats) {
-        return rush.run(locked ? RushKind.WITH_LOCK : RushKind.WITHOUT_LOCK, buyers, seats);
+        return rushService.run(locked ? RushKind.WITH_LOCK : RushKind.WITHOUT_LOCK, buyers, seats);
     }
 
     /** Merges the rushes of all instances, so that every page shows a rush no matter which instance runs it. */
     @GetMapping("/api/rushes")
-    CompletableFuture<RushBoard.View> rushes() {
-        return client.getFromAll("/api/rushes/local", RushBoard.View.class)
-                .thenApply(boards -> RushBoard.View.of(boards.values()));
+    CompletableFuture<RushBoard.Snapshot> rushes() {
+        return client.getFromAll("/api/rushes/local", RushBoard.Snapshot.class)
+                .thenApply(boards -> RushBoard.Snapshot.of(boards.values()));
     }
 
     @GetMapping("/api/rushes/local")
-    RushBoard.View localRushes() {
+    RushBoard.Snapshot localRushes() {
         return board.view();
     }
 }

@@ -70,9 +70,9 @@ record RushResult(
                 (int) attempts.stream()
                         .filter(attempt -> attempt.outcome() == Outcome.FAILED)
                         .count(),
-                millis(duration),
-                millis(percentile(sorted, 50)),
-                millis(percentile(sorted, 99)));
+                toMillis(duration),
+                toMillis(percentile(sorted, 50)),
+                toMillis(percentile(sorted, 99)));
     }
 
     /** Counts the successful sales of each instance, including instances that sold nothing. */
@@ -89,7 +89,7 @@ record RushResult(
         return sorted.get(Math.max(rank, 1) - 1);
     }
 
-    private static double millis(Duration duration) {
+    private static double toMillis(Duration duration) {
         return Math.round(duration.toNanos() / 10_000.0) / 100.0;
     }
 }

@@ -19,30 +19,30 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/seats/{id}")
 class SaleController {
 
-    private final TicketCounter counter;
+    private final TicketSalesService salesService;
 
-    SaleController(TicketCounter counter) {
-        this.counter = counter;
+    SaleController(TicketSalesService salesService) {
+        this.salesService = salesService;
     }
 
     @PostMapping("/purchase-with-lock")
     ResponseEntity<?> buyWithLock(@PathVariable long id, @RequestParam @NotBlank @Size(max = 60) String buyer) {
-        return toResponse(counter.buyWithLock(id, buyer));
+        return toResponse(salesService.buyWithLock(id, buyer));
     }
 
     @PostMapping("/purchase-without-lock")
     ResponseEntity<?> buyWithoutLock(@PathVariable long id, @RequestParam @NotBlank @Size(max = 60) String buyer) {
-        return toResponse(counter.buyWithoutLock(id, buyer));
+        return toResponse(salesService.buyWithoutLock(id, buyer));
     }
 
     @PostMapping("/reservation")
     ResponseEntity<?> reserve(@PathVariable long id, @RequestParam @NotBlank @Size(max = 60) String buyer) {
-        return toResponse(counter.reserve(id, buyer));
+        return toResponse(salesService.reserve(id, buyer));
     }
 
     @DeleteMapping("/reservation")
     ResponseEntity<?> release(@PathVariable long id, @RequestParam @NotBlank @Size(max = 60) String buyer) {
-        return toResponse(counter.release(id, buyer));
+        return toResponse(salesService.release(id, buyer));
     }
 
     private static ResponseEntity<?> toResponse(SaleOutcome outcome) {

@@ -11,20 +11,20 @@ import org.springframework.stereotype.Component;
 public class EveningShow implements InitializingBean {
 
     private static final String TITLE = "This evening";
-    private static final int SEATS = 96;
+    private static final int SEAT_COUNT = 96;
     private static final Logger LOG = LoggerFactory.getLogger(EveningShow.class);
 
-    private final Shows shows;
+    private final ShowRepository shows;
 
-    EveningShow(Shows shows) {
+    EveningShow(ShowRepository shows) {
         this.shows = shows;
     }
 
     @Override
     public void afterPropertiesSet() {
-        if (shows.evening().isEmpty()) {
+        if (shows.findEveningShow().isEmpty()) {
             try {
-                shows.createEvening(TITLE, SEATS);
+                shows.createEveningShow(TITLE, SEAT_COUNT);
             } catch (DuplicateKeyException e) {
                 LOG.info("Another instance has created the show \"{}\" concurrently.", TITLE);
             }
@@ -33,7 +33,7 @@ public class EveningShow implements InitializingBean {
 
     /** The show with the current status of its seats. */
     public Show current() {
-        return shows.evening()
+        return shows.findEveningShow()
                 .orElseThrow(() -> new IllegalStateException("The show \"" + TITLE
                         + "\" is missing from the database. Restart the application to create it again."));
     }

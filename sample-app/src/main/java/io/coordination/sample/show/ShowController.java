@@ -10,10 +10,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/shows")
 class ShowController {
 
-    private final Shows shows;
+    private final ShowRepository shows;
     private final EveningShow evening;
 
-    ShowController(Shows shows, EveningShow evening) {
+    ShowController(ShowRepository shows, EveningShow evening) {
         this.shows = shows;
         this.evening = evening;
     }

@@ -21,14 +21,14 @@ class CrashSwitchTests {
     void refusesCrashInSharedJvm() {
         environment.setProperty("box-office.allow-crash", "true");
 
-        assertThat(refusal()).startsWith("All instances share one JVM");
+        assertThat(refusalMessage()).startsWith("All instances share one JVM");
     }
 
     @Test
     void crashesAreOffByDefault() {
         environment.setActiveProfiles("one-instance");
 
-        assertThat(refusal()).endsWith("Start it with --box-office.allow-crash=true.");
+        assertThat(refusalMessage()).endsWith("Start it with --box-office.allow-crash=true.");
     }
 
     @Test
@@ -36,7 +36,7 @@ class CrashSwitchTests {
         allowCrashes();
         request.setRemoteAddr("192.0.2.1");
 
-        assertThat(refusal()).startsWith("A crash must be requested on the machine of the box office");
+        assertThat(refusalMessage()).startsWith("A crash must be requested on the machine of the box office");
     }
 
     @Test
@@ -44,7 +44,7 @@ class CrashSwitchTests {
         allowCrashes();
         request.addHeader(HttpHeaders.ORIGIN, "https://example.org");
 
-        assertThat(refusal()).contains("not by another site");
+        assertThat(refusalMessage()).contains("not by another site");
     }
 
     private void allowCrashes() {
@@ -52,8 +52,8 @@ class CrashSwitchTests {
         environment.setProperty("box-office.allow-crash", "true");
     }
 
-    private String refusal() {
+    private String refusalMessage() {
         var instances = new Instances("box-a", Map.of("box-a", URI.create("http://localhost")), Duration.ZERO);
-        return new CrashSwitch(instances, null, environment).refusal(request).orElseThrow();
+        return new CrashSwitch(instances, null, environment).refusalReason(request).orElseThrow();
     }
 }

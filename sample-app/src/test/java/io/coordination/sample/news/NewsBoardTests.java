@@ -21,7 +21,7 @@ class NewsBoardTests {
     }
 
     @Test
-    void lastChangeOfAPurchaseIsLatest() {
+    void onlyLastChangeOfPurchaseIsMarkedLatest() {
         board.add(news(1, Change.RESERVED, 7));
         board.add(news(1, Change.SOLD, 7));
 

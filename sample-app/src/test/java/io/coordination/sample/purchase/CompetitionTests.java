@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coordination.sample.show.Show;
-import io.coordination.sample.show.Shows;
+import io.coordination.sample.show.ShowRepository;
 import io.coordination.test.competition.OtherInstance;
 import io.coordination.test.competition.WithOtherInstance;
 import java.util.Objects;
@@ -31,7 +31,7 @@ class CompetitionTests {
     MockMvcTester http;
 
     @Autowired
-    Shows shows;
+    ShowRepository shows;
 
     @Autowired
     JdbcClient jdbc;

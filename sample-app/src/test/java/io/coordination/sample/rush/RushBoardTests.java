@@ -24,23 +24,23 @@ class RushBoardTests {
 
     @Test
     void showsRushUntilItEnds() {
-        var rush = new RushBoard.Running(RushKind.WITH_LOCK, 7);
+        var rush = new RushBoard.RunningRush(RushKind.WITH_LOCK, 7);
 
-        board.started(rush);
+        board.markStarted(rush);
         assertThat(board.view().running()).isEqualTo(rush);
 
-        board.ended();
+        board.markEnded();
         assertThat(board.view().running()).isNull();
     }
 
     @Test
     void mergesBoardsNewestFirst() {
-        var running = new RushBoard.Running(RushKind.WITH_LOCK, 7);
-        var early = new RushBoard.View(null, List.of(result(30), result(10)));
-        var late = new RushBoard.View(running, List.of(result(40), result(20)));
+        var running = new RushBoard.RunningRush(RushKind.WITH_LOCK, 7);
+        var early = new RushBoard.Snapshot(null, List.of(result(30), result(10)));
+        var late = new RushBoard.Snapshot(running, List.of(result(40), result(20)));
 
-        assertThat(RushBoard.View.of(List.of(early, late)))
-                .isEqualTo(new RushBoard.View(running, List.of(result(40), result(30), result(20), result(10))));
+        assertThat(RushBoard.Snapshot.of(List.of(early, late)))
+                .isEqualTo(new RushBoard.Snapshot(running, List.of(result(40), result(30), result(20), result(10))));
     }
 
     private static RushResult result(long show) {

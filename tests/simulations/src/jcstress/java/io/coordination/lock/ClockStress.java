@@ -48,12 +48,12 @@ public class ClockStress {
         private final HybridClock clock = new HybridClock();
 
         @Actor
-        public void observes() {
+        public void observe() {
             clock.observe(10);
         }
 
         @Actor
-        public void readsNext(JJ_Result r) {
+        public void readNext(JJ_Result r) {
             r.r1 = clock.next(5);
         }
 

@@ -37,17 +37,17 @@ public class GrantStress {
         private final Grant grant = grant();
 
         @Actor
-        public void reenters(ZZZ_Result r) {
+        public void reenter(ZZZ_Result r) {
             r.r1 = grant.openHandle();
         }
 
         @Actor
-        public void closes(ZZZ_Result r) {
+        public void close(ZZZ_Result r) {
             r.r2 = grant.closeHandle();
         }
 
         @Arbiter
-        public void closesTheOther(ZZZ_Result r) {
+        public void closeRemainingHandle(ZZZ_Result r) {
             r.r3 = r.r1 && grant.closeHandle();
         }
     }
@@ -63,12 +63,12 @@ public class GrantStress {
         private final Grant grant = grant();
 
         @Actor
-        public void loses() {
+        public void markLost() {
             grant.markLost(LeaseLoss.Reason.EXPIRED, new Moment(2, 2));
         }
 
         @Actor
-        public void reads(ZZ_Result r) {
+        public void readState(ZZ_Result r) {
             r.r1 = grant.state() == LeaseState.LOST;
             r.r2 = grant.loss() != null;
         }

@@ -15,8 +15,8 @@ import org.openjdk.jcstress.infra.results.ZZ_Result;
 @State
 public class HandleStress {
 
-    private final ManualWorld world = new ManualWorld();
-    private final DistributedLockManager locks = world.manager("stress", new LocalLeaseStore(world));
+    private final DeterministicEnvironment world = new DeterministicEnvironment();
+    private final DistributedLockManager locks = world.createManager("stress", new LocalLeaseStore(world));
     private final Lease lease = lease();
     private final Lease other = lease.reenter();
 
@@ -38,6 +38,6 @@ public class HandleStress {
     }
 
     private Lease lease() {
-        return locks.acquireAsync(Resource.named("seat"), ManualWorld.ONCE).join();
+        return locks.acquireAsync(Resource.named("seat"), DeterministicEnvironment.NO_WAIT).join();
     }
 }

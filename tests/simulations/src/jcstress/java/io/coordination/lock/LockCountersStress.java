@@ -33,8 +33,8 @@ public class LockCountersStress {
         }
 
         @Arbiter
-        public void next(ZZZ_Result r) {
-            counters.waiterSettled();
+        public void admitNext(ZZZ_Result r) {
+            counters.onWaitEnded();
             r.r3 = counters.admit() == null;
         }
     }
@@ -49,18 +49,18 @@ public class LockCountersStress {
         private CompletableFuture<Void> idle;
 
         public ShutdownCompletesWithTheLastEntry() {
-            counters.entryAdded();
+            counters.onResourceAdded();
         }
 
         @Actor
-        public void shutsDown() {
+        public void shutDown() {
             counters.shutDown();
             idle = counters.whenIdle();
         }
 
         @Actor
-        public void removes() {
-            counters.entryRemoved();
+        public void removeEntry() {
+            counters.onResourceRemoved();
         }
 
         @Arbiter

@@ -20,6 +20,6 @@ class CausalMutationTests {
     }
 
     static Stream<Mutation> mutations() {
-        return CausalMutations.all().filter(mutation -> !mutation.rule().equals(CausalMutations.NOT_CLOSED));
+        return CausalMutations.all().filter(mutation -> !mutation.rule().equals(CausalMutations.NOT_CAUSALLY_CLOSED_RULE));
     }
 }

@@ -25,7 +25,7 @@ final class CausalWalk {
 
     static final int STEPS = 300;
 
-    private static final long MILLIS = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     /** Processes freeze in one out of this many walks. */
     private static final int FREEZE_EVERY = 4;
@@ -37,7 +37,7 @@ final class CausalWalk {
     private static final int MAX_SLOW_HANDLERS = 4;
 
     /** How long a process with no capacity left waits for unresponsive processes. */
-    private static final long SHORT_TIMEOUT = 1_000 * MILLIS;
+    private static final long SHORT_TIMEOUT = 1_000 * NANOS_PER_MILLI;
 
     final Map<String, Long> counts = new TreeMap<>();
     final SplittableRandom random;
@@ -56,10 +56,10 @@ final class CausalWalk {
     final Set<ProcessId> laggingProcesses = new HashSet<>();
 
     /** How often a process continued without another process that had not announced its departure. */
-    int departures;
+    int unannouncedDepartures;
 
     /** How often a process has joined or left. */
-    int changes;
+    int membershipChanges;
 
     private final long seed;
     private final List<String> nodes = new ArrayList<>();
@@ -67,12 +67,12 @@ final class CausalWalk {
     private final boolean cutsEnabled;
     private final int maxPadding;
     private final Map<String, WalkProcess> running = new TreeMap<>();
-    private final Map<ProcessId, SimulatedLinks.End> ends = new HashMap<>();
+    private final Map<ProcessId, SimulatedLinks.Endpoint> endpoints = new HashMap<>();
     private final Map<String, Long> incarnations = new HashMap<>();
     private final List<String> trace = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private int slowHandlers;
-    private boolean werePartitioned;
+    private boolean wasPartitioned;
     private boolean isHealed;
 
     CausalWalk(long seed) {
@@ -98,7 +98,7 @@ final class CausalWalk {
                 .withUnhandledBytes(MessageSettings.LARGEST_PAYLOAD)
                 .withBufferedBytes(MessageSettings.LARGEST_PAYLOAD)
                 .withPatience(Duration.ofSeconds(1 + random.nextInt(10)));
-        this.maxHandlerNanos = (1 + random.nextInt(50)) * MILLIS;
+        this.maxHandlerNanos = (1 + random.nextInt(50)) * NANOS_PER_MILLI;
         this.failureRate = 0.4 * random.nextDouble() * random.nextInt(2);
         this.options = List.of(options(), options());
     }
@@ -156,24 +156,24 @@ final class CausalWalk {
     private void start(String node) {
         long incarnation = incarnations.merge(node, 1L, Long::sum);
         ProcessId self = new ProcessId(node, incarnation);
-        SimulatedLinks.End end = links.join(self, nodes.indexOf(node) >= voters);
-        ends.put(self, end);
+        SimulatedLinks.Endpoint end = links.join(self, nodes.indexOf(node) >= voters);
+        endpoints.put(self, end);
         WalkProcess process = new WalkProcess(self, end, this);
         running.put(node, process);
-        changes++;
+        membershipChanges++;
         log(self + " starts");
         count("starts");
         links.connect(end);
-        process.begin();
+        process.start();
     }
 
     private void end(WalkProcess process) {
-        changes++;
+        membershipChanges++;
         process.end();
         links.leave(process.end);
         running.remove(process.self.nodeId());
         // Workers have no links to each other.
-        werePartitioned |=
+        wasPartitioned |=
                 running.values().stream().noneMatch(candidate -> !candidate.end.isWorker && candidate.isJoined());
     }
 
@@ -181,7 +181,7 @@ final class CausalWalk {
         Duration length = Duration.ofMillis(1_500 + random.nextInt(random.nextBoolean() ? 1_500 : 15_000));
         log(process.self + " is frozen for " + length);
         count("freezes");
-        werePartitioned = true;
+        wasPartitioned = true;
         process.freeze(length);
     }
 
@@ -207,7 +207,7 @@ final class CausalWalk {
         int first = history.messages();
         for (WalkProcess process : running.values()) {
             if (!process.publish()) {
-                throw violation(process.self + " cannot publish after all faults were healed: "
+                throw createViolation(process.self + " cannot publish after all faults were healed: "
                         + process.synchronizer.status());
             }
         }
@@ -216,13 +216,13 @@ final class CausalWalk {
             checkHandled(message, message >= first);
         }
         running.values().forEach(this::checkQuiescent);
-        long before = links.messages;
+        long before = links.messageCount;
         advanceTime(60_000);
-        long idle = links.messages - before;
-        if (idle > 10L * nodes.size() * nodes.size()) {
-            throw violation(idle + " messages were sent during an idle minute");
+        long idleMessages = links.messageCount - before;
+        if (idleMessages > 10L * nodes.size() * nodes.size()) {
+            throw createViolation(idleMessages + " messages were sent during an idle minute");
         }
-        counts.put("sent", links.messages);
+        counts.put("sent", links.messageCount);
     }
 
     /**
@@ -237,9 +237,9 @@ final class CausalWalk {
             boolean isAccountedFor = process.hasHandled(message)
                     || process.hasSkipped(message)
                     || mayHaveMissedMessages() && process.hasLost(message);
-            int before = process.handledBefore(message);
+            int before = process.findHandledPredecessor(message);
             if (!isAccountedFor && (process.wasJoinedAt(message) || before >= 0)) {
-                throw violation(process.self + (before < 0 ? " was present" : " has handled " + before)
+                throw createViolation(process.self + (before < 0 ? " was present" : " has handled " + before)
                         + ", but has not handled message " + message + " of " + history.sender(message));
             }
         }
@@ -255,18 +255,18 @@ final class CausalWalk {
                 && status.members().stream().allMatch(member -> member.linked() && member.unhandled() == 0)
                 && status.clock().entries().size() <= running.size();
         if (!isQuiescent) {
-            throw violation(process.self + " retains state after all messages were handled everywhere: " + status);
+            throw createViolation(process.self + " retains state after all messages were handled everywhere: " + status);
         }
     }
 
     private void advanceTime(long millis) {
-        long before = links.messages;
+        long before = links.messageCount;
         time.advance(Duration.ofMillis(millis));
         if (!problems.isEmpty()) {
-            throw violation(problems.get(0));
+            throw createViolation(problems.get(0));
         }
-        if (links.messages - before > 20_000 + 100 * millis) {
-            throw violation((links.messages - before) + " messages were sent in " + millis + " ms");
+        if (links.messageCount - before > 20_000 + 100 * millis) {
+            throw createViolation((links.messageCount - before) + " messages were sent in " + millis + " ms");
         }
     }
 
@@ -303,7 +303,7 @@ final class CausalWalk {
      * capacity.
      */
     boolean mayHaveMissedMessages() {
-        return maxPadding > 1 || links.hasBeenCut || werePartitioned || !laggingProcesses.isEmpty();
+        return maxPadding > 1 || links.hasBeenCut || wasPartitioned || !laggingProcesses.isEmpty();
     }
 
     /** Returns the number of padding bytes to add to a message's number. */
@@ -318,19 +318,19 @@ final class CausalWalk {
             laggingProcesses.add(left.process());
             long waited = time.now().nanos() - history.publishedAt(new MessageId(observer.self, left.firstUnhandled()));
             if (hasCapacity && waited < timeout) {
-                problem(observer.self + " reports after " + waited + " ns that " + left.process() + " is behind");
+                reportProblem(observer.self + " reports after " + waited + " ns that " + left.process() + " is behind");
             }
         }
         if (left.reason() == Reason.SILENT) {
-            long unlinkedNanos = links.unlinkedNanos(observer.end, ends.get(left.process()));
+            long unlinkedNanos = links.unlinkedNanos(observer.end, endpoints.get(left.process()));
             if (unlinkedNanos < timeout) {
-                problem(observer.self + " stopped waiting for " + left.process() + " after " + unlinkedNanos + " ns");
+                reportProblem(observer.self + " stopped waiting for " + left.process() + " after " + unlinkedNanos + " ns");
             }
         }
-        departures += left.reason() == Reason.BEHIND || left.reason() == Reason.SILENT ? 1 : 0;
+        unannouncedDepartures += left.reason() == Reason.BEHIND || left.reason() == Reason.SILENT ? 1 : 0;
     }
 
-    void problem(String text) {
+    void reportProblem(String text) {
         log(text);
         problems.add(text);
     }
@@ -340,10 +340,10 @@ final class CausalWalk {
     }
 
     void log(String text) {
-        trace.add(time.now().nanos() / MILLIS + " ms: " + text);
+        trace.add(time.now().nanos() / NANOS_PER_MILLI + " ms: " + text);
     }
 
-    private AssertionError violation(String text) {
+    private AssertionError createViolation(String text) {
         log(text);
         int from = Math.max(0, trace.size() - Integer.getInteger("walk.trace", 60));
         return new AssertionError(

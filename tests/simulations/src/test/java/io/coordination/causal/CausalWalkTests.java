@@ -34,23 +34,23 @@ class CausalWalkTests {
 
     @Test
     void allProcessesHandleAllMessagesInCausalOrder() {
-        long first = Long.getLong("walk.seed", 0);
+        long firstSeed = Long.getLong("walk.seed", 0);
         long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", 60);
         Map<String, Long> counts = new TreeMap<>();
         ListAppender<ILoggingEvent> loggedFailures = new ListAppender<>();
         loggedFailures.start();
-        Logger runtime = (Logger) LoggerFactory.getLogger("io.coordination.runtime");
-        runtime.addAppender(loggedFailures);
-        for (long seed = first; seed < first + seeds; seed++) {
+        Logger runtimeLogger = (Logger) LoggerFactory.getLogger("io.coordination.runtime");
+        runtimeLogger.addAppender(loggedFailures);
+        for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
             CausalWalk walk = new CausalWalk(seed);
             walk.run(CausalWalk.STEPS);
             walk.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));
         }
-        runtime.detachAppender(loggedFailures);
+        runtimeLogger.detachAppender(loggedFailures);
         assertThat(loggedFailures.list).isEmpty();
         System.out.println("causal walks: " + seeds + " seeds, " + counts);
         if (seeds > 1) {
-            assertThat(perThousand(counts, seeds))
+            assertThat(scalePerThousandSeeds(counts, seeds))
                     .allSatisfy((event, count) ->
                             assertThat(count).as(event).isGreaterThan(MIN_COUNTS.getOrDefault(event, 0L)));
             assertThat(counts).containsKeys(MIN_COUNTS.keySet().toArray(String[]::new));
@@ -73,11 +73,11 @@ class CausalWalkTests {
 
     @Test
     void stalePhaseFromAnEarlierLinkIsDetected() {
-        assertThat(Mutant.of(Broadcast.class, "remote.phase = null;", "").run(() -> SimulateMessages.violation(2742)))
+        assertThat(Mutant.of(Broadcast.class, "remoteProcess.phase = null;", "").run(() -> SimulateMessages.violation(2742)))
                 .contains("is DELIVERED, but");
     }
 
-    private static Map<String, Long> perThousand(Map<String, Long> counts, long seeds) {
+    private static Map<String, Long> scalePerThousandSeeds(Map<String, Long> counts, long seeds) {
         Map<String, Long> scaled = new TreeMap<>();
         counts.forEach((event, count) -> scaled.put(event, count * 1_000 / seeds));
         return scaled;

@@ -18,7 +18,7 @@ class CausalWitnessTests {
     private static final Duration PARTITION_DURATION = Duration.ofMillis(2_500);
 
     /** A subscriber whose state is the concatenated text of its messages. */
-    private static final class Story implements MessageHandler<String>, StateTransfer<String> {
+    private static final class TextAccumulator implements MessageHandler<String>, StateTransfer<String> {
 
         private String text = "";
 
@@ -44,9 +44,9 @@ class CausalWitnessTests {
 
     @Test
     void stateTransferAfterPartitionKeepsOwnMessages() {
-        assertThat(storyAfterPartition()).contains("own");
+        assertThat(runPartitionScenario()).contains("own");
         assertThat(Mutant.of(CutRequestHandler.class, ">= entry.getValue()", ">= 0")
-                        .run(CausalWitnessTests::storyAfterPartition))
+                        .run(CausalWitnessTests::runPartitionScenario))
                 .doesNotContain("own");
     }
 
@@ -54,13 +54,13 @@ class CausalWitnessTests {
      * Returns the state of a partitioned instance after it has rejoined. The other instances run out of capacity and
      * stop waiting for it early. The partitioned instance still has its own message, which they have not received.
      */
-    private static String storyAfterPartition() {
+    private static String runPartitionScenario() {
         Instances cluster = new Instances();
         cluster.settings = MessageSettings.defaults().withWindow(4).withPatience(Duration.ofSeconds(10));
-        Instance a = cluster.start("a", new Story().subscriber());
-        Instance b = cluster.start("b", new Story().subscriber());
-        Story story = new Story();
-        Instance c = cluster.start("c", story.subscriber());
+        Instance a = cluster.start("a", new TextAccumulator().subscriber());
+        Instance b = cluster.start("b", new TextAccumulator().subscriber());
+        TextAccumulator accumulator = new TextAccumulator();
+        Instance c = cluster.start("c", accumulator.subscriber());
         cluster.links.cut("a", "c");
         cluster.links.cut("b", "c");
         c.publish("story", "own ");
@@ -78,15 +78,15 @@ class CausalWitnessTests {
         cluster.links.restore("b", "c");
         cluster.advance(Duration.ofSeconds(5));
         assertThat(c.events).contains("skipped 1 to 33 of a/1");
-        assertThat(story.text).contains("a0", "a32", "b0", "b32");
-        return story.text;
+        assertThat(accumulator.text).contains("a0", "a32", "b0", "b32");
+        return accumulator.text;
     }
 
     @Test
     void joiningInstanceReceivesTheEffectAfterTheCause() {
-        assertThat(storyOfJoiningInstance()).isEqualTo("cause effect ");
-        assertThat(Mutant.of(KnownProcesses.class, "!digestCoversAllSenders(remote)", "false")
-                        .run(CausalWitnessTests::storyOfJoiningInstance))
+        assertThat(runJoinScenario()).isEqualTo("cause effect ");
+        assertThat(Mutant.of(KnownProcesses.class, "!isCoveredByDigest(remote)", "false")
+                        .run(CausalWitnessTests::runJoinScenario))
                 .isEqualTo("cause ");
     }
 
@@ -94,12 +94,12 @@ class CausalWitnessTests {
      * Returns the state of a new instance that starts from the position of {@code d}. Instance {@code d} has learned
      * from {@code v} that the effect was handled, but nothing about the cause, whose sender has left permanently.
      */
-    private static String storyOfJoiningInstance() {
+    private static String runJoinScenario() {
         Instances cluster = new Instances();
         cluster.links.cut("e", "s");
-        Instance d = cluster.start("d", withoutTransfer(new Story()));
-        Instance e = cluster.start("e", withoutTransfer(new Story()));
-        Instance s = cluster.start("s", withoutTransfer(new Story()));
+        Instance d = cluster.start("d", subscriberWithoutTransfer(new TextAccumulator()));
+        Instance e = cluster.start("e", subscriberWithoutTransfer(new TextAccumulator()));
+        Instance s = cluster.start("s", subscriberWithoutTransfer(new TextAccumulator()));
         // Drop the progress reports from e to d.
         cluster.links.extraLoss = (from, to, body) -> from.equals(e.self) && to.equals(d.self);
         s.publish("story", "cause ");
@@ -109,7 +109,7 @@ class CausalWitnessTests {
         s.crash();
         cluster.advance(Duration.ofSeconds(5));
         cluster.links.cut("d", "v");
-        Instance v = cluster.start("v", withoutTransfer(new Story()));
+        Instance v = cluster.start("v", subscriberWithoutTransfer(new TextAccumulator()));
         cluster.links.extraLoss = (from, to, body) -> false;
         e.synchronizer.close();
         e.crash();
@@ -117,28 +117,28 @@ class CausalWitnessTests {
         cluster.advance(Duration.ofMillis(2));
         cluster.links.extraLoss = (from, to, body) -> from.equals(v.self) && to.equals(d.self);
         cluster.links.cut("v", "x");
-        Story story = new Story();
-        cluster.start("x", withoutTransfer(story));
-        return story.text;
+        TextAccumulator accumulator = new TextAccumulator();
+        cluster.start("x", subscriberWithoutTransfer(accumulator));
+        return accumulator.text;
     }
 
     @Test
-    void instancesStartingTogetherWaitForARegisteredOne() {
-        assertThat(eventsOfInstanceWithSlowLink()).isEmpty();
-        assertThat(Mutant.of(JoinProtocol.class, "if (running == null", "$0 || startedAt >= 0")
-                        .run(CausalWitnessTests::eventsOfInstanceWithSlowLink))
+    void startingInstancesWaitForRegisteredInstance() {
+        assertThat(runSlowLinkScenario()).isEmpty();
+        assertThat(Mutant.of(JoinProtocol.class, "if (runningNodes == null", "$0 || startedAt >= 0")
+                        .run(CausalWitnessTests::runSlowLinkScenario))
                 .contains("skipped 1 to 1 of old/1");
     }
 
-    private static List<String> eventsOfInstanceWithSlowLink() {
+    private static List<String> runSlowLinkScenario() {
         Instances cluster = new Instances();
-        cluster.links.areDiscovered = true;
-        cluster.start("old", withoutTransfer(new Story())).publish("story", "before ");
+        cluster.links.usesDiscovery = true;
+        cluster.start("old", subscriberWithoutTransfer(new TextAccumulator())).publish("story", "before ");
         List<Instance> starting = new ArrayList<>();
         for (String node : List.of("a", "b")) {
             cluster.links.cut("old", node);
             Instance instance = cluster.create(node, builder -> builder);
-            instance.end.list("old");
+            instance.endpoint.addListedMember("old");
             instance.start();
             starting.add(instance);
         }
@@ -150,13 +150,13 @@ class CausalWitnessTests {
 
     @Test
     void busyWorkersRecoverWhenTheOnlyVoterReturnsLate() {
-        assertThat(skipsLongAfterVoterReturns()).isEmpty();
-        assertThat(Mutant.of(Broadcast.class, "remote.phase == Phase.RESYNCING", "false")
-                        .run(CausalWitnessTests::skipsLongAfterVoterReturns))
+        assertThat(runVoterReturnScenario()).isEmpty();
+        assertThat(Mutant.of(Broadcast.class, "remoteProcess.phase == Phase.RESYNCING", "false")
+                        .run(CausalWitnessTests::runVoterReturnScenario))
                 .isNotEmpty();
     }
 
-    private static List<String> skipsLongAfterVoterReturns() {
+    private static List<String> runVoterReturnScenario() {
         Instances cluster = new Instances();
         List<Instance> running = new ArrayList<>();
         Instance voter = cluster.start("voter");
@@ -176,8 +176,8 @@ class CausalWitnessTests {
         return running.stream().flatMap(member -> member.events.stream()).toList();
     }
 
-    private static void publishFor(Duration length, List<Instance> publishers, Instances cluster) {
-        for (long millis = 0; millis < length.toMillis(); millis += 20) {
+    private static void publishFor(Duration duration, List<Instance> publishers, Instances cluster) {
+        for (long millis = 0; millis < duration.toMillis(); millis += 20) {
             publishers.forEach(member -> {
                 Object unused = member.synchronizer.publish("story", "text");
             });
@@ -186,7 +186,7 @@ class CausalWitnessTests {
     }
 
     /** Creates a subscriber that does not take part in state transfer. */
-    private static Subscriber<String> withoutTransfer(Story story) {
-        return Subscriber.of("story", String.class, story);
+    private static Subscriber<String> subscriberWithoutTransfer(TextAccumulator accumulator) {
+        return Subscriber.of("story", String.class, accumulator);
     }
 }

@@ -15,29 +15,29 @@ final class ConfirmationChecker {
     private final Guarantee guarantee;
     private final int departures;
     private final int changes;
-    private final List<Expected> linked = new ArrayList<>();
-    private final List<Expected> indirectlyLinked = new ArrayList<>();
+    private final List<ExpectedReceiver> linked = new ArrayList<>();
+    private final List<ExpectedReceiver> indirectlyLinked = new ArrayList<>();
 
-    private record Expected(WalkProcess process, int joins) {}
+    private record ExpectedReceiver(WalkProcess process, int joinCount) {}
 
     ConfirmationChecker(CausalWalk walk, WalkProcess publisher, int message, Guarantee guarantee) {
         this.walk = walk;
         this.publisher = publisher;
         this.message = message;
         this.guarantee = guarantee;
-        this.departures = walk.departures;
-        this.changes = walk.changes;
+        this.departures = walk.unannouncedDepartures;
+        this.changes = walk.membershipChanges;
         if (guarantee != Guarantee.ACCEPTED && walk.links.isReliable()) {
             for (WalkProcess candidate : walk.running()) {
                 if (candidate.isPresent() && !walk.laggingProcesses.contains(candidate.self)) {
-                    expect(candidate);
+                    addExpectedReceiver(candidate);
                 }
             }
         }
     }
 
-    private void expect(WalkProcess process) {
-        Expected expected = new Expected(process, process.joins);
+    private void addExpectedReceiver(WalkProcess process) {
+        ExpectedReceiver expected = new ExpectedReceiver(process, process.joinCount);
         if (process == publisher || walk.links.areLinked(publisher.end, process.end)) {
             linked.add(expected);
         } else if (isIndirectlyLinked(process) && !process.end.isFrozen()) {
@@ -61,26 +61,26 @@ final class ConfirmationChecker {
             return;
         }
         walk.count(failure == null ? "confirmed" : "not confirmed");
-        if (failure != null || walk.departures != departures) {
+        if (failure != null || walk.unannouncedDepartures != departures) {
             return;
         }
         linked.forEach(candidate -> check(candidate, id));
-        if (walk.changes == changes) {
+        if (walk.membershipChanges == changes) {
             indirectlyLinked.stream()
                     .filter(candidate -> isIndirectlyLinked(candidate.process))
                     .forEach(candidate -> check(candidate, id));
         }
     }
 
-    private void check(Expected expected, MessageId id) {
+    private void check(ExpectedReceiver expected, MessageId id) {
         WalkProcess process = expected.process;
-        if (process.isGone() || process.joins != expected.joins || !process.isJoined()) {
+        if (process.isGone() || process.joinCount != expected.joinCount || !process.isJoined()) {
             return;
         }
         walk.count("confirmations checked");
         boolean isSatisfied = guarantee == Guarantee.HANDLED ? process.hasHandled(message) : process.hasReceived(id);
         if (!isSatisfied) {
-            walk.problem(publisher.self + " received confirmation that message " + message + " is " + guarantee
+            walk.reportProblem(publisher.self + " received confirmation that message " + message + " is " + guarantee
                     + ", but " + process.self + " has not reached that state: "
                     + publisher.synchronizer.status().members());
         }

@@ -23,20 +23,20 @@ class HandlerTimeoutTests {
             SubscriberOptions.defaults().withTimeout(SECOND).withBackoff(SECOND, SECOND);
 
     private final Instances cluster = new Instances();
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ExecutorService executor = Executors.newCachedThreadPool();
     private final Queue<String> log = new ConcurrentLinkedQueue<>();
-    private final CountDownLatch entered = new CountDownLatch(1);
+    private final CountDownLatch handlerEntered = new CountDownLatch(1);
     private final CountDownLatch interrupted = new CountDownLatch(1);
-    private final CountDownLatch release = new CountDownLatch(1);
+    private final CountDownLatch handlerRelease = new CountDownLatch(1);
 
     @AfterEach
     void close() {
-        release.countDown();
-        threads.shutdownNow();
+        handlerRelease.countDown();
+        executor.shutdownNow();
     }
 
     private Instance start(MessageHandler<String> handler) {
-        Instance instance = cluster.create("one", builder -> builder.workers(threads));
+        Instance instance = cluster.create("one", builder -> builder.workers(executor));
         instance.subscribe(Subscriber.of("topic", String.class, handler).withOptions(OPTIONS));
         instance.start();
         cluster.awaitJoin();
@@ -48,12 +48,12 @@ class HandlerTimeoutTests {
         Instance instance = start(message -> {
             log.add(message.payload() + " " + message.attempt());
             if (message.attempt() == 1) {
-                entered.countDown();
+                handlerEntered.countDown();
                 new CountDownLatch(1).await();
             }
         });
-        CompletableFuture<MessageId> confirmed = instance.publishUntil(Guarantee.HANDLED, "topic", "first");
-        entered.await();
+        CompletableFuture<MessageId> confirmed = instance.publishWithGuarantee(Guarantee.HANDLED, "topic", "first");
+        handlerEntered.await();
         cluster.advance(SECOND.minusNanos(1));
         assertThat(confirmed).isNotDone();
         while (!confirmed.isDone()) {
@@ -63,17 +63,17 @@ class HandlerTimeoutTests {
     }
 
     @Test
-    void nextMessageWaitsAndIsNotInterrupted() throws Exception {
+    void nextMessageWaitsForTimedOutHandler() throws Exception {
         Instance instance = start(message -> {
             if (message.payload().equals("first")) {
-                entered.countDown();
+                handlerEntered.countDown();
                 blockUntilReleased();
             }
             log.add(message.payload() + (Thread.currentThread().isInterrupted() ? ", interrupted" : ""));
         });
         instance.publish("topic", "first");
-        CompletableFuture<MessageId> confirmed = instance.publishUntil(Guarantee.HANDLED, "topic", "second");
-        entered.await();
+        CompletableFuture<MessageId> confirmed = instance.publishWithGuarantee(Guarantee.HANDLED, "topic", "second");
+        handlerEntered.await();
         cluster.advance(SECOND);
         interrupted.await();
         cluster.advance(Duration.ofSeconds(20));
@@ -82,7 +82,7 @@ class HandlerTimeoutTests {
             assertThat(subscriber.running()).isEqualTo(1);
             assertThat(subscriber.waiting()).isEqualTo(1);
         });
-        release.countDown();
+        handlerRelease.countDown();
         confirmed.get();
         assertThat(log).containsExactly("first", "second");
     }
@@ -94,7 +94,7 @@ class HandlerTimeoutTests {
             if (message.payload().equals("gate")) {
                 allPublished.await();
             } else if (message.payload().equals("slow")) {
-                entered.countDown();
+                handlerEntered.countDown();
                 blockUntilReleased();
             }
         });
@@ -102,7 +102,7 @@ class HandlerTimeoutTests {
         instance.publish("topic", "quick");
         instance.publish("topic", "slow");
         allPublished.countDown();
-        entered.await();
+        handlerEntered.await();
         cluster.advance(Duration.ofMillis(20));
         assertThat(instance.synchronizer.status().unhandledMessages()).isEqualTo(1);
     }
@@ -111,17 +111,17 @@ class HandlerTimeoutTests {
     void closeInterruptsTheHandlerAndStopsDelivery() throws InterruptedException {
         Instance instance = start(message -> {
             log.add(message.payload());
-            entered.countDown();
+            handlerEntered.countDown();
             blockUntilReleased();
         });
         instance.publish("topic", "first");
         instance.publish("topic", "second");
-        entered.await();
+        handlerEntered.await();
         instance.synchronizer.close();
         interrupted.await();
-        release.countDown();
-        threads.shutdown();
-        while (!threads.isTerminated()) {
+        handlerRelease.countDown();
+        executor.shutdown();
+        while (!executor.isTerminated()) {
             cluster.advance(SECOND);
         }
         assertThat(log).containsExactly("first");
@@ -131,19 +131,19 @@ class HandlerTimeoutTests {
     void finishWaitsForTheHandlerAndAppliesItsTimeout() throws Exception {
         Instance instance = start(message -> {
             log.add(message.payload());
-            entered.countDown();
+            handlerEntered.countDown();
             blockUntilReleased();
             log.add("ended");
         });
         instance.publish("topic", "first");
         instance.publish("topic", "second");
-        entered.await();
+        handlerEntered.await();
         CompletableFuture<?> finished = instance.synchronizer.finish().toCompletableFuture();
         instance.publish("topic", "third");
         assertThat(finished).isNotDone();
         cluster.advance(SECOND);
         interrupted.await();
-        release.countDown();
+        handlerRelease.countDown();
 
         finished.get();
         assertThat(log).containsExactly("first", "ended");
@@ -152,9 +152,9 @@ class HandlerTimeoutTests {
     private void blockUntilReleased() {
         while (true) {
             try {
-                release.await();
+                handlerRelease.await();
                 return;
-            } catch (InterruptedException stop) {
+            } catch (InterruptedException interruption) {
                 interrupted.countDown();
             }
         }

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 final class HappensBefore {
 
     private final List<Message> messages = new ArrayList<>();
-    private final Map<MessageId, Integer> numbers = new HashMap<>();
-    private final Map<ProcessId, BitSet> known = new TreeMap<>();
+    private final Map<MessageId, Integer> numbersById = new HashMap<>();
+    private final Map<ProcessId, BitSet> knownMessagesByProcess = new TreeMap<>();
 
     /**
      * A published message.
@@ -36,7 +36,7 @@ final class HappensBefore {
 
     /** Records the id that the sender assigned to the message. */
     void assignId(MessageId id, int message) {
-        numbers.put(id, message);
+        numbersById.put(id, message);
     }
 
     /** Records that the sender holds the message back until it has joined. */
@@ -54,7 +54,7 @@ final class HappensBefore {
     }
 
     /** Removes a message whose publication was rejected. It must be the most recently recorded message. */
-    void withdraw(int message) {
+    void removeRejected(int message) {
         Message withdrawn = messages.remove(message);
         knownTo(withdrawn.sender).clear(message);
     }
@@ -85,12 +85,12 @@ final class HappensBefore {
 
     /** Returns the time at which the message was published. */
     long publishedAt(MessageId id) {
-        return messages.get(numbers.get(id)).publishedAt;
+        return messages.get(numbersById.get(id)).publishedAt;
     }
 
     /** Returns the number of the message, or null if it was not published. */
     Integer number(MessageId id) {
-        return numbers.get(id);
+        return numbersById.get(id);
     }
 
     int messages() {
@@ -98,6 +98,6 @@ final class HappensBefore {
     }
 
     private BitSet knownTo(ProcessId process) {
-        return known.computeIfAbsent(process, key -> new BitSet());
+        return knownMessagesByProcess.computeIfAbsent(process, key -> new BitSet());
     }
 }

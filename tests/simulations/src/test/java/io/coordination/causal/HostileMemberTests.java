@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 class HostileMemberTests {
 
     private static final int RUNS = Integer.getInteger("member.talks", 200);
-    private static final int MESSAGES = 300;
+    private static final int MESSAGE_COUNT = 300;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     @Test
@@ -45,15 +45,15 @@ class HostileMemberTests {
         // Failures of effects and observers are logged rather than thrown
         ListAppender<ILoggingEvent> failures = new ListAppender<>();
         failures.start();
-        Logger runtime = (Logger) LoggerFactory.getLogger("io.coordination.runtime");
-        runtime.addAppender(failures);
+        Logger runtimeLogger = (Logger) LoggerFactory.getLogger("io.coordination.runtime");
+        runtimeLogger.addAppender(failures);
         try {
             for (int seed = 0; seed < RUNS; seed++) {
                 runSeed(seed);
                 assertThat(failures.list).as("failures, seed " + seed).isEmpty();
             }
         } finally {
-            runtime.detachAppender(failures);
+            runtimeLogger.detachAppender(failures);
         }
     }
 
@@ -67,23 +67,23 @@ class HostileMemberTests {
         Instance hostile = cluster.start("liar");
         RandomMessages messages =
                 new RandomMessages(new SplittableRandom(seed), List.of(first.self, second.self, hostile.self));
-        for (int i = 0; i < MESSAGES; i++) {
+        for (int i = 0; i < MESSAGE_COUNT; i++) {
             Instance victim = i % 2 == 0 ? first : second;
-            victim.end.inject(hostile.self, SyncWriter.write(hostile.self, messages.next(victim.self)));
+            victim.endpoint.inject(hostile.self, SyncWriter.write(hostile.self, messages.next(victim.self)));
             cluster.advance(Duration.ofMillis(5));
-            check(victim, seed);
+            assertWithinBounds(victim, seed);
         }
         for (Instance victim : List.of(first, second)) {
-            long before = cluster.links.messages;
+            long before = cluster.links.messageCount;
             cluster.advance(TIMEOUT);
-            assertThat(cluster.links.messages - before)
+            assertThat(cluster.links.messageCount - before)
                     .as("messages, seed " + seed)
                     .isLessThan(2_000);
-            check(victim, seed);
+            assertWithinBounds(victim, seed);
         }
     }
 
-    private static void check(Instance victim, int seed) {
+    private static void assertWithinBounds(Instance victim, int seed) {
         MessagesStatus status = victim.synchronizer.status();
         assertThat(status.members().size()).as("members, seed " + seed).isLessThan(SyncMessage.MAX_PROCESSES);
         assertThat(status.heldBackMessages())
@@ -94,26 +94,26 @@ class HostileMemberTests {
     private static final class RandomMessages {
 
         private final SplittableRandom random;
-        private final List<ProcessId> known;
+        private final List<ProcessId> knownProcesses;
         private final Map<MessageId, Published> published = new HashMap<>();
 
-        RandomMessages(SplittableRandom random, List<ProcessId> known) {
+        RandomMessages(SplittableRandom random, List<ProcessId> knownProcesses) {
             this.random = random;
-            this.known = known;
+            this.knownProcesses = knownProcesses;
         }
 
         SyncMessage next(ProcessId to) {
             return switch (random.nextInt(8)) {
                 case 0, 1 ->
                     new Published(
-                            new MessageId(hostileOrUnknownProcess(), positive()),
+                            new MessageId(hostileOrUnknownProcess(), positiveNumber()),
                             ids(),
                             "honest".substring(random.nextInt(3)),
                             text(),
                             Guarantee.HANDLED);
-                case 2, 3 -> new Digest(to.incarnation(), natural(), phase(), progress());
+                case 2, 3 -> new Digest(to.incarnation(), nonNegativeNumber(), phase(), progress());
                 case 4 -> new ResendRequest(process(), List.of(range()));
-                case 5 -> new Forgotten(process(), positive());
+                case 5 -> new Forgotten(process(), positiveNumber());
                 case 6 -> new CutRequest(random.nextLong(), random.nextInt(3), numbers());
                 default -> new CutPart(random.nextLong(), 0, 1, text());
             };
@@ -125,7 +125,7 @@ class HostileMemberTests {
         private Published published(MessageId id) {
             return published.computeIfAbsent(
                     id,
-                    start ->
+                    first ->
                             new Published(id, ids(), "honest".substring(random.nextInt(3)), text(), Guarantee.HANDLED));
         }
 
@@ -136,16 +136,16 @@ class HostileMemberTests {
         private List<Progress> progress() {
             List<Progress> progress = new ArrayList<>();
             for (int i = random.nextInt(5); i > 0; i--) {
-                long delivered = natural();
-                long handled = Math.min(delivered, natural());
+                long delivered = nonNegativeNumber();
+                long handled = Math.min(delivered, nonNegativeNumber());
                 progress.add(new Progress(
                         process(),
                         SyncWriter.PRESENCES.get(random.nextInt(Presence.values().length)),
-                        natural(),
+                        nonNegativeNumber(),
                         delivered,
                         handled,
-                        Math.min(delivered, natural()),
-                        Math.min(handled, natural())));
+                        Math.min(delivered, nonNegativeNumber()),
+                        Math.min(handled, nonNegativeNumber())));
             }
             return progress;
         }
@@ -165,11 +165,11 @@ class HostileMemberTests {
         }
 
         private MessageId id() {
-            return new MessageId(process(), positive());
+            return new MessageId(process(), positiveNumber());
         }
 
         private ProcessId process() {
-            return random.nextInt(4) == 0 ? unknownProcess() : known.get(random.nextInt(known.size()));
+            return random.nextInt(4) == 0 ? unknownProcess() : knownProcesses.get(random.nextInt(knownProcesses.size()));
         }
 
         /**
@@ -177,7 +177,7 @@ class HostileMemberTests {
          * knows the cluster secret.
          */
         private ProcessId hostileOrUnknownProcess() {
-            return random.nextInt(4) == 0 ? unknownProcess() : known.get(known.size() - 1);
+            return random.nextInt(4) == 0 ? unknownProcess() : knownProcesses.get(knownProcesses.size() - 1);
         }
 
         private ProcessId unknownProcess() {
@@ -185,16 +185,16 @@ class HostileMemberTests {
         }
 
         private Range range() {
-            long start = positive();
-            return new Range(start, Math.max(start, natural()));
+            long first = positiveNumber();
+            return new Range(first, Math.max(first, nonNegativeNumber()));
         }
 
-        private long positive() {
-            return Math.max(1, natural());
+        private long positiveNumber() {
+            return Math.max(1, nonNegativeNumber());
         }
 
         /** Returns a number that is usually small and plausible, and otherwise of arbitrary magnitude. */
-        private long natural() {
+        private long nonNegativeNumber() {
             return random.nextInt(3) > 0 ? random.nextInt(8) : random.nextLong() >>> 1 + random.nextInt(63);
         }
 

@@ -60,7 +60,7 @@ public final class Instances {
      * Returns a subscriber that has an inbox and receives no messages. An instance with such a subscriber stops without
      * leaving the cluster, so that messages are retained until it restarts.
      */
-    static Subscriber<String> withInbox() {
+    static Subscriber<String> subscriberWithInbox() {
         Inbox inbox = new Inbox() {
             @Override
             public boolean handleOnce(String subscriber, MessageId message, Handling handling) {
@@ -88,7 +88,7 @@ public final class Instances {
 
         public final ProcessId self;
         public final CrossInstanceSynchronizer synchronizer;
-        public final SimulatedLinks.End end;
+        public final SimulatedLinks.Endpoint endpoint;
 
         /** The observer notifications that do not concern individual messages. */
         final List<String> events = Collections.synchronizedList(new ArrayList<>());
@@ -97,9 +97,9 @@ public final class Instances {
 
         Instance(ProcessId self, boolean isWorker, UnaryOperator<SynchronizerBuilder> customizer) {
             this.self = self;
-            this.end = links.join(self, isWorker);
+            this.endpoint = links.join(self, isWorker);
             SynchronizerBuilder builder = new SynchronizerBuilder(self, new TextCodec())
-                    .channel(end)
+                    .channel(endpoint)
                     .timeSource(time)
                     .scheduler(time)
                     .settings(settings)
@@ -115,7 +115,7 @@ public final class Instances {
         }
 
         public void start() {
-            links.connect(end);
+            links.connect(endpoint);
             synchronizer.start();
         }
 
@@ -128,7 +128,7 @@ public final class Instances {
          * Publishes a message and returns a future that completes, with practically no timeout, when the guarantee is
          * met.
          */
-        CompletableFuture<MessageId> publishUntil(Guarantee guarantee, String topic, String payload) {
+        CompletableFuture<MessageId> publishWithGuarantee(Guarantee guarantee, String topic, String payload) {
             PublishOptions options = PublishOptions.defaults()
                     .withGuarantee(guarantee)
                     .withWaitAtMost(Duration.ZERO)
@@ -137,7 +137,7 @@ public final class Instances {
         }
 
         void crash() {
-            links.leave(end);
+            links.leave(endpoint);
         }
 
         private final class EventRecorder implements MessageObserver {

@@ -18,19 +18,19 @@ class MessageLogTests {
     @CsvSource({"GOODBYE,INFO", "REPLACED,INFO", "SILENT,WARN", "BEHIND,WARN"})
     void onlyUnexpectedDeparturesAreLoggedAsWarnings(MemberLeft.Reason reason, String level) {
         Logger logger = (Logger) LoggerFactory.getLogger("io.coordination.causal");
-        Level before = logger.getLevel();
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.start();
-        logger.addAppender(lines);
+        Level originalLevel = logger.getLevel();
+        ListAppender<ILoggingEvent> appender = new ListAppender<>();
+        appender.start();
+        logger.addAppender(appender);
         logger.setLevel(Level.INFO);
         try {
-            new MessageLog().left(new MemberLeft(new ProcessId("leaving", 1), reason, 3, 3));
+            new LoggingMessageObserver().left(new MemberLeft(new ProcessId("leaving", 1), reason, 3, 3));
         } finally {
-            logger.setLevel(before);
-            logger.detachAppender(lines);
+            logger.setLevel(originalLevel);
+            logger.detachAppender(appender);
         }
 
-        assertThat(lines.list)
+        assertThat(appender.list)
                 .filteredOn(line -> line.getFormattedMessage().contains("leaving/1"))
                 .extracting(ILoggingEvent::getLevel)
                 .containsExactly(Level.valueOf(level));

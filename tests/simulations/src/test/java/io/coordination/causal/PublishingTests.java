@@ -99,7 +99,7 @@ class PublishingTests {
     }
 
     @Test
-    void blockedPublisherStopsOnTimeoutOrInterrupt() throws Exception {
+    void blockedPublisherFailsOnTimeoutOrInterrupt() throws Exception {
         cluster.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
         Instance publisher = cluster.start("one", initiallyFailingSubscriber());
         for (int i = 0; i < MessageSettings.SMALLEST_WINDOW; i++) {
@@ -147,9 +147,9 @@ class PublishingTests {
         Instance publisher = cluster.start("one");
         Instance other = cluster.start("other", initiallyFailingSubscriber());
         cluster.links.extraLoss = (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
-        CompletableFuture<MessageId> delivered = publisher.publishUntil(Guarantee.DELIVERED, "topic", "text");
-        CompletableFuture<MessageId> whenHandled = publisher.publishUntil(Guarantee.HANDLED, "topic", "text");
-        assertThat(publisher.publishUntil(Guarantee.ACCEPTED, "topic", "text")).isCompleted();
+        CompletableFuture<MessageId> delivered = publisher.publishWithGuarantee(Guarantee.DELIVERED, "topic", "text");
+        CompletableFuture<MessageId> whenHandled = publisher.publishWithGuarantee(Guarantee.HANDLED, "topic", "text");
+        assertThat(publisher.publishWithGuarantee(Guarantee.ACCEPTED, "topic", "text")).isCompleted();
         cluster.settle();
         assertThat(delivered).isNotDone();
         cluster.links.extraLoss = (from, to, body) -> false;
@@ -197,7 +197,7 @@ class PublishingTests {
     void pendingConfirmationFailsOnClose() {
         Instance publisher = cluster.start("one");
         cluster.start("other", initiallyFailingSubscriber());
-        CompletableFuture<MessageId> confirmed = publisher.publishUntil(Guarantee.HANDLED, "topic", "text");
+        CompletableFuture<MessageId> confirmed = publisher.publishWithGuarantee(Guarantee.HANDLED, "topic", "text");
         publisher.synchronizer.close();
         cluster.settle();
         assertThatThrownBy(confirmed::join)
@@ -228,7 +228,7 @@ class PublishingTests {
     void slightlyLateInstanceReceivesAllMessages() {
         isFailing = false;
         Instance publisher = cluster.create("one", builder -> builder);
-        publisher.end.list("other");
+        publisher.endpoint.addListedMember("other");
         publisher.start();
         cluster.awaitJoin();
         publisher.publish("topic", "first");
@@ -268,9 +268,9 @@ class PublishingTests {
 
     @Test
     void handlersDoNotWaitForEachOther() {
-        assertThat(refusalsOfHandlers()).isEmpty();
+        assertThat(runMutualPublishingScenario()).isEmpty();
         assertThat(Mutant.of(PublishWindow.class, "MessageSettings.RESERVE_FACTOR * (long)", "")
-                        .run(PublishingTests::refusalsOfHandlers))
+                        .run(PublishingTests::runMutualPublishingScenario))
                 .isNotEmpty();
     }
 
@@ -278,7 +278,7 @@ class PublishingTests {
      * Returns the dead letters of a run in which each of three instances publishes one message for each order that it
      * receives, and all instances subscribe to those messages.
      */
-    private static List<DeadLetter> refusalsOfHandlers() {
+    private static List<DeadLetter> runMutualPublishingScenario() {
         Instances cluster = new Instances();
         cluster.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
         List<Instance> instances = new ArrayList<>();

@@ -17,16 +17,16 @@ import org.junit.jupiter.api.Test;
 /** Verifies that any instance that holds a message can retransmit it for as long as another instance may need it. */
 class RepairTests {
 
-    private static final int LARGE = 30_000;
+    private static final int LARGE_PAYLOAD_SIZE = 30_000;
 
     private final Instances cluster = new Instances();
 
     @Test
-    void messageOfACrashedSenderIsRepairedByAnother() {
+    void anotherInstanceResendsMessageOfCrashedSender() {
         Instance sender = cluster.start("sender");
         cluster.start("other");
         List<String> handled = new ArrayList<>();
-        Instance receiver = cluster.start("receiver", reader(handled));
+        Instance receiver = cluster.start("receiver", recordingSubscriber(handled));
         dropPublishedMessages(sender, receiver);
         sender.publish("topic", "last words");
         cluster.advance(Duration.ofMillis(2));
@@ -43,13 +43,13 @@ class RepairTests {
         Instance sender = cluster.start("sender");
         Instance other = cluster.start("other");
         List<String> handled = new ArrayList<>();
-        Instance receiver = cluster.start("receiver", reader(handled));
+        Instance receiver = cluster.start("receiver", recordingSubscriber(handled));
         // The other instance does not learn that the first message can be discarded.
         cluster.links.extraLoss = (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.DIGEST;
-        sender.publish("topic", "first" + " ".repeat(LARGE));
+        sender.publish("topic", "first" + " ".repeat(LARGE_PAYLOAD_SIZE));
         cluster.settle();
         dropPublishedMessages(sender, receiver);
-        sender.publish("topic", "second" + " ".repeat(LARGE));
+        sender.publish("topic", "second" + " ".repeat(LARGE_PAYLOAD_SIZE));
         cluster.advance(Duration.ofMillis(2));
         sender.crash();
         cluster.settle();
@@ -59,15 +59,15 @@ class RepairTests {
     @Test
     void lateStaleDigestDoesNotDropAnInstance() throws MalformedMessageException {
         Instance sender = cluster.start("sender");
-        List<Body> early = new ArrayList<>();
+        List<Body> earlyDigests = new ArrayList<>();
         cluster.links.extraLoss = (from, to, body) -> {
             if (from.nodeId().equals("receiver") && body.bytes()[0] == SyncWriter.DIGEST) {
-                early.add(body);
+                earlyDigests.add(body);
             }
             return false;
         };
-        Instance receiver = cluster.start("receiver", reader(new ArrayList<>()));
-        sender.end.inject(receiver.self, early.get(0));
+        Instance receiver = cluster.start("receiver", recordingSubscriber(new ArrayList<>()));
+        sender.endpoint.inject(receiver.self, earlyDigests.get(0));
         dropPublishedMessages(sender, receiver);
         CompletionStage<MessageId> handled = sender.synchronizer.publish(
                 "topic", "important", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED));
@@ -79,13 +79,13 @@ class RepairTests {
     }
 
     @Test
-    void donorRepairsAMessageThatItsSenderDiscarded() {
+    void snapshotProviderResendsMessageDiscardedBySender() {
         cluster.start("donor");
         Instance sender = cluster.start("sender");
         // The sender does not learn that the receiver has joined.
-        cluster.links.extraLoss = (from, to, body) -> to.equals(sender.self) && reportsJoined(from, body);
+        cluster.links.extraLoss = (from, to, body) -> to.equals(sender.self) && isJoinedDigest(from, body);
         List<String> handled = new ArrayList<>();
-        Instance receiver = cluster.start("receiver", reader(handled));
+        Instance receiver = cluster.start("receiver", recordingSubscriber(handled));
         sender.publish("topic", "first");
         cluster.settle();
         assertThat(handled).isEmpty();
@@ -96,7 +96,7 @@ class RepairTests {
         assertThat(receiver.events).isEmpty();
     }
 
-    private static boolean reportsJoined(ProcessId from, Body body) {
+    private static boolean isJoinedDigest(ProcessId from, Body body) {
         try {
             return from.nodeId().equals("receiver")
                     && SyncReader.read(from, body) instanceof Digest digest
@@ -111,7 +111,7 @@ class RepairTests {
                 sender.equals(from.self) && receiver.equals(to.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
     }
 
-    private static Subscriber<String> reader(List<String> handled) {
+    private static Subscriber<String> recordingSubscriber(List<String> handled) {
         return Subscriber.of("topic", String.class, message -> handled.add(message.payload()));
     }
 }

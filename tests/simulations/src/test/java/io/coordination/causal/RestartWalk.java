@@ -24,15 +24,15 @@ final class RestartWalk {
     private static final String TOPIC = "orders";
     private static final int ROUNDS = 6;
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
-    private static final long MILLIS = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     /** The maximum delay between the connection attempts of a worker without links. */
-    private static final int LINK_MILLIS = 500;
+    private static final int MAX_LINK_DELAY_MILLIS = 500;
 
-    private static final int HANDLER_MILLIS = 60;
+    private static final int MAX_HANDLER_MILLIS = 60;
 
     /** How the other processes learn that a process is stopping. */
-    private enum Signal {
+    private enum StopSignal {
         /** A stop message is sent, and the links stay open for a while. */
         MESSAGE,
         /** The links close without a stop message, as in release 0.2. */
@@ -51,7 +51,7 @@ final class RestartWalk {
     private final List<String> voters;
     private final boolean useInboxes;
     private final Map<String, RunningInstance> running = new TreeMap<>();
-    private int published;
+    private int publishedCount;
 
     RestartWalk(long seed) {
         this.seed = seed;
@@ -70,7 +70,7 @@ final class RestartWalk {
         while (!unstarted.isEmpty()) {
             start(unstarted.remove(random.nextInt(unstarted.size())));
         }
-        expectEverywhere(publishFromAll());
+        assertHandledEverywhere(publishFromAll());
         for (int round = 0; round < ROUNDS; round++) {
             restart(nodes.get(random.nextInt(nodes.size())));
         }
@@ -81,15 +81,15 @@ final class RestartWalk {
         stop(node);
         List<String> publishedWhileDown = publishFromAll();
         if (othersStayConnected) {
-            confirm(Guarantee.DELIVERED);
-            confirm(Guarantee.HANDLED);
+            publishAndAwaitConfirmation(Guarantee.DELIVERED);
+            publishAndAwaitConfirmation(Guarantee.HANDLED);
         }
         boolean isLate = othersStayConnected && random.nextInt(4) == 0;
         cluster.advance(isLate ? TIMEOUT.multipliedBy(2) : Duration.ofMillis(random.nextInt(1_500)));
         List<RunningInstance> others = List.copyOf(running.values());
         start(node);
-        expectEverywhere(publishFromAll());
-        (useInboxes && !isLate ? running.values() : others).forEach(member -> expect(member, publishedWhileDown));
+        assertHandledEverywhere(publishFromAll());
+        (useInboxes && !isLate ? running.values() : others).forEach(member -> assertHandled(member, publishedWhileDown));
         counts.merge(useInboxes ? "restarts with an inbox" : "restarts", 1L, Long::sum);
     }
 
@@ -98,17 +98,17 @@ final class RestartWalk {
         for (String other : running.keySet()) {
             cluster.links.cut(node, other);
             Object unused = cluster.time.at(
-                    cluster.time.now().nanos() + random.nextInt(LINK_MILLIS) * MILLIS,
+                    cluster.time.now().nanos() + random.nextInt(MAX_LINK_DELAY_MILLIS) * NANOS_PER_MILLI,
                     () -> cluster.links.restore(node, other));
         }
-        UnaryOperator<SynchronizerBuilder> slow = builder -> builder.workers(
-                task -> cluster.time.at(cluster.time.now().nanos() + random.nextInt(HANDLER_MILLIS) * MILLIS, task));
-        Instance instance = voters.contains(node) ? cluster.create(node, slow) : cluster.createWorker(node, slow);
-        voters.stream().filter(voter -> !voter.equals(node)).forEach(instance.end::list);
+        UnaryOperator<SynchronizerBuilder> withSlowWorkers = builder -> builder.workers(
+                task -> cluster.time.at(cluster.time.now().nanos() + random.nextInt(MAX_HANDLER_MILLIS) * NANOS_PER_MILLI, task));
+        Instance instance = voters.contains(node) ? cluster.create(node, withSlowWorkers) : cluster.createWorker(node, withSlowWorkers);
+        voters.stream().filter(voter -> !voter.equals(node)).forEach(instance.endpoint::addListedMember);
         Set<String> handled = new HashSet<>();
         instance.subscribe(Subscriber.of(TOPIC, String.class, message -> handled.add(message.payload())));
         if (useInboxes) {
-            instance.subscribe(Instances.withInbox());
+            instance.subscribe(Instances.subscriberWithInbox());
         }
         running.put(node, new RunningInstance(instance, handled));
         instance.start();
@@ -120,32 +120,32 @@ final class RestartWalk {
 
     private void stop(String node) {
         Instance instance = running.remove(node).instance;
-        Signal signal = Signal.values()[random.nextInt(Signal.values().length)];
+        StopSignal signal = StopSignal.values()[random.nextInt(StopSignal.values().length)];
         cluster.links.extraLoss =
-                (from, to, body) -> signal == Signal.END_OF_LINK && body.bytes()[0] == StopNotice.STOPPED;
+                (from, to, body) -> signal == StopSignal.END_OF_LINK && body.bytes()[0] == StopNotice.STOPPED;
         instance.synchronizer.close();
         cluster.advance(Duration.ofMillis(2));
-        if (signal == Signal.MESSAGE) {
+        if (signal == StopSignal.MESSAGE) {
             instance.crash();
         } else {
-            cluster.links.shutDown(instance.end);
+            cluster.links.shutDown(instance.endpoint);
         }
     }
 
     private List<String> publishFromAll() {
         List<String> messages = new ArrayList<>();
         for (RunningInstance member : running.values()) {
-            messages.add("message " + ++published + " of " + member.instance.self);
+            messages.add("message " + ++publishedCount + " of " + member.instance.self);
             member.instance.publish(TOPIC, messages.get(messages.size() - 1));
         }
         return messages;
     }
 
-    private void confirm(Guarantee guarantee) {
+    private void publishAndAwaitConfirmation(Guarantee guarantee) {
         List<RunningInstance> present = List.copyOf(running.values());
         Instance publisher = present.get(random.nextInt(present.size())).instance;
-        String message = "message " + ++published + " of " + publisher.self;
-        CompletableFuture<MessageId> confirmed = publisher.publishUntil(guarantee, TOPIC, message);
+        String message = "message " + ++publishedCount + " of " + publisher.self;
+        CompletableFuture<MessageId> confirmed = publisher.publishWithGuarantee(guarantee, TOPIC, message);
         await(publisher.self + " waits for a stopped process", 800, confirmed::isDone);
         if (guarantee == Guarantee.HANDLED && !present.stream().allMatch(member -> member.handled.contains(message))) {
             throw violation(message + " is confirmed too early");
@@ -162,12 +162,12 @@ final class RestartWalk {
         }
     }
 
-    private void expectEverywhere(List<String> messages) {
+    private void assertHandledEverywhere(List<String> messages) {
         cluster.advance(Duration.ofSeconds(3));
-        running.values().forEach(member -> expect(member, messages));
+        running.values().forEach(member -> assertHandled(member, messages));
     }
 
-    private void expect(RunningInstance process, List<String> messages) {
+    private void assertHandled(RunningInstance process, List<String> messages) {
         for (String message : messages) {
             if (!process.handled.contains(message)) {
                 throw violation(process.instance.self + " misses " + message);
@@ -182,6 +182,6 @@ final class RestartWalk {
 
     private AssertionError violation(String problem) {
         return new AssertionError("Seed " + seed + ": " + problem + "\n" + nodes + ", inboxes: " + useInboxes + ", at "
-                + cluster.time.now().nanos() / MILLIS + " ms");
+                + cluster.time.now().nanos() / NANOS_PER_MILLI + " ms");
     }
 }

@@ -19,18 +19,18 @@ class RestartWalkTests {
 
     @Test
     void gracefulRestartsLoseNothingAndDelayNoPublisher() {
-        long first = Long.getLong("walk.seed", 0);
-        long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", SEEDS);
+        long firstSeed = Long.getLong("walk.seed", 0);
+        long seedCount = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", SEEDS);
         Map<String, Long> counts = new TreeMap<>();
-        for (long seed = first; seed < first + seeds; seed++) {
+        for (long seed = firstSeed; seed < firstSeed + seedCount; seed++) {
             RestartWalk walk = new RestartWalk(seed);
             walk.run();
             walk.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));
         }
-        if (seeds > 1) {
+        if (seedCount > 1) {
             assertThat(counts)
                     .hasSize(3)
-                    .allSatisfy((event, count) -> assertThat(count).isGreaterThan(seeds));
+                    .allSatisfy((event, count) -> assertThat(count).isGreaterThan(seedCount));
         }
     }
 
@@ -49,7 +49,7 @@ class RestartWalkTests {
                 new Mutation(
                         "a voter reports deliveries for a stopped worker",
                         WAIT_VIOLATION,
-                        Mutant.of(KnownProcesses.class, "remote.isStopped ? deliveredAround", "false ? 0")),
+                        Mutant.of(KnownProcesses.class, "remote.isStopped ? minDelivered", "false ? 0")),
                 new Mutation(
                         "a voter does not confirm for the running workers",
                         WAIT_VIOLATION,
@@ -80,11 +80,11 @@ class RestartWalkTests {
                 new Mutation(
                         "workers retain no messages for each other when their last voter leaves",
                         MISS_VIOLATION,
-                        Mutant.of(Broadcast.class, "awaited.onLeave(from, digest, now);", "")),
+                        Mutant.of(Broadcast.class, "awaitedNodes.onLeave(from, digest, now);", "")),
                 new Mutation(
                         "a starting voter retains no messages for workers that dial later",
                         MISS_VIOLATION,
-                        Mutant.of(Broadcast.class, "awaited.addWorkers(now);", "")),
+                        Mutant.of(Broadcast.class, "awaitedNodes.awaitWorkers(now);", "")),
                 new Mutation(
                         "the first instance waits for links that can never be established",
                         ".* is blocked during startup",

@@ -15,17 +15,17 @@ public final class SimulateMessages {
 
     public static void main(String[] arguments) {
         List<String> options = Arrays.asList(arguments);
-        long seeds = number(options, "--seeds", 10_000);
-        long first = number(options, "--seed", 0);
+        long seedCount = longOption(options, "--seeds", 10_000);
+        long firstSeed = longOption(options, "--seed", 0);
         if (options.contains("--mutations")) {
             CausalMutations.all()
-                    .forEach(mutation -> System.out.println(mutation.mutant().run(() -> row(mutation, first, seeds))));
+                    .forEach(mutation -> System.out.println(mutation.mutant().run(() -> formatMutationRow(mutation, firstSeed, seedCount))));
             return;
         }
         Map<String, Long> counts = new TreeMap<>();
         int failed = 0;
         long start = System.nanoTime();
-        for (long seed = first; seed < first + seeds; seed++) {
+        for (long seed = firstSeed; seed < firstSeed + seedCount; seed++) {
             CausalWalk walk = new CausalWalk(seed);
             try {
                 walk.run(CausalWalk.STEPS);
@@ -41,16 +41,16 @@ public final class SimulateMessages {
             walk.counts.forEach((text, count) -> counts.merge(text, count, Long::sum));
         }
         double seconds = (System.nanoTime() - start) / 1e9;
-        System.out.printf("%,d walks in %,.0f s, %d failed: %s%n", seeds, seconds, failed, counts);
+        System.out.printf("%,d walks in %,.0f s, %d failed: %s%n", seedCount, seconds, failed, counts);
         System.exit(failed == 0 ? 0 : 1);
     }
 
     /** Returns a table row with the number of walks needed for each of five detections of the mutation. */
-    private static String row(Mutation mutation, long first, long seeds) {
+    private static String formatMutationRow(Mutation mutation, long firstSeed, long seedCount) {
         List<Long> walks = new ArrayList<>();
         List<String> found = new ArrayList<>();
-        long start = first;
-        for (long seed = first; seed < first + seeds && walks.size() < 5; seed++) {
+        long start = firstSeed;
+        for (long seed = firstSeed; seed < firstSeed + seedCount && walks.size() < 5; seed++) {
             String violation = violation(seed);
             if (violation != null) {
                 walks.add(seed - start + 1);
@@ -73,7 +73,7 @@ public final class SimulateMessages {
         }
     }
 
-    private static long number(List<String> options, String name, long defaultValue) {
+    private static long longOption(List<String> options, String name, long defaultValue) {
         int index = options.indexOf(name);
         return index < 0 ? defaultValue : Long.parseLong(options.get(index + 1).replace("_", ""));
     }

@@ -25,10 +25,10 @@ class StateTransferTests {
     }
 
     /** Stores every payload in order, and transfers all of them as its state. */
-    private static final class Board implements StateTransfer<String> {
+    private static final class PayloadStore implements StateTransfer<String> {
 
         private final List<String> payloads = new ArrayList<>();
-        private int restored;
+        private int restoreCount;
         private boolean isBroken;
 
         Subscriber<String> subscriber() {
@@ -45,7 +45,7 @@ class StateTransferTests {
         @Override
         public void restore(String state) {
             failIfBroken();
-            restored++;
+            restoreCount++;
             List<String> merged = state.lines()
                     .flatMap(line -> List.of(line.split(",")).stream())
                     .collect(Collectors.toCollection(ArrayList::new));
@@ -63,31 +63,31 @@ class StateTransferTests {
 
     @Test
     void lateInstanceRestoresStateAndContinues() {
-        Board early = new Board();
+        PayloadStore early = new PayloadStore();
         Instance one = cluster.start("one", early.subscriber());
         one.publish("topic", "a");
         one.publish("topic", "b");
         cluster.settle();
-        Board late = new Board();
+        PayloadStore late = new PayloadStore();
         cluster.start("two", late.subscriber());
         one.publish("topic", "c");
         cluster.settle();
-        assertThat(late.restored).isEqualTo(1);
+        assertThat(late.restoreCount).isEqualTo(1);
         assertThat(late.payloads).containsExactly("a", "b", "c");
         assertThat(early.payloads).containsExactly("a", "b", "c");
     }
 
     @Test
     void failingStateTransferBlocksNoInstance() {
-        Board early = new Board();
+        PayloadStore early = new PayloadStore();
         Instance one = cluster.start("one", early.subscriber());
         one.publish("topic", "a");
         cluster.settle();
         early.isBroken = true;
-        Board second = new Board();
+        PayloadStore second = new PayloadStore();
         cluster.start("two", second.subscriber());
         early.isBroken = false;
-        Board third = new Board();
+        PayloadStore third = new PayloadStore();
         third.isBroken = true;
         cluster.start("three", third.subscriber());
         one.publish("topic", "b");
@@ -97,11 +97,11 @@ class StateTransferTests {
     }
 
     @Test
-    void longPartitionEndsWithStateTransferAndNotice() {
-        Board firstBoard = new Board();
-        Board secondBoard = new Board();
-        Instance one = cluster.start("one", firstBoard.subscriber());
-        Instance two = cluster.start("two", secondBoard.subscriber());
+    void longPartitionCausesStateTransferAndSkipEvent() {
+        PayloadStore firstStore = new PayloadStore();
+        PayloadStore secondStore = new PayloadStore();
+        Instance one = cluster.start("one", firstStore.subscriber());
+        Instance two = cluster.start("two", secondStore.subscriber());
         one.publish("topic", "a");
         cluster.settle();
         cluster.links.cut("one", "two");
@@ -114,13 +114,13 @@ class StateTransferTests {
         one.publish("topic", "d");
         cluster.settle();
         assertThat(two.events).contains("skipped 2 to 3 of " + one.self);
-        assertThat(secondBoard.payloads).containsExactly("a", "b", "c", "d");
+        assertThat(secondStore.payloads).containsExactly("a", "b", "c", "d");
     }
 
     @Test
     void stateTransferRequiresSubscribingBeforeStart() {
         Instance one = cluster.start("one");
-        assertThatThrownBy(() -> one.subscribe(new Board().subscriber()))
+        assertThatThrownBy(() -> one.subscribe(new PayloadStore().subscriber()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("\"topic\"")
                 .hasMessageContaining("before the synchronizer starts");

@@ -25,13 +25,13 @@ class StoppingTests {
     private void stop(Instance instance) {
         instance.synchronizer.close();
         cluster.advance(Duration.ofMillis(2));
-        cluster.links.shutDown(instance.end);
+        cluster.links.shutDown(instance.endpoint);
     }
 
     @Test
     void closingPublisherDoesNotWaitForAStoppedInstance() {
         Instance publisher = cluster.start("publisher");
-        stop(cluster.start("stopped", Instances.withInbox()));
+        stop(cluster.start("stopped", Instances.subscriberWithInbox()));
         publisher.publish("topic", "text");
         publisher.synchronizer.close();
         assertThat(publisher.events).isEmpty();
@@ -41,7 +41,7 @@ class StoppingTests {
     void killedInstanceIsStillReported() {
         Instance closing = cluster.start("closing");
         Instance staying = cluster.start("staying");
-        cluster.start("killed", Instances.withInbox()).crash();
+        cluster.start("killed", Instances.subscriberWithInbox()).crash();
         closing.publish("topic", "text");
         cluster.settle();
         closing.synchronizer.close();
@@ -52,13 +52,13 @@ class StoppingTests {
 
     @Test
     void deliveryIsReportedAfterHandlersHaveStopped() {
-        assertThat(undeliveredAtAFinishingInstance()).isZero();
+        assertThat(countUndeliveredAfterFinish()).isZero();
         assertThat(Mutant.of(DeliveryTracker.class, "digests.sendSoon(now);", "")
-                        .run(StoppingTests::undeliveredAtAFinishingInstance))
+                        .run(StoppingTests::countUndeliveredAfterFinish))
                 .isOne();
     }
 
-    private static long undeliveredAtAFinishingInstance() {
+    private static long countUndeliveredAfterFinish() {
         Instances cluster = new Instances();
         Instance publisher = cluster.start("publisher");
         Instance finishing = cluster.start("finishing", Subscriber.of("topic", String.class, message -> {}));
@@ -79,7 +79,7 @@ class StoppingTests {
     void messagesForAStoppedInstanceDoNotBlockPublishers(String node, int bytes) {
         cluster.settings = MessageSettings.defaults().withWindow(8).withUnhandledBytes(500_000);
         Instance old = cluster.start("old");
-        stop(cluster.start("stopped", Instances.withInbox()));
+        stop(cluster.start("stopped", Instances.subscriberWithInbox()));
         Instance publisher = node.equals("old") ? old : cluster.start(node);
         for (int i = 0; i < 80; i++) {
             assertThat(publisher.synchronizer.tryPublish("topic", "x".repeat(bytes)))
@@ -93,14 +93,14 @@ class StoppingTests {
     @Test
     void instanceStartedAfterTheStopGetsConfirmations() {
         cluster.start("old");
-        stop(cluster.start("stopped", Instances.withInbox()));
-        CompletableFuture<MessageId> handled = cluster.start("new").publishUntil(Guarantee.HANDLED, "topic", "text");
+        stop(cluster.start("stopped", Instances.subscriberWithInbox()));
+        CompletableFuture<MessageId> handled = cluster.start("new").publishWithGuarantee(Guarantee.HANDLED, "topic", "text");
         cluster.settle();
         assertThat(handled).isCompleted();
     }
 
     @Test
-    void noticeEncodingIsStable() throws MalformedMessageException {
+    void stopNoticeEncodingIsStable() throws MalformedMessageException {
         Map<String, StopNotice> notices =
                 Map.of("06", new StopNotice.Stopped(), "0702ac02", new StopNotice.HandledByRunning(2, 300));
         for (var entry : notices.entrySet()) {
@@ -111,7 +111,7 @@ class StoppingTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "05", "08", "0600", "0702", "07020300"})
-    void malformedNoticesAreRejected(String hex) {
+    void malformedStopNoticesAreRejected(String hex) {
         assertThatExceptionOfType(MalformedMessageException.class)
                 .isThrownBy(() -> StopNotice.read(Body.of(HexFormat.of().parseHex(hex))));
     }

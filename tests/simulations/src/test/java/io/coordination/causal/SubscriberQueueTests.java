@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Test;
  */
 class SubscriberQueueTests {
 
-    private final Map<String, Long> published = new TreeMap<>();
+    private final Map<String, Long> lastNumberBySender = new TreeMap<>();
     private final Map<ProcessId, SenderLog> logs = new TreeMap<>();
 
     private boolean isFailing;
 
     private final Observers<MessageObserver> observers = new Observers<>(List.of());
 
-    private final HandlerCall call = new HandlerCall(
+    private final HandlerCall handlerCall = new HandlerCall(
             new PayloadSerializer(
                     new PayloadCodec() {
                         @Override
@@ -52,7 +52,7 @@ class SubscriberQueueTests {
     private SubscriberQueue queue(int concurrency) {
         Subscriber<String> subscriber = Subscriber.of("topic", String.class, this::handle);
         return new SubscriberQueue(
-                subscriber.withOptions(SubscriberOptions.defaults().withConcurrency(concurrency)), call);
+                subscriber.withOptions(SubscriberOptions.defaults().withConcurrency(concurrency)), handlerCall);
     }
 
     private void handle(ReceivedMessage<String> message) {
@@ -64,13 +64,13 @@ class SubscriberQueueTests {
     private void run(SubscriberQueue queue, Runnable task, boolean fails) {
         isFailing = fails;
         task.run();
-        queue.end(task, 0);
+        queue.finishTask(task, 0);
     }
 
-    private void add(SubscriberQueue queue, String... senders) {
+    private void addMessagesFrom(SubscriberQueue queue, String... senders) {
         for (String sender : senders) {
             ProcessId process = new ProcessId(sender, 1);
-            MessageId id = new MessageId(process, published.merge(sender, 1L, Long::sum));
+            MessageId id = new MessageId(process, lastNumberBySender.merge(sender, 1L, Long::sum));
             Published message = new Published(id, List.of(), "topic", Body.of(new byte[0]), Guarantee.ACCEPTED);
             queue.add(new UnhandledMessage(
                     logs.computeIfAbsent(process, SenderLog::new),
@@ -80,7 +80,7 @@ class SubscriberQueueTests {
     }
 
     /** Starts all batches that can start, and returns the senders of their messages. */
-    private static List<String> startRunnable(SubscriberQueue queue, List<Runnable> started) {
+    private static List<String> startReadyBatches(SubscriberQueue queue, List<Runnable> started) {
         List<String> senders = new ArrayList<>();
         while (queue.next(0) instanceof Batch batch) {
             started.add(batch);
@@ -93,32 +93,32 @@ class SubscriberQueueTests {
     @Test
     void concurrencyLimitIsRespected() {
         SubscriberQueue queue = queue(2);
-        add(queue, "a", "b", "c");
+        addMessagesFrom(queue, "a", "b", "c");
         List<Runnable> started = new ArrayList<>();
-        assertThat(startRunnable(queue, started)).containsExactly("a", "b");
+        assertThat(startReadyBatches(queue, started)).containsExactly("a", "b");
         run(queue, started.get(0), false);
-        assertThat(startRunnable(queue, started)).containsExactly("c");
+        assertThat(startReadyBatches(queue, started)).containsExactly("c");
     }
 
     @Test
     void independentMessageOvertakesDependentOne() {
         SubscriberQueue queue = queue(3);
-        add(queue, "a", "a", "a", "b", "b");
+        addMessagesFrom(queue, "a", "a", "a", "b", "b");
         List<Runnable> started = new ArrayList<>();
-        assertThat(startRunnable(queue, started)).containsExactly("a", "b");
+        assertThat(startReadyBatches(queue, started)).containsExactly("a", "b");
         run(queue, started.get(1), false);
-        assertThat(startRunnable(queue, started)).containsExactly("b");
+        assertThat(startReadyBatches(queue, started)).containsExactly("b");
         run(queue, started.get(0), false);
-        assertThat(startRunnable(queue, started)).containsExactly("a");
+        assertThat(startReadyBatches(queue, started)).containsExactly("a");
         assertThat(queue.progress().waiting()).isEqualTo(1);
     }
 
     @Test
     void failedMessageBlocksItsSuccessors() {
         SubscriberQueue queue = queue(2);
-        add(queue, "a", "a");
+        addMessagesFrom(queue, "a", "a");
         List<Runnable> started = new ArrayList<>();
-        startRunnable(queue, started);
+        startReadyBatches(queue, started);
         run(queue, started.get(0), true);
         assertThat(queue.next(0)).isNull();
         assertThat(queue.next(queue.nextDeadline()))
@@ -132,32 +132,32 @@ class SubscriberQueueTests {
     @Test
     void nothingOvertakesBarrier() {
         SubscriberQueue queue = queue(4);
-        add(queue, "a");
+        addMessagesFrom(queue, "a");
         Runnable action = () -> {};
         queue.addBarrier(action);
-        add(queue, "b");
+        addMessagesFrom(queue, "b");
         List<Runnable> started = new ArrayList<>();
-        assertThat(startRunnable(queue, started)).containsExactly("a");
+        assertThat(startReadyBatches(queue, started)).containsExactly("a");
         run(queue, started.get(0), false);
         assertThat(queue.next(0)).isSameAs(action);
         assertThat(queue.next(0)).isNull();
         run(queue, action, false);
-        assertThat(startRunnable(queue, started)).containsExactly("b");
+        assertThat(startReadyBatches(queue, started)).containsExactly("b");
     }
 
     @Test
     void sequentialSubscriberReceivesBatches() {
         SubscriberQueue queue = queue(1);
-        add(queue, "a", "b", "a");
+        addMessagesFrom(queue, "a", "b", "a");
         queue.addBarrier(() -> {});
-        add(queue, "b");
+        addMessagesFrom(queue, "b");
         List<Runnable> started = new ArrayList<>();
-        assertThat(startRunnable(queue, started)).containsExactly("a", "b", "a");
+        assertThat(startReadyBatches(queue, started)).containsExactly("a", "b", "a");
         assertThat(queue.progress()).isEqualTo(new SubscriberProgress("topic", "topic", 4, 1, 1));
 
         run(queue, started.get(0), true);
         assertThat(queue.progress()).isEqualTo(new SubscriberProgress("topic", "topic", 4, 1, 1));
         assertThat(queue.next(0)).isNull();
-        assertThat(startRunnable(queue, started)).isEmpty();
+        assertThat(startReadyBatches(queue, started)).isEmpty();
     }
 }

@@ -24,19 +24,19 @@ class SubscriberTests {
     private final Instances instances = new Instances();
     private final List<String> handled = new ArrayList<>();
 
-    private Subscriber<String> reader() {
+    private Subscriber<String> recordingSubscriber() {
         return Subscriber.of("topic", String.class, message -> handled.add(message.payload()));
     }
 
     @Test
     void messageIsRetriedWithBackoffAndNotOvertaken() {
-        List<Long> millis = new ArrayList<>();
+        List<Long> attemptTimesMillis = new ArrayList<>();
         Instance instance = instances.start(
                 "one",
                 Subscriber.of("topic", String.class, message -> {
                             handled.add(message.payload() + " " + message.attempt());
                             if (message.payload().equals("first")) {
-                                millis.add(instances.time.now().nanos() / 1_000_000);
+                                attemptTimesMillis.add(instances.time.now().nanos() / 1_000_000);
                                 if (message.attempt() < 5) {
                                     throw new IOException("not yet");
                                 }
@@ -47,8 +47,8 @@ class SubscriberTests {
         instance.publish("topic", "second");
         instances.advance(Duration.ofSeconds(2));
         assertThat(handled).containsExactly("first 1", "first 2", "first 3", "first 4", "first 5", "second 1");
-        long startMillis = millis.get(0);
-        assertThat(millis)
+        long startMillis = attemptTimesMillis.get(0);
+        assertThat(attemptTimesMillis)
                 .containsExactly(
                         startMillis, startMillis + 100, startMillis + 300, startMillis + 600, startMillis + 900);
         assertThat(instance.deadLetters).isEmpty();
@@ -65,7 +65,7 @@ class SubscriberTests {
                             handled.add(message.payload());
                         })
                         .withOptions(OPTIONS.withAttempts(3)));
-        CompletableFuture<MessageId> confirmed = instance.publishUntil(Guarantee.HANDLED, "topic", "bad");
+        CompletableFuture<MessageId> confirmed = instance.publishWithGuarantee(Guarantee.HANDLED, "topic", "bad");
         instance.publish("topic", "good");
         instances.advance(Duration.ofMillis(299));
         assertThat(confirmed).isNotDone();
@@ -88,7 +88,7 @@ class SubscriberTests {
                 "one",
                 Subscriber.of("topic", Integer.class, message -> handled.add("a number"))
                         .withName("numbers"),
-                reader());
+                recordingSubscriber());
         instance.publish("topic", "a text");
         instances.settle();
         assertThat(handled).containsExactly("a text");
@@ -135,7 +135,7 @@ class SubscriberTests {
                 responder[0].publish("topic", "7");
             }
         }));
-        Instance observer = instances.start("listens", reader());
+        Instance observer = instances.start("listens", recordingSubscriber());
         instances.links.extraLoss = (from, to, body) ->
                 from.equals(requester.self) && to.equals(observer.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
         requester.publish("topic", "3 + 4");
@@ -160,8 +160,8 @@ class SubscriberTests {
                             throw new IOException("never");
                         })
                         .withOptions(OPTIONS.withBackoff(Duration.ofHours(1), Duration.ofHours(1))));
-        CompletableFuture<MessageId> first = instance.publishUntil(Guarantee.HANDLED, "topic", "first");
-        CompletableFuture<MessageId> second = instance.publishUntil(Guarantee.HANDLED, "topic", "second");
+        CompletableFuture<MessageId> first = instance.publishWithGuarantee(Guarantee.HANDLED, "topic", "first");
+        CompletableFuture<MessageId> second = instance.publishWithGuarantee(Guarantee.HANDLED, "topic", "second");
         instances.settle();
         assertThat(handled).containsExactly("first");
         assertThat(first).isNotDone();
@@ -176,8 +176,8 @@ class SubscriberTests {
 
     @Test
     void duplicateSubscriberNameIsRejected() {
-        Instance instance = instances.start("one", reader());
-        assertThatThrownBy(() -> instance.subscribe(reader()))
+        Instance instance = instances.start("one", recordingSubscriber());
+        assertThatThrownBy(() -> instance.subscribe(recordingSubscriber()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("\"topic\"")
                 .hasMessageContaining("Choose a different name");
@@ -186,11 +186,11 @@ class SubscriberTests {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void messagesAreHandledOnceThreadsAreAvailable(boolean isError) {
-        AtomicInteger refusals = new AtomicInteger(3);
+        AtomicInteger remainingRejections = new AtomicInteger(3);
         Instance instance = instances.create(
                 "one",
                 builder -> builder.workers(task -> {
-                    if (refusals.getAndDecrement() <= 0) {
+                    if (remainingRejections.getAndDecrement() <= 0) {
                         instances.time.at(instances.time.now().nanos(), task);
                     } else if (isError) {
                         throw new OutOfMemoryError("unable to create native thread");
@@ -198,7 +198,7 @@ class SubscriberTests {
                         throw new RejectedExecutionException("no thread");
                     }
                 }));
-        instance.subscribe(reader());
+        instance.subscribe(recordingSubscriber());
         instance.start();
         instances.awaitJoin();
         instance.publish("topic", "first");

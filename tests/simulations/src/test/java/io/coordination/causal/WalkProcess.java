@@ -20,13 +20,13 @@ final class WalkProcess implements MessageObserver {
     private static final List<String> TOPICS = List.of("orders", "prices");
 
     final ProcessId self;
-    final SimulatedLinks.End end;
+    final SimulatedLinks.Endpoint end;
     final CrossInstanceSynchronizer synchronizer;
     private final CausalWalk walk;
     private final HappensBefore history;
     private final SplittableRandom random;
-    private final WalkReader orders;
-    private final WalkReader prices;
+    private final WalkSubscriber orderSubscriber;
+    private final WalkSubscriber priceSubscriber;
     private boolean isGone;
 
     /** Messages from this index on must be delivered, unless this process is notified that they were skipped. */
@@ -39,7 +39,7 @@ final class WalkProcess implements MessageObserver {
     private final BitSet lost = new BitSet();
 
     /** The number of times this process has joined. */
-    int joins;
+    int joinCount;
 
     private long joinedAt;
     private MessagesStatus statusWhenFrozen;
@@ -53,32 +53,32 @@ final class WalkProcess implements MessageObserver {
     /** The messages that were published before this process joined. */
     private final Deque<Integer> deferred = new ArrayDeque<>();
 
-    WalkProcess(ProcessId self, SimulatedLinks.End end, CausalWalk walk) {
+    WalkProcess(ProcessId self, SimulatedLinks.Endpoint end, CausalWalk walk) {
         this.self = self;
         this.end = end;
         this.walk = walk;
         this.history = walk.history;
         this.random = walk.random.split();
-        SplittableRandom pace = walk.random.split();
+        SplittableRandom delayRandom = walk.random.split();
         SynchronizerBuilder builder = new SynchronizerBuilder(self, new WalkCodec(walk))
                 .channel(end)
                 .timeSource(walk.time)
                 .scheduler(schedulerWhileAlive())
                 .settings(walk.settings)
                 .farewell(Duration.ZERO)
-                .workers(task -> run(task, pace.nextLong(walk.maxHandlerNanos)))
+                .workers(task -> run(task, delayRandom.nextLong(walk.maxHandlerNanos)))
                 .observer(this);
         this.synchronizer = builder.build();
-        this.orders = new WalkReader("orders", this, walk, walk.options.get(0), walk.failureRate);
-        this.prices = new WalkReader("prices", this, walk, walk.options.get(1), walk.failureRate);
+        this.orderSubscriber = new WalkSubscriber("orders", this, walk, walk.options.get(0), walk.failureRate);
+        this.priceSubscriber = new WalkSubscriber("prices", this, walk, walk.options.get(1), walk.failureRate);
     }
 
-    void begin() {
-        CrossInstanceSynchronizer.Subscription first = synchronizer.subscribe(orders.subscriber(TOPICS.get(0)));
+    void start() {
+        CrossInstanceSynchronizer.Subscription first = synchronizer.subscribe(orderSubscriber.subscriber(TOPICS.get(0)));
         CrossInstanceSynchronizer.Subscription second =
-                synchronizer.subscribe(prices.subscriber(TOPICS.get(1)).withTransfer(BitSet.class, prices));
+                synchronizer.subscribe(priceSubscriber.subscriber(TOPICS.get(1)).withTransfer(BitSet.class, priceSubscriber));
         if (walk.hasInboxes()) {
-            CrossInstanceSynchronizer.Subscription third = synchronizer.subscribe(Instances.withInbox());
+            CrossInstanceSynchronizer.Subscription third = synchronizer.subscribe(Instances.subscriberWithInbox());
         }
         synchronizer.start();
     }
@@ -88,10 +88,10 @@ final class WalkProcess implements MessageObserver {
     }
 
     /** Freezes the process. The other processes may not know yet that it has joined, and learn that only afterwards. */
-    void freeze(Duration length) {
-        joinedAt = isPresent() ? joinedAt : walk.time.now().nanos() + length.toNanos();
+    void freeze(Duration duration) {
+        joinedAt = isPresent() ? joinedAt : walk.time.now().nanos() + duration.toNanos();
         statusWhenFrozen = status();
-        end.freeze(length);
+        end.freeze(duration);
     }
 
     boolean isGone() {
@@ -149,7 +149,7 @@ final class WalkProcess implements MessageObserver {
             }
             return true;
         } catch (MessageRefusedException refused) {
-            history.withdraw(message);
+            history.removeRejected(message);
             walk.count("refused " + refused.reason());
             return false;
         } finally {
@@ -179,12 +179,12 @@ final class WalkProcess implements MessageObserver {
         return message >= firstMessageAfterJoin;
     }
 
-    private WalkReader reader(int message) {
-        return history.topic(message).equals(TOPICS.get(0)) ? orders : prices;
+    private WalkSubscriber subscriberFor(int message) {
+        return history.topic(message).equals(TOPICS.get(0)) ? orderSubscriber : priceSubscriber;
     }
 
     boolean hasHandled(int message) {
-        return reader(message).hasHandled(message);
+        return subscriberFor(message).hasHandled(message);
     }
 
     boolean hasReceived(MessageId id) {
@@ -192,7 +192,7 @@ final class WalkProcess implements MessageObserver {
     }
 
     boolean hasSkipped(int message) {
-        return reader(message) == orders && skipped.get(message);
+        return subscriberFor(message) == orderSubscriber && skipped.get(message);
     }
 
     boolean hasLost(int message) {
@@ -203,8 +203,8 @@ final class WalkProcess implements MessageObserver {
      * Returns a handled predecessor of the message, or -1. A process that has received a message must also receive its
      * successors.
      */
-    int handledBefore(int message) {
-        return joins > 1 ? -1 : reader(message).handledBefore(message);
+    int findHandledPredecessor(int message) {
+        return joinCount > 1 ? -1 : subscriberFor(message).findHandledPredecessor(message);
     }
 
     // ---- observer callbacks
@@ -224,7 +224,7 @@ final class WalkProcess implements MessageObserver {
     public void joined() {
         walk.log(self + " has joined");
         walk.count("joins");
-        joins++;
+        joinCount++;
         joinedAt = walk.time.now().nanos();
         firstMessageAfterJoin = Math.min(firstMessageAfterJoin, history.messages());
     }
@@ -236,14 +236,14 @@ final class WalkProcess implements MessageObserver {
         for (long number = range.first(); number <= range.last(); number++) {
             Integer message = history.number(new MessageId(range.sender(), number));
             if (message == null) {
-                walk.problem(self + " skips a message that does not exist: " + range.sender() + "#" + number);
+                walk.reportProblem(self + " skips a message that does not exist: " + range.sender() + "#" + number);
                 return;
             }
             (range.handledByOthers() ? skipped : lost).set(message);
-            boolean isHandledElsewhere = reader(message) == orders
+            boolean isHandledElsewhere = subscriberFor(message) == orderSubscriber
                     && walk.running().stream().anyMatch(process -> process.hasHandled(message));
             if (isHandledElsewhere && isPresent() && !walk.mayHaveMissedMessages()) {
-                walk.problem(self + " was always present, but does not receive message " + message + " of "
+                walk.reportProblem(self + " was always present, but does not receive message " + message + " of "
                         + range.sender());
             }
         }

@@ -93,18 +93,18 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-        callAndAwait(reply, answer -> storeOf(request.ticket()).acquire(request, answer));
+        callAndAwait(reply, response -> getOrStartStore(request.ticket()).acquire(request, response));
     }
 
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-        callAndAwait(reply, answer -> storeOf(request.ticket()).renew(request, answer));
+        callAndAwait(reply, response -> getOrStartStore(request.ticket()).renew(request, response));
     }
 
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
         withLock(() -> {
-            storeOf(ticket).release(resource, ticket, reply);
+            getOrStartStore(ticket).release(resource, ticket, reply);
             network.time.advance(Duration.ZERO);
         });
     }
@@ -121,14 +121,14 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
     }
 
     private <A> void callAndAwait(Consumer<? super A> reply, Consumer<Consumer<A>> call) {
-        AtomicBoolean done = new AtomicBoolean();
+        AtomicBoolean hasResponse = new AtomicBoolean();
         withLock(() -> {
-            call.accept(answer -> {
-                done.set(true);
-                reply.accept(answer);
+            call.accept(response -> {
+                hasResponse.set(true);
+                reply.accept(response);
             });
             network.time.advance(Duration.ZERO);
-            network.await("a response", done::get);
+            network.await("a response", hasResponse::get);
         });
     }
 
@@ -142,12 +142,12 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
         }
     }
 
-    private PeerLeaseStore storeOf(Ticket ticket) {
+    private PeerLeaseStore getOrStartStore(Ticket ticket) {
         PeerLeaseStore store = stores.get(ticket.owner().nodeId());
         return store != null ? store : start(ticket.owner(), network.time);
     }
 
-    private PeerLeaseStore start(ProcessId process, TimeSource clocks) {
+    private PeerLeaseStore start(ProcessId process, TimeSource timeSource) {
         Map<String, URI> members = new TreeMap<>();
         VOTERS.forEach(voter -> members.put(voter, network.address(voter)));
         // Links compare clocks, so they must not use the clocks that a test suspends.
@@ -156,7 +156,7 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
                 .members(members)
                 .secret(Secret.of("a secret for tests only"))
                 .build();
-        PeerLeaseStore store = PeerLeaseStoreBuilder.over(channel, process, group, clocks, network.scheduler())
+        PeerLeaseStore store = PeerLeaseStoreBuilder.over(channel, process, group, timeSource, network.scheduler())
                 .build();
         WakeUps.Subscription unused =
                 store.subscribe(resource -> listeners.forEach(listener -> listener.accept(resource)));

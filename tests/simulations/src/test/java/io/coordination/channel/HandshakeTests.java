@@ -27,42 +27,42 @@ import org.junit.jupiter.api.TestFactory;
 /** Tests the handshake between two ends, including what a man in the middle or an impostor can do. */
 class HandshakeTests {
 
-    private static final Destination TALK = new Destination("talk");
+    private static final Destination DESTINATION = new Destination("talk");
     private static final String SHARED_SECRET = "a secret for tests only";
 
     private final Moment now = new Moment(1_000_000, 1_700_000_000_000_000L);
 
     @Test
-    void bothEndsComeUpAndKnowEachOther() {
-        End dialer = dialer("a", SHARED_SECRET);
-        End acceptor = acceptor("b", SHARED_SECRET);
+    void bothEndsConnectAndIdentifyEachOther() {
+        LinkEnd dialer = dialer("a", SHARED_SECRET);
+        LinkEnd acceptor = acceptor("b", SHARED_SECRET);
 
-        handshake(dialer, acceptor);
+        completeHandshake(dialer, acceptor);
 
         assertThat(dialer.link.isUp()).isTrue();
         assertThat(acceptor.link.isUp()).isTrue();
-        assertThat(dialer.link.handshake.process()).isEqualTo(new ProcessId("b", 1));
-        assertThat(acceptor.link.handshake.process()).isEqualTo(new ProcessId("a", 1));
+        assertThat(dialer.link.handshake.remoteProcess()).isEqualTo(new ProcessId("b", 1));
+        assertThat(acceptor.link.handshake.remoteProcess()).isEqualTo(new ProcessId("a", 1));
     }
 
     @Test
     void dialerRejectsAcceptorWithWrongSecret() {
-        End dialer = dialer("a", SHARED_SECRET);
-        End acceptor = acceptor("b", "a different secret for tests");
+        LinkEnd dialer = dialer("a", SHARED_SECRET);
+        LinkEnd acceptor = acceptor("b", "a different secret for tests");
 
-        acceptor.receive(dialer.outgoing());
-        dialer.receive(acceptor.outgoing());
+        acceptor.receive(dialer.drainOutgoing());
+        dialer.receive(acceptor.drainOutgoing());
 
         assertThat(dialer.cause).isEqualTo(Cause.SECRET);
-        assertThat(dialer.outgoing()).singleElement().isInstanceOf(Refused.class);
+        assertThat(dialer.drainOutgoing()).singleElement().isInstanceOf(Refused.class);
     }
 
     @Test
     void acceptorRejectsDialerWithWrongProof() {
-        End dialer = dialer("a", SHARED_SECRET);
-        End acceptor = acceptor("b", SHARED_SECRET);
-        acceptor.receive(dialer.outgoing());
-        acceptor.outgoing();
+        LinkEnd dialer = dialer("a", SHARED_SECRET);
+        LinkEnd acceptor = acceptor("b", SHARED_SECRET);
+        acceptor.receive(dialer.drainOutgoing());
+        acceptor.drainOutgoing();
 
         acceptor.receive(List.of(new Proof("bm9uc2Vuc2U=")));
 
@@ -72,10 +72,10 @@ class HandshakeTests {
 
     @Test
     void reflectedProofIsRejected() {
-        End dialer = dialer("a", SHARED_SECRET);
-        End acceptor = acceptor("b", SHARED_SECRET);
-        acceptor.receive(dialer.outgoing());
-        Welcome welcome = (Welcome) acceptor.outgoing().get(0);
+        LinkEnd dialer = dialer("a", SHARED_SECRET);
+        LinkEnd acceptor = acceptor("b", SHARED_SECRET);
+        acceptor.receive(dialer.drainOutgoing());
+        Welcome welcome = (Welcome) acceptor.drainOutgoing().get(0);
 
         acceptor.receive(List.of(new Proof(welcome.proof())));
 
@@ -84,38 +84,38 @@ class HandshakeTests {
 
     @Test
     void replayedProofIsRejected() {
-        End dialer = dialer("a", SHARED_SECRET);
-        End acceptor = acceptor("b", SHARED_SECRET);
-        List<Frame> hello = dialer.outgoing();
+        LinkEnd dialer = dialer("a", SHARED_SECRET);
+        LinkEnd acceptor = acceptor("b", SHARED_SECRET);
+        List<Frame> hello = dialer.drainOutgoing();
         acceptor.receive(hello);
-        List<Frame> welcome = acceptor.outgoing();
+        List<Frame> welcome = acceptor.drainOutgoing();
         dialer.receive(welcome);
-        List<Frame> proof = dialer.outgoing();
+        List<Frame> proof = dialer.drainOutgoing();
 
-        End replayedTo = acceptor("b", SHARED_SECRET);
-        replayedTo.receive(hello);
-        replayedTo.outgoing();
-        replayedTo.receive(proof);
-        assertThat(replayedTo.cause).isEqualTo(Cause.SECRET);
+        LinkEnd replayTarget = acceptor("b", SHARED_SECRET);
+        replayTarget.receive(hello);
+        replayTarget.drainOutgoing();
+        replayTarget.receive(proof);
+        assertThat(replayTarget.cause).isEqualTo(Cause.SECRET);
 
-        End otherDialer = dialer("a", SHARED_SECRET);
-        otherDialer.outgoing();
+        LinkEnd otherDialer = dialer("a", SHARED_SECRET);
+        otherDialer.drainOutgoing();
         otherDialer.receive(welcome);
         assertThat(otherDialer.cause).isEqualTo(Cause.SECRET);
     }
 
     @Test
     void proofForAnotherAcceptorIsRejected() {
-        End dialer = dialer("a", SHARED_SECRET);
-        End intermediary = acceptor("b", SHARED_SECRET);
-        End other = acceptor("c", SHARED_SECRET);
-        List<Frame> hello = dialer.outgoing();
+        LinkEnd dialer = dialer("a", SHARED_SECRET);
+        LinkEnd intermediary = acceptor("b", SHARED_SECRET);
+        LinkEnd other = acceptor("c", SHARED_SECRET);
+        List<Frame> hello = dialer.drainOutgoing();
         intermediary.receive(hello);
-        dialer.receive(intermediary.outgoing());
-        List<Frame> proofForB = dialer.outgoing();
+        dialer.receive(intermediary.drainOutgoing());
+        List<Frame> proofForB = dialer.drainOutgoing();
 
         other.receive(hello);
-        other.outgoing();
+        other.drainOutgoing();
         other.receive(proofForB);
 
         assertThat(other.cause).isEqualTo(Cause.SECRET);
@@ -126,43 +126,43 @@ class HandshakeTests {
     Stream<DynamicTest> everyGreetingFieldIsAuthenticated() {
         return Stream.of("cluster", "node", "incarnation", "group", "versions", "clock", "nonce", "unknown-here")
                 .map(field -> DynamicTest.dynamicTest(field, () -> {
-                    End dialer = dialer("a", SHARED_SECRET);
-                    End acceptor = acceptor("b", SHARED_SECRET);
-                    Hello hello = (Hello) dialer.outgoing().get(0);
+                    LinkEnd dialer = dialer("a", SHARED_SECRET);
+                    LinkEnd acceptor = acceptor("b", SHARED_SECRET);
+                    Hello hello = (Hello) dialer.drainOutgoing().get(0);
                     acceptor.receive(List.of(new Hello(withChangedField(hello.greeting(), field))));
-                    dialer.receive(acceptor.outgoing());
+                    dialer.receive(acceptor.drainOutgoing());
                     assertThat(dialer.link.isUp()).isFalse();
                     assertThat(dialer.cause != null || acceptor.cause != null).isTrue();
 
-                    End second = dialer("a", SHARED_SECRET);
-                    End honest = acceptor("b", SHARED_SECRET);
-                    honest.receive(second.outgoing());
-                    Welcome welcome = (Welcome) honest.outgoing().get(0);
-                    second.receive(List.of(new Welcome(withChangedField(welcome.greeting(), field), welcome.proof())));
-                    assertThat(second.cause).isEqualTo(Cause.SECRET);
+                    LinkEnd secondDialer = dialer("a", SHARED_SECRET);
+                    LinkEnd secondAcceptor = acceptor("b", SHARED_SECRET);
+                    secondAcceptor.receive(secondDialer.drainOutgoing());
+                    Welcome welcome = (Welcome) secondAcceptor.drainOutgoing().get(0);
+                    secondDialer.receive(List.of(new Welcome(withChangedField(welcome.greeting(), field), welcome.proof())));
+                    assertThat(secondDialer.cause).isEqualTo(Cause.SECRET);
                 }));
     }
 
     @Test
     void connectionWithoutGreetingTimesOut() {
-        End acceptor = acceptor("b", SHARED_SECRET);
+        LinkEnd acceptor = acceptor("b", SHARED_SECRET);
 
-        acceptor.link.tick(after(LinkLimits.HANDSHAKE_TIMEOUT.minusMillis(1)));
+        acceptor.link.tick(timeAfter(LinkLimits.HANDSHAKE_TIMEOUT.minusMillis(1)));
         assertThat(acceptor.cause).isNull();
 
-        acceptor.link.tick(after(LinkLimits.HANDSHAKE_TIMEOUT));
+        acceptor.link.tick(timeAfter(LinkLimits.HANDSHAKE_TIMEOUT));
         assertThat(acceptor.cause).isEqualTo(Cause.TOO_LATE);
     }
 
     @Test
     void stalledHandshakeTimesOut() {
-        End dialer = dialer("a", SHARED_SECRET);
-        End acceptor = acceptor("b", SHARED_SECRET);
-        acceptor.receive(dialer.outgoing());
-        acceptor.outgoing();
+        LinkEnd dialer = dialer("a", SHARED_SECRET);
+        LinkEnd acceptor = acceptor("b", SHARED_SECRET);
+        acceptor.receive(dialer.drainOutgoing());
+        acceptor.drainOutgoing();
 
-        acceptor.link.tick(after(LinkLimits.HANDSHAKE_TIMEOUT));
-        dialer.link.tick(after(LinkLimits.HANDSHAKE_TIMEOUT));
+        acceptor.link.tick(timeAfter(LinkLimits.HANDSHAKE_TIMEOUT));
+        dialer.link.tick(timeAfter(LinkLimits.HANDSHAKE_TIMEOUT));
 
         assertThat(acceptor.cause).isEqualTo(Cause.TOO_LATE);
         assertThat(dialer.cause).isEqualTo(Cause.TOO_LATE);
@@ -179,7 +179,7 @@ class HandshakeTests {
                 new Welcome(Greeting.of(Map.of()), ""),
                 new Proof(""),
                 new Accepted(),
-                new Message(0, TALK, Body.of(new byte[0])),
+                new Message(0, DESTINATION, Body.of(new byte[0])),
                 new Frame.Acknowledged(1),
                 new Ping(0),
                 new Pong(0, 0));
@@ -187,11 +187,11 @@ class HandshakeTests {
                 .flatMap(frame -> Arrays.stream(LinkState.values())
                         .filter(state -> !state.allows(frame))
                         .map(state -> DynamicTest.dynamicTest(frame + " " + state, () -> {
-                            End end = endInState(state);
+                            LinkEnd end = createEndInState(state);
                             end.receive(List.of(frame));
                             assertThat(end.delivered).isEmpty();
                             if (state == LinkState.CLOSED) {
-                                assertThat(end.outgoing()).isEmpty();
+                                assertThat(end.drainOutgoing()).isEmpty();
                             } else {
                                 assertThat(end.cause).isEqualTo(Cause.MALFORMED);
                                 assertThat(end.link.isUp()).isFalse();
@@ -201,22 +201,22 @@ class HandshakeTests {
 
     @Test
     void linkRequiresSecretOrCertificate() {
-        End dialer = new End("b", identity("a", null, List.of(1)), true);
-        End acceptor = new End("", identity("b", null, List.of(1)), true);
-        handshake(dialer, acceptor);
+        LinkEnd dialer = new LinkEnd("b", linkIdentity("a", null, List.of(1)), true);
+        LinkEnd acceptor = new LinkEnd("", linkIdentity("b", null, List.of(1)), true);
+        completeHandshake(dialer, acceptor);
         assertThat(dialer.link.isUp() && acceptor.link.isUp()).isTrue();
 
-        End unauthenticated = new End("b", identity("a", null, List.of(1)), false);
+        LinkEnd unauthenticated = new LinkEnd("b", linkIdentity("a", null, List.of(1)), false);
         assertThat(unauthenticated.cause).isEqualTo(Cause.SECRET);
-        assertThat(unauthenticated.outgoing()).singleElement().isInstanceOf(Refused.class);
+        assertThat(unauthenticated.drainOutgoing()).singleElement().isInstanceOf(Refused.class);
     }
 
     @Test
     void certificateDoesNotReplaceRequiredSecret() {
-        End dialer = new End("b", identity("a", null, List.of(1)), true);
-        End acceptor = new End("", identity("b", Secret.of(SHARED_SECRET), List.of(1)), true);
+        LinkEnd dialer = new LinkEnd("b", linkIdentity("a", null, List.of(1)), true);
+        LinkEnd acceptor = new LinkEnd("", linkIdentity("b", Secret.of(SHARED_SECRET), List.of(1)), true);
 
-        handshake(dialer, acceptor);
+        completeHandshake(dialer, acceptor);
 
         assertThat(acceptor.cause).isEqualTo(Cause.SECRET);
     }
@@ -224,15 +224,15 @@ class HandshakeTests {
     @Test
     void commonProtocolVersionIsNegotiated() {
         for (List<Integer> newerVersions : List.of(List.of(1, 2), List.of(2, 1))) {
-            End dialer = new End("b", identity("a", Secret.of(SHARED_SECRET), newerVersions), false);
-            End acceptor = acceptor("b", SHARED_SECRET);
-            handshake(dialer, acceptor);
+            LinkEnd dialer = new LinkEnd("b", linkIdentity("a", Secret.of(SHARED_SECRET), newerVersions), false);
+            LinkEnd acceptor = acceptor("b", SHARED_SECRET);
+            completeHandshake(dialer, acceptor);
             assertThat(dialer.link.isUp() && acceptor.link.isUp()).isTrue();
             assertThat(dialer.link.handshake.version).isEqualTo(1);
 
-            End old = dialer("a", SHARED_SECRET);
-            End updated = new End("", identity("b", Secret.of(SHARED_SECRET), newerVersions), false);
-            handshake(old, updated);
+            LinkEnd old = dialer("a", SHARED_SECRET);
+            LinkEnd updated = new LinkEnd("", linkIdentity("b", Secret.of(SHARED_SECRET), newerVersions), false);
+            completeHandshake(old, updated);
             assertThat(old.link.isUp() && updated.link.isUp()).isTrue();
             assertThat(updated.link.handshake.version).isEqualTo(1);
         }
@@ -240,10 +240,10 @@ class HandshakeTests {
 
     @Test
     void incompatibleVersionIsRejectedWithReason() {
-        End dialer = new End("b", identity("a", Secret.of(SHARED_SECRET), List.of(2)), false);
-        End acceptor = acceptor("b", SHARED_SECRET);
+        LinkEnd dialer = new LinkEnd("b", linkIdentity("a", Secret.of(SHARED_SECRET), List.of(2)), false);
+        LinkEnd acceptor = acceptor("b", SHARED_SECRET);
 
-        handshake(dialer, acceptor);
+        completeHandshake(dialer, acceptor);
 
         assertThat(acceptor.cause).isEqualTo(Cause.VERSION);
         assertThat(dialer.reason).contains("supports protocol versions 2").contains("supports [1]");
@@ -253,38 +253,38 @@ class HandshakeTests {
     void excessiveClockDifferenceIsRejectedInBothDirections() {
         Duration maxDifference = Duration.ofSeconds(1);
         for (Duration offset : List.of(Duration.ofMillis(1_001), Duration.ofMillis(-1_001))) {
-            End dialer = dialer("a", SHARED_SECRET);
-            End acceptor = acceptor("b", SHARED_SECRET);
+            LinkEnd dialer = dialer("a", SHARED_SECRET);
+            LinkEnd acceptor = acceptor("b", SHARED_SECRET);
             acceptor.clockOffset = offset;
-            handshake(dialer, acceptor);
+            completeHandshake(dialer, acceptor);
             assertThat(Stream.of(dialer.cause, acceptor.cause)).contains(Cause.CLOCK);
         }
-        End dialer = dialer("a", SHARED_SECRET);
-        End acceptor = acceptor("b", SHARED_SECRET);
+        LinkEnd dialer = dialer("a", SHARED_SECRET);
+        LinkEnd acceptor = acceptor("b", SHARED_SECRET);
         acceptor.clockOffset = maxDifference;
-        handshake(dialer, acceptor);
+        completeHandshake(dialer, acceptor);
         assertThat(dialer.link.isUp()).isTrue();
     }
 
     @Test
     void clockDriftBeyondLimitClosesLink() {
-        End dialer = dialer("a", SHARED_SECRET);
-        End acceptor = acceptor("b", SHARED_SECRET);
-        handshake(dialer, acceptor);
+        LinkEnd dialer = dialer("a", SHARED_SECRET);
+        LinkEnd acceptor = acceptor("b", SHARED_SECRET);
+        completeHandshake(dialer, acceptor);
 
-        long wall = now.micros() + Duration.ofSeconds(2).toNanos() / 1_000;
-        dialer.receive(List.of(new Pong(now.nanos(), wall), new Pong(now.nanos(), wall)));
+        long wallMicros = now.micros() + Duration.ofSeconds(2).toNanos() / 1_000;
+        dialer.receive(List.of(new Pong(now.nanos(), wallMicros), new Pong(now.nanos(), wallMicros)));
         assertThat(dialer.link.isUp()).isTrue();
-        dialer.receive(List.of(new Pong(now.nanos(), wall)));
+        dialer.receive(List.of(new Pong(now.nanos(), wallMicros)));
 
         assertThat(dialer.cause).isEqualTo(Cause.CLOCK);
     }
 
     @Test
     void excessiveFrameRateIsRejected() {
-        End dialer = dialer("a", SHARED_SECRET);
-        End acceptor = acceptor("b", SHARED_SECRET);
-        handshake(dialer, acceptor);
+        LinkEnd dialer = dialer("a", SHARED_SECRET);
+        LinkEnd acceptor = acceptor("b", SHARED_SECRET);
+        completeHandshake(dialer, acceptor);
         int handshakeFrames = 2;
 
         for (int i = handshakeFrames; i < LinkLimits.FRAMES_PER_SECOND; i++) {
@@ -294,7 +294,7 @@ class HandshakeTests {
         acceptor.receive(List.of(new Ping(0)));
 
         assertThat(acceptor.cause).isEqualTo(Cause.TOO_MANY);
-        assertThat(acceptor.outgoing()).singleElement().asString().contains("more than 100000 frames");
+        assertThat(acceptor.drainOutgoing()).singleElement().asString().contains("more than 100000 frames");
     }
 
     // ---- helpers
@@ -305,49 +305,49 @@ class HandshakeTests {
         return Greeting.of(fields);
     }
 
-    private Moment after(Duration elapsed) {
+    private Moment timeAfter(Duration elapsed) {
         return new Moment(now.nanos() + elapsed.toNanos(), now.micros() + elapsed.toNanos() / 1_000);
     }
 
     /** Returns an end that has reached the given state through a valid handshake. */
-    private End endInState(LinkState state) {
+    private LinkEnd createEndInState(LinkState state) {
         boolean isDialer = state == LinkState.GREETED || state == LinkState.PROVED;
-        End dialer = dialer("a", SHARED_SECRET);
-        End acceptor = acceptor("b", SHARED_SECRET);
+        LinkEnd dialer = dialer("a", SHARED_SECRET);
+        LinkEnd acceptor = acceptor("b", SHARED_SECRET);
         switch (state) {
             case OPENING -> {
-                return new End("", identity("b", Secret.of(SHARED_SECRET), List.of(1)));
+                return new LinkEnd("", linkIdentity("b", Secret.of(SHARED_SECRET), List.of(1)));
             }
             case PROVED -> {
-                acceptor.receive(dialer.outgoing());
-                dialer.receive(acceptor.outgoing());
+                acceptor.receive(dialer.drainOutgoing());
+                dialer.receive(acceptor.drainOutgoing());
             }
-            case WELCOMED -> acceptor.receive(dialer.outgoing());
-            case UP -> handshake(dialer, acceptor);
-            case CLOSED -> acceptor.link.closed("on purpose");
+            case WELCOMED -> acceptor.receive(dialer.drainOutgoing());
+            case UP -> completeHandshake(dialer, acceptor);
+            case CLOSED -> acceptor.link.onClosed("on purpose");
             default -> {}
         }
-        End end = isDialer ? dialer : acceptor;
-        end.outgoing();
+        LinkEnd end = isDialer ? dialer : acceptor;
+        end.drainOutgoing();
         return end;
     }
 
-    private static void handshake(End dialer, End acceptor) {
-        acceptor.receive(dialer.outgoing());
-        dialer.receive(acceptor.outgoing());
-        acceptor.receive(dialer.outgoing());
-        dialer.receive(acceptor.outgoing());
+    private static void completeHandshake(LinkEnd dialer, LinkEnd acceptor) {
+        acceptor.receive(dialer.drainOutgoing());
+        dialer.receive(acceptor.drainOutgoing());
+        acceptor.receive(dialer.drainOutgoing());
+        dialer.receive(acceptor.drainOutgoing());
     }
 
-    private End dialer(String node, String secret) {
-        return new End("b", identity(node, Secret.of(secret), List.of(1)), false);
+    private LinkEnd dialer(String node, String secret) {
+        return new LinkEnd("b", linkIdentity(node, Secret.of(secret), List.of(1)), false);
     }
 
-    private End acceptor(String node, String secret) {
-        return new End("", identity(node, Secret.of(secret), List.of(1)), false);
+    private LinkEnd acceptor(String node, String secret) {
+        return new LinkEnd("", linkIdentity(node, Secret.of(secret), List.of(1)), false);
     }
 
-    private static LinkIdentity identity(String node, @Nullable Secret secret, List<Integer> versions) {
+    private static LinkIdentity linkIdentity(String node, @Nullable Secret secret, List<Integer> versions) {
         int[] nonceCounter = {node.hashCode()};
         return new LinkIdentity(
                 new ProcessId(node, 1),
@@ -362,7 +362,7 @@ class HandshakeTests {
                 List.of());
     }
 
-    private final class End implements Link.Listener {
+    private final class LinkEnd implements Link.Listener {
 
         private final Link link;
         private final List<Message> delivered = new ArrayList<>();
@@ -370,23 +370,23 @@ class HandshakeTests {
         private String reason = "";
         private Duration clockOffset = Duration.ZERO;
 
-        End(String expected, LinkIdentity identity, boolean certified) {
-            this(expected, identity);
-            link.opened(certified, now);
+        LinkEnd(String expectedNodeId, LinkIdentity linkIdentity, boolean hasCertificate) {
+            this(expectedNodeId, linkIdentity);
+            link.onOpened(hasCertificate, now);
         }
 
         /** Creates an end that is not open yet. */
-        End(String expected, LinkIdentity identity) {
-            link = new Link(expected, identity, this, now);
+        LinkEnd(String expectedNodeId, LinkIdentity linkIdentity) {
+            link = new Link(expectedNodeId, linkIdentity, this, now);
         }
 
-        List<Frame> outgoing() {
-            return link.next();
+        List<Frame> drainOutgoing() {
+            return link.nextFrames();
         }
 
         void receive(List<Frame> frames) {
             Moment localTime = new Moment(now.nanos(), now.micros() + clockOffset.toNanos() / 1_000);
-            frames.forEach(frame -> link.received(List.of(frame), localTime));
+            frames.forEach(frame -> link.onReceived(List.of(frame), localTime));
         }
 
         @Override
@@ -401,7 +401,7 @@ class HandshakeTests {
         }
 
         @Override
-        public void ended(@Nullable Cause endCause, String description, boolean wasSent) {
+        public void onEnded(@Nullable Cause endCause, String description, boolean wasSent) {
             cause = endCause;
             reason = description;
         }

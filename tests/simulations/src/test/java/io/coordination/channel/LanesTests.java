@@ -14,58 +14,58 @@ import org.junit.jupiter.api.Test;
 /** Control messages have priority regardless of how much data is in flight, and both queues are bounded. */
 class LanesTests {
 
-    private static final Destination TALK = new Destination("talk");
-    private static final Body LARGE = Body.of(new byte[Body.LONGEST]);
-    private static final Body SMALL = Body.of(new byte[100]);
+    private static final Destination DESTINATION = new Destination("talk");
+    private static final Body LARGE_BODY = Body.of(new byte[Body.LONGEST]);
+    private static final Body SMALL_BODY = Body.of(new byte[100]);
 
     private final SimulatedChannels network = new SimulatedChannels();
 
     @Test
     void controlWaitsForAtMostOneWindowOfData() {
-        PeerChannel a = channel("a");
-        PeerChannel b = channel("b");
+        PeerChannel a = createChannel("a");
+        PeerChannel b = createChannel("b");
         List<Long> arrivals = new ArrayList<>();
-        int[] data = {0};
-        b.receive(TALK, (from, body) -> {
-            if (body.length() == SMALL.length()) {
+        int[] dataMessageCount = {0};
+        b.receive(DESTINATION, (from, body) -> {
+            if (body.length() == SMALL_BODY.length()) {
                 arrivals.add(network.time.now().nanos());
             } else {
-                data[0]++;
+                dataMessageCount[0]++;
             }
         });
-        link(a, b);
+        startAndAwaitLink(a, b);
         int totalBytes = 0;
-        while (a.send("b", Lane.DATA, TALK, LARGE)) {
+        while (a.send("b", Lane.DATA, DESTINATION, LARGE_BODY)) {
             totalBytes += Body.LONGEST;
         }
         assertThat(totalBytes).isGreaterThan(3_000_000);
 
         // One window and one batch at 100 MB/s, plus the network delay.
-        long bound = (2L * Body.LONGEST + 3 * 32_768) * 10 + 2 * SimulatedChannels.DELAY.toNanos();
+        long maxLatencyNanos = (2L * Body.LONGEST + 3 * 32_768) * 10 + 2 * SimulatedChannels.DELAY.toNanos();
         for (int i = 0; i < 20; i++) {
             int before = arrivals.size();
             Moment sent = network.time.now();
-            assertThat(a.send("b", Lane.CONTROL, TALK, SMALL)).isTrue();
+            assertThat(a.send("b", Lane.CONTROL, DESTINATION, SMALL_BODY)).isTrue();
             network.await("control", () -> arrivals.size() > before);
-            assertThat(arrivals.get(before) - sent.nanos()).isLessThan(bound);
+            assertThat(arrivals.get(before) - sent.nanos()).isLessThan(maxLatencyNanos);
         }
         assertThat(a.waiting(Lane.DATA)).as("data is still queued").isPositive();
         int totalMessages = totalBytes / Body.LONGEST;
-        network.await("all data", () -> data[0] == totalMessages);
+        network.await("all data", () -> dataMessageCount[0] == totalMessages);
         assertThat(a.waiting(Lane.DATA)).isZero();
     }
 
     @Test
     void lanesAreBoundedWhileRemoteEndDoesNotRead() {
-        PeerChannel a = channel("a");
-        PeerChannel b = channel("b");
-        b.receive(TALK, (from, body) -> {});
-        link(a, b);
+        PeerChannel a = createChannel("a");
+        PeerChannel b = createChannel("b");
+        b.receive(DESTINATION, (from, body) -> {});
+        startAndAwaitLink(a, b);
         network.network.unplug("b");
 
         for (Lane lane : Lane.values()) {
             int accepted = 0;
-            while (a.send("b", lane, TALK, LARGE)) {
+            while (a.send("b", lane, DESTINATION, LARGE_BODY)) {
                 accepted++;
                 assertThat(accepted).as("messages accepted").isLessThan(1_000);
             }
@@ -76,7 +76,7 @@ class LanesTests {
         assertThat(a.waiting(Lane.CONTROL) + a.waiting(Lane.DATA)).isZero();
     }
 
-    private void link(PeerChannel a, PeerChannel b) {
+    private void startAndAwaitLink(PeerChannel a, PeerChannel b) {
         a.start();
         b.start();
         network.await(
@@ -85,7 +85,7 @@ class LanesTests {
                         && b.members().get(0).state() == MemberState.UP);
     }
 
-    private PeerChannel channel(String node) {
+    private PeerChannel createChannel(String node) {
         return new PeerChannelBuilder(
                         new ProcessId(node, 1), network.transport(node), network.time(), network.scheduler())
                 .members(Map.of("a", URI.create("memory://a"), "b", URI.create("memory://b")))

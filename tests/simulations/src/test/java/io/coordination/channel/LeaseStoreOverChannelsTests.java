@@ -32,14 +32,14 @@ class LeaseStoreOverChannelsTests extends LeaseStoreContract {
         ProcessId owner = new ProcessId("a", 1);
         Moment now = peers.time().now();
         Ticket ticket = new Ticket(now.micros(), owner);
-        List<Object> answers = new ArrayList<>();
+        List<Object> responses = new ArrayList<>();
         peers.acquire(
-                new LeaseRequest(seat, ticket, Duration.ofSeconds(60), new Holder(owner, "test"), now), answers::add);
+                new LeaseRequest(seat, ticket, Duration.ofSeconds(60), new Holder(owner, "test"), now), responses::add);
         peers.stop("voter-1");
         peers.stop("voter-2");
 
-        peers.release(seat, ticket, answers::add);
+        peers.release(seat, ticket, responses::add);
 
-        assertThat(answers).hasExactlyElementsOfTypes(AcquireAnswer.Granted.class, ReleaseAnswer.Released.class);
+        assertThat(responses).hasExactlyElementsOfTypes(AcquireAnswer.Granted.class, ReleaseAnswer.Released.class);
     }
 }

@@ -30,7 +30,7 @@ class LinkFuzzTests {
 
     private static final int CONVERSATIONS = Integer.getInteger("link.conversations", 10_000);
     private static final Secret SECRET = Secret.of("a secret for tests only");
-    private static final List<String> TEXTS = List.of(
+    private static final List<String> SAMPLE_STRINGS = List.of(
             "", "1", "-1", "0", "a", "b", "tests", "group", "1,2", "99999999999999999999", "é\uD83D\uDE00", " ", ":");
 
     private final Moment start = new Moment(1_000_000, 1_700_000_000_000_000L);
@@ -43,17 +43,17 @@ class LinkFuzzTests {
             FrameGenerator generator = new FrameGenerator(random);
             boolean isDialer = random.nextBoolean();
             CountingListener listener = new CountingListener();
-            Link link = new Link(isDialer ? "b" : "", identity(isDialer ? "a" : "b"), listener, start);
+            Link link = new Link(isDialer ? "b" : "", createIdentity(isDialer ? "a" : "b"), listener, start);
             if (random.nextInt(10) > 0) {
-                link.opened(false, start);
+                link.onOpened(false, start);
             }
             Moment now = start;
             for (int i = random.nextInt(12); i >= 0; i--) {
                 now = new Moment(now.nanos() + random.nextInt(2_000_000_000), now.micros() + random.nextInt(2_000_000));
-                link.received(List.of(generator.frame()), now);
+                link.onReceived(List.of(generator.frame()), now);
                 link.tick(now);
                 assertThat(link.isUp()).as("up, seed " + seed).isFalse();
-                assertThat(link.next()).as("outgoing frames, seed " + seed).hasSizeLessThan(4);
+                assertThat(link.nextFrames()).as("outgoing frames, seed " + seed).hasSizeLessThan(4);
             }
             assertThat(listener.delivered).as("delivered, seed " + seed).isZero();
             refused += link.isClosed() ? 1 : 0;
@@ -68,19 +68,19 @@ class LinkFuzzTests {
         for (int seed = 0; seed < CONVERSATIONS; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             CountingListener listener = new CountingListener();
-            Link acceptor = new Link("", identity("b"), listener, start);
-            Link dialer = new Link("b", identity("a"), new CountingListener(), start);
-            acceptor.opened(false, start);
-            dialer.opened(false, start);
-            dialer.next().forEach(frame -> acceptor.received(List.of(frame), start));
-            acceptor.next().forEach(frame -> dialer.received(List.of(frame), start));
-            dialer.next().forEach(frame -> acceptor.received(List.of(frame), start));
+            Link acceptor = new Link("", createIdentity("b"), listener, start);
+            Link dialer = new Link("b", createIdentity("a"), new CountingListener(), start);
+            acceptor.onOpened(false, start);
+            dialer.onOpened(false, start);
+            dialer.nextFrames().forEach(frame -> acceptor.onReceived(List.of(frame), start));
+            acceptor.nextFrames().forEach(frame -> dialer.onReceived(List.of(frame), start));
+            dialer.nextFrames().forEach(frame -> acceptor.onReceived(List.of(frame), start));
             assertThat(acceptor.isUp()).isTrue();
-            acceptor.next();
-            FrameGenerator member = new FrameGenerator(random);
+            acceptor.nextFrames();
+            FrameGenerator generator = new FrameGenerator(random);
             for (int i = random.nextInt(20); i >= 0; i--) {
-                acceptor.received(List.of(member.frame()), start);
-                assertThat(acceptor.next()).as("outgoing frames, seed " + seed).hasSizeLessThan(4);
+                acceptor.onReceived(List.of(generator.frame()), start);
+                assertThat(acceptor.nextFrames()).as("outgoing frames, seed " + seed).hasSizeLessThan(4);
             }
             refused += acceptor.isClosed() ? 1 : 0;
             accepted += listener.delivered > 0 ? 1 : 0;
@@ -89,7 +89,7 @@ class LinkFuzzTests {
         assertThat(accepted).isPositive();
     }
 
-    private static LinkIdentity identity(String node) {
+    private static LinkIdentity createIdentity(String node) {
         int[] nonceCounter = {0};
         return new LinkIdentity(
                 new ProcessId(node, 1),
@@ -115,20 +115,20 @@ class LinkFuzzTests {
 
         Frame frame() {
             return switch (random.nextInt(10)) {
-                case 0, 1 -> new Hello(greeting());
-                case 2 -> new Welcome(greeting(), proof());
-                case 3 -> new Proof(proof());
+                case 0, 1 -> new Hello(randomGreeting());
+                case 2 -> new Welcome(randomGreeting(), randomProof());
+                case 3 -> new Proof(randomProof());
                 case 4 -> new Accepted();
                 case 5 ->
                     new Message(random.nextInt(3), new Destination("talk"), Body.of(new byte[random.nextInt(100)]));
                 case 6 -> new Acknowledged(random.nextLong());
                 case 7 -> new Ping(random.nextLong());
                 case 8 -> new Pong(random.nextLong(), random.nextLong());
-                default -> new Refused(text());
+                default -> new Refused(randomString());
             };
         }
 
-        private Greeting greeting() {
+        private Greeting randomGreeting() {
             Map<String, String> fields = new TreeMap<>(Map.of(
                     "cluster", "tests",
                     "node", random.nextBoolean() ? "a" : "b",
@@ -136,26 +136,26 @@ class LinkFuzzTests {
                     "group", "group",
                     "versions", "1",
                     "clock", Long.toString(start.micros()),
-                    "nonce", text() + "x"));
+                    "nonce", randomString() + "x"));
             List<String> names = new ArrayList<>(fields.keySet());
             for (int i = random.nextInt(4); i > 0; i--) {
                 String name = names.get(random.nextInt(names.size()));
                 if (random.nextBoolean()) {
                     fields.remove(name);
                 } else {
-                    fields.put(name, text());
+                    fields.put(name, randomString());
                 }
             }
             return Greeting.of(fields);
         }
 
-        private String proof() {
-            Secret wrong = Secret.of("some other secret of tests");
-            return random.nextBoolean() ? text() : wrong.proof(Role.DIALER, greeting(), greeting());
+        private String randomProof() {
+            Secret wrongSecret = Secret.of("some other secret of tests");
+            return random.nextBoolean() ? randomString() : wrongSecret.proof(Role.DIALER, randomGreeting(), randomGreeting());
         }
 
-        private String text() {
-            return TEXTS.get(random.nextInt(TEXTS.size()));
+        private String randomString() {
+            return SAMPLE_STRINGS.get(random.nextInt(SAMPLE_STRINGS.size()));
         }
     }
 
@@ -175,6 +175,6 @@ class LinkFuzzTests {
         }
 
         @Override
-        public void ended(@Nullable Cause cause, String reason, boolean wasSent) {}
+        public void onEnded(@Nullable Cause cause, String reason, boolean wasSent) {}
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class LinkRunnerTests {
 
-    private static final int LARGE = 60_000;
+    private static final int LARGE_BODY_BYTES = 60_000;
 
     private final VirtualTime time = new VirtualTime();
 
@@ -22,22 +22,22 @@ class LinkRunnerTests {
     private static final class TestPipe implements Pipe {
 
         private final Queue<Frame> frames = new ArrayDeque<>();
-        private boolean holdsNext;
-        private Runnable held = () -> {};
+        private boolean shouldDelayNextWrite;
+        private Runnable delayedCompletion = () -> {};
         private int writes;
         private int depth;
         private int maxDepth;
 
         @Override
-        public void write(List<Frame> batch, Runnable written) {
+        public void write(List<Frame> batch, Runnable onWritten) {
             writes++;
             maxDepth = Math.max(maxDepth, ++depth);
             frames.addAll(batch);
-            if (holdsNext) {
-                holdsNext = false;
-                held = written;
+            if (shouldDelayNextWrite) {
+                shouldDelayNextWrite = false;
+                delayedCompletion = onWritten;
             } else {
-                written.run();
+                onWritten.run();
             }
             depth--;
         }
@@ -68,10 +68,10 @@ class LinkRunnerTests {
         public void messages(List<Frame.Message> messages) {}
 
         @Override
-        public void ended(@Nullable Cause cause, String reason, boolean wasSent) {}
+        public void onEnded(@Nullable Cause cause, String reason, boolean wasSent) {}
     }
 
-    private LinkRunner link(String self, String dialed) {
+    private LinkRunner link(String self, String dialedNodeId) {
         LinkIdentity identity = new LinkIdentity(
                 new ProcessId(self, 1),
                 "tests",
@@ -83,7 +83,7 @@ class LinkRunnerTests {
                 null,
                 null,
                 List.of());
-        return new LinkRunner(dialed, link -> new NoOpListener(), identity, time);
+        return new LinkRunner(dialedNodeId, link -> new NoOpListener(), identity, time);
     }
 
     @Test
@@ -94,13 +94,13 @@ class LinkRunnerTests {
         LinkRunner acceptor = link("b", "");
         dialer.opened(pipe);
         acceptor.opened(returnPipe);
-        returnPipe.holdsNext = true;
+        returnPipe.shouldDelayNextWrite = true;
         acceptor.received(pipe.frames.remove());
         dialer.received(returnPipe.frames.remove());
         acceptor.received(pipe.frames.remove());
 
         acceptor.tick();
-        returnPipe.held.run();
+        returnPipe.delayedCompletion.run();
 
         assertThat(returnPipe.frames).hasExactlyElementsOfTypes(Frame.Accepted.class, Frame.Ping.class);
     }
@@ -119,14 +119,14 @@ class LinkRunnerTests {
         }
 
         pipe.writes = 0;
-        pipe.holdsNext = true;
+        pipe.shouldDelayNextWrite = true;
         List<Boolean> accepted = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
-            accepted.add(dialer.offer(Lane.CONTROL, new Destination("talk"), Body.of(new byte[LARGE])));
+            accepted.add(dialer.offer(Lane.CONTROL, new Destination("talk"), Body.of(new byte[LARGE_BODY_BYTES])));
         }
         assertThat(accepted).containsOnly(true);
         assertThat(pipe.writes).as("while the first write is in flight").isEqualTo(1);
-        pipe.held.run();
+        pipe.delayedCompletion.run();
 
         assertThat(pipe.frames).hasSize(60);
         assertThat(pipe.writes).as("one write for the first frame, then one for every four frames").isEqualTo(16);

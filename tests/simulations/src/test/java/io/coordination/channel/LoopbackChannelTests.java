@@ -18,9 +18,9 @@ class LoopbackChannelTests extends ChannelContract {
     @Override
     protected ChannelsUnderTest newNetwork() {
         SystemTimeSource time = new SystemTimeSource();
-        SystemScheduler wire = new SystemScheduler(time);
-        SystemScheduler timer = new SystemScheduler(time);
-        InMemoryNetwork network = new InMemoryNetwork(time, wire, Duration.ZERO, 1_000_000_000);
+        SystemScheduler networkScheduler = new SystemScheduler(time);
+        SystemScheduler channelScheduler = new SystemScheduler(time);
+        InMemoryNetwork network = new InMemoryNetwork(time, networkScheduler, Duration.ZERO, 1_000_000_000);
         return new ChannelsUnderTest() {
             @Override
             public URI address(String node) {
@@ -39,7 +39,7 @@ class LoopbackChannelTests extends ChannelContract {
 
             @Override
             public Scheduler scheduler() {
-                return timer;
+                return channelScheduler;
             }
 
             @Override
@@ -56,8 +56,8 @@ class LoopbackChannelTests extends ChannelContract {
 
             @Override
             public void close() {
-                wire.close();
-                timer.close();
+                networkScheduler.close();
+                channelScheduler.close();
             }
         };
     }

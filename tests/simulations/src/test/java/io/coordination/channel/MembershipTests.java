@@ -20,21 +20,21 @@ class MembershipTests {
 
     @Test
     void unresponsiveInstanceIsSuspectedThenGoneThenUp() {
-        PeerChannel a = started("a", 1);
-        PeerChannel b = started("b", 1);
+        PeerChannel a = startChannel("a", 1);
+        PeerChannel b = startChannel("b", 1);
         Channel.Subscription unused = a.watch(this::recordChange);
         awaitUp(a);
         changes.clear();
 
         network.network.unplug("b");
         long unpluggedAt = network.time.now().nanos();
-        network.await("suspicion", () -> state(a) == MemberState.SUSPECTED);
-        assertThat(since(unpluggedAt))
+        network.await("suspicion", () -> firstMemberState(a) == MemberState.SUSPECTED);
+        assertThat(elapsedSince(unpluggedAt))
                 .isBetween(
                         LinkLimits.SUSPECT_TIMEOUT.minus(LinkLimits.PING_INTERVAL),
                         LinkLimits.SUSPECT_TIMEOUT.plus(LinkLimits.PING_INTERVAL));
-        network.await("gone", () -> state(a) == MemberState.GONE);
-        assertThat(since(unpluggedAt))
+        network.await("gone", () -> firstMemberState(a) == MemberState.GONE);
+        assertThat(elapsedSince(unpluggedAt))
                 .isBetween(
                         LinkLimits.GONE_TIMEOUT,
                         LinkLimits.GONE_TIMEOUT.multipliedBy(2).plus(LinkLimits.PING_INTERVAL));
@@ -51,7 +51,7 @@ class MembershipTests {
         a.receive(extra, (from, body) -> {});
         a.start();
         try (a) {
-            PeerChannel b = started("b", 1);
+            PeerChannel b = startChannel("b", 1);
             awaitUp(a);
 
             assertThat(b.hasReceiver("a", extra)).isTrue();
@@ -67,19 +67,19 @@ class MembershipTests {
                 .discovering(() -> {})
                 .build();
         a.start();
-        Contact absent =
+        Contact absentContact =
                 new Contact(new ProcessId("b", 1), List.of(network.address("b")), Secret.of("a secret for tests only"));
 
         network.await("an attempt to dial", () -> {
-            a.discovered(List.of(absent));
+            a.discovered(List.of(absentContact));
             return a.counts().dialFailures() > 0;
         });
     }
 
     @Test
     void brokenLinkIsRestoredWithoutReportingGone() {
-        PeerChannel a = started("a", 1);
-        PeerChannel b = started("b", 1);
+        PeerChannel a = startChannel("a", 1);
+        PeerChannel b = startChannel("b", 1);
         awaitUp(a);
         Channel.Subscription unused = a.watch(this::recordChange);
 
@@ -92,25 +92,25 @@ class MembershipTests {
 
     @Test
     void successorReplacesProcessOnceItsLinkCloses() {
-        PeerChannel a = started("a", 1);
-        PeerChannel b = started("b", 1);
+        PeerChannel a = startChannel("a", 1);
+        PeerChannel b = startChannel("b", 1);
         awaitUp(a);
         awaitUp(b);
 
         network.breakPipes("b");
         long diedAt = network.time.now().nanos();
-        PeerChannel successor = started("b", 2);
+        PeerChannel successor = startChannel("b", 2);
         network.await(
                 "the successor", () -> new ProcessId("b", 2).equals(member(a).process()));
 
-        assertThat(since(diedAt)).isLessThan(Duration.ofSeconds(1));
+        assertThat(elapsedSince(diedAt)).isLessThan(Duration.ofSeconds(1));
         awaitUp(successor);
     }
 
     @Test
     void successorReplacesUnresponsiveProcess() {
-        PeerChannel hub = started("a", 1);
-        PeerChannel worker = started("worker", 1);
+        PeerChannel voter = startChannel("a", 1);
+        PeerChannel worker = startChannel("worker", 1);
         awaitUp(worker);
         // The worker's machine is gone, so the voter's end of the link stays open.
         network.network.unplug("worker");
@@ -120,9 +120,9 @@ class MembershipTests {
 
         network.await(
                 "the successor",
-                () -> hub.members().stream().anyMatch(member -> new ProcessId("worker", 2).equals(member.process())));
+                () -> voter.members().stream().anyMatch(member -> new ProcessId("worker", 2).equals(member.process())));
 
-        assertThat(since(diedAt))
+        assertThat(elapsedSince(diedAt))
                 .isBetween(
                         LinkLimits.SUSPECT_TIMEOUT.minus(LinkLimits.PING_INTERVAL),
                         LinkLimits.SUSPECT_TIMEOUT.plus(LinkLimits.MAX_RETRY_DELAY));
@@ -130,7 +130,7 @@ class MembershipTests {
 
     @Test
     void dialBackoffGrowsAndIsBounded() {
-        PeerChannel a = started("a", 1);
+        PeerChannel a = startChannel("a", 1);
         network.time.advance(Duration.ofMinutes(1));
         long afterOneMinute = a.counts().dialFailures();
         network.time.advance(Duration.ofMinutes(1));
@@ -144,23 +144,23 @@ class MembershipTests {
     @Test
     void instanceMissingFromItsOwnListStillDials() {
         Map<String, URI> onlyB = Map.of("b", URI.create("memory://b"), "x", URI.create("memory://x"));
-        PeerChannel b = started("b", 1);
+        PeerChannel b = startChannel("b", 1);
         PeerChannel a = builder("a", 1, "a").members(onlyB).build();
         a.start();
-        network.await("linked", () -> state(a) == MemberState.UP && member(b).process() != null);
+        network.await("linked", () -> firstMemberState(a) == MemberState.UP && member(b).process() != null);
         network.time.advance(Duration.ofSeconds(30));
 
-        assertThat(state(a)).isEqualTo(MemberState.UP);
+        assertThat(firstMemberState(a)).isEqualTo(MemberState.UP);
         assertThat(b.counts().opened()).isEqualTo(1);
         assertThat(a.counts().opened()).isEqualTo(1);
     }
 
     @Test
     void startingVoterDoesNotWaitToBeDialed() {
-        PeerChannel a = started("a", 1);
+        PeerChannel a = startChannel("a", 1);
         network.time.advance(Duration.ofMinutes(1));
         for (int incarnation = 1; incarnation <= 5; incarnation++) {
-            PeerChannel b = started("b", incarnation);
+            PeerChannel b = startChannel("b", incarnation);
             network.time.advance(LinkLimits.DIAL_BACK_DELAY.multipliedBy(2));
             assertThat(member(a).linked()).isEqualTo(new ProcessId("b", incarnation));
             b.close();
@@ -170,11 +170,11 @@ class MembershipTests {
 
     @Test
     void simultaneousDialsResultInOneLink() {
-        PeerChannel b = started("b", 1);
+        PeerChannel b = startChannel("b", 1);
         network.time.advance(LinkLimits.DIAL_BACK_DELAY.minusNanos(1));
-        PeerChannel a = started("a", 1);
+        PeerChannel a = startChannel("a", 1);
         network.time.advance(LinkLimits.INITIAL_RETRY_DELAY.dividedBy(3));
-        assertThat(List.of(state(a), state(b))).containsOnly(MemberState.UP);
+        assertThat(List.of(firstMemberState(a), firstMemberState(b))).containsOnly(MemberState.UP);
         Channel.Subscription unused = a.watch(this::recordChange);
         network.time.advance(Duration.ofMinutes(1));
         assertThat(changes).isEmpty();
@@ -182,22 +182,22 @@ class MembershipTests {
 
     @Test
     void workerWithoutLinksFindsFirstVoterQuickly() {
-        PeerChannel worker = started("worker", 1);
+        PeerChannel worker = startChannel("worker", 1);
         for (int incarnation = 1; incarnation <= 5; incarnation++) {
             network.time.advance(Duration.ofMinutes(1));
-            PeerChannel a = started("a", incarnation);
+            PeerChannel a = startChannel("a", incarnation);
             network.time.advance(LinkLimits.MAX_RETRY_DELAY_WITHOUT_LINKS.plusMillis(100));
-            assertThat(state(worker)).isEqualTo(MemberState.UP);
+            assertThat(firstMemberState(worker)).isEqualTo(MemberState.UP);
             a.close();
         }
     }
 
     @Test
     void voterIsAloneOnlyAfterDialsFail() {
-        PeerChannel c = started("c", 1);
+        PeerChannel c = startChannel("c", 1);
         assertThat(c.isAlone()).isFalse();
         network.await("alone", c::isAlone);
-        PeerChannel a = started("a", 1);
+        PeerChannel a = startChannel("a", 1);
         awaitUp(c);
         assertThat(c.isAlone()).isFalse();
         a.close();
@@ -206,7 +206,7 @@ class MembershipTests {
 
     @Test
     void rejectedVoterIsNotAlone() {
-        started("a", 1);
+        startChannel("a", 1);
         PeerChannel b = builder("b", 1, "b").cluster("another").build();
         b.start();
         network.time.advance(Duration.ofSeconds(1));
@@ -215,8 +215,8 @@ class MembershipTests {
 
     @Test
     void onlyShutdownCountsAsNormalStop() {
-        PeerChannel a = started("a", 1);
-        PeerChannel b = started("b", 1);
+        PeerChannel a = startChannel("a", 1);
+        PeerChannel b = startChannel("b", 1);
         awaitUp(a);
         List<ProcessId> stopped = new ArrayList<>();
         Channel.Subscription unused =
@@ -230,9 +230,9 @@ class MembershipTests {
 
     @Test
     void departedWorkersAreRemoved() {
-        PeerChannel a = started("a", 1);
+        PeerChannel a = startChannel("a", 1);
         for (int i = 0; i < 20; i++) {
-            PeerChannel worker = started("worker-" + i, 1);
+            PeerChannel worker = startChannel("worker-" + i, 1);
             awaitUp(worker);
             worker.close();
         }
@@ -247,15 +247,15 @@ class MembershipTests {
         }
     }
 
-    private Duration since(long nanos) {
+    private Duration elapsedSince(long nanos) {
         return Duration.ofNanos(network.time.now().nanos() - nanos);
     }
 
     private void awaitUp(PeerChannel from) {
-        network.await("up", () -> state(from) == MemberState.UP);
+        network.await("up", () -> firstMemberState(from) == MemberState.UP);
     }
 
-    private static MemberState state(PeerChannel channel) {
+    private static MemberState firstMemberState(PeerChannel channel) {
         return member(channel).state();
     }
 
@@ -263,7 +263,7 @@ class MembershipTests {
         return channel.members().get(0);
     }
 
-    private PeerChannel started(String node, long incarnation) {
+    private PeerChannel startChannel(String node, long incarnation) {
         PeerChannel channel = channel(node, incarnation, node);
         channel.start();
         return channel;

@@ -22,8 +22,8 @@ class OutgoingTests {
     @BeforeEach
     void completeHandshake() {
         for (int i = 0; i < 2; i++) {
-            acceptor.received(dialer.next(), START);
-            dialer.received(acceptor.next(), START);
+            acceptor.onReceived(dialer.nextFrames(), START);
+            dialer.onReceived(acceptor.nextFrames(), START);
         }
     }
 
@@ -32,7 +32,7 @@ class OutgoingTests {
      * their publishers would wait for it.
      */
     @Test
-    void queuedDataIsSentBeforeGoodbyeUpToWindow() {
+    void queuedDataIsSentBeforeCloseUpToWindow() {
         Destination messages = new Destination("messages");
         for (int i = 0; i < 10; i++) {
             dialer.offer(Lane.DATA, messages, Body.of(new byte[60_000]));
@@ -40,9 +40,9 @@ class OutgoingTests {
 
         dialer.closeGracefully("it is shutting down.");
 
-        List<Frame> last = new ArrayList<>(dialer.next());
-        last.addAll(dialer.next());
-        assertThat(last)
+        List<Frame> finalFrames = new ArrayList<>(dialer.nextFrames());
+        finalFrames.addAll(dialer.nextFrames());
+        assertThat(finalFrames)
                 .map(frame -> frame instanceof Frame.Message message
                         ? "data " + message.number()
                         : frame.getClass().getSimpleName())
@@ -55,15 +55,15 @@ class OutgoingTests {
         Moment now = START;
         for (int i = 1; i <= 100; i++) {
             now = new Moment(i * LinkLimits.PING_INTERVAL.toNanos(), i);
-            acceptor.received(List.of(new Ping(i)), now);
+            acceptor.onReceived(List.of(new Ping(i)), now);
             acceptor.tick(now);
         }
 
-        assertThat(acceptor.next()).containsExactly(new Pong(100, 100), new Ping(now.nanos()));
-        assertThat(acceptor.next()).isEmpty();
+        assertThat(acceptor.nextFrames()).containsExactly(new Pong(100, 100), new Ping(now.nanos()));
+        assertThat(acceptor.nextFrames()).isEmpty();
     }
 
-    private static Link link(String self, String dialed) {
+    private static Link link(String self, String dialedNodeId) {
         LinkIdentity identity = new LinkIdentity(
                 new ProcessId(self, 1),
                 "tests",
@@ -75,8 +75,8 @@ class OutgoingTests {
                 null,
                 null,
                 List.of());
-        Link link = new Link(dialed, identity, new LinkRunnerTests.NoOpListener(), START);
-        link.opened(true, START);
+        Link link = new Link(dialedNodeId, identity, new LinkRunnerTests.NoOpListener(), START);
+        link.onOpened(true, START);
         return link;
     }
 }

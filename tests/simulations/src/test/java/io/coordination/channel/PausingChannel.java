@@ -8,18 +8,18 @@ import java.util.function.Consumer;
  * A channel of a simulated process that can be paused. Messages that arrive during a pause are processed when the
  * process resumes.
  */
-public record PausingChannel(Channel links, Executor process) implements Channel {
+public record PausingChannel(Channel delegate, Executor processExecutor) implements Channel {
 
     @Override
     public boolean send(String node, Lane lane, Destination destination, Body body) {
-        return links.send(node, lane, destination, body);
+        return delegate.send(node, lane, destination, body);
     }
 
     @Override
     public void receive(Destination destination, Receiver receiver) {
-        links.receive(
+        delegate.receive(
                 destination,
-                (from, body) -> process.execute(() -> {
+                (from, body) -> processExecutor.execute(() -> {
                     try {
                         receiver.received(from, body);
                     } catch (MalformedMessageException e) {
@@ -30,11 +30,11 @@ public record PausingChannel(Channel links, Executor process) implements Channel
 
     @Override
     public Subscription watch(Consumer<? super MemberChange> watcher) {
-        return links.watch(change -> process.execute(() -> watcher.accept(change)));
+        return delegate.watch(change -> processExecutor.execute(() -> watcher.accept(change)));
     }
 
     @Override
     public List<Member> members() {
-        return links.members();
+        return delegate.members();
     }
 }

@@ -17,39 +17,39 @@ import java.util.function.Consumer;
 /** Links between processes that lose, duplicate and reorder messages, occasionally have no capacity, and break. */
 public final class SimulatedLinks {
 
-    private static final long MILLIS = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final VirtualTime time;
     private final SplittableRandom random;
-    private final double loss;
-    private final double duplication;
+    private final double lossRate;
+    private final double duplicationRate;
     private final double backpressureRate;
     private final boolean reorders;
-    private final Map<String, End> ends = new TreeMap<>();
+    private final Map<String, Endpoint> ends = new TreeMap<>();
     private final Map<String, Long> cut = new HashMap<>();
     private final Map<String, Long> lastArrival = new HashMap<>();
     private boolean healed;
-    public long messages;
-    public long bytes;
+    public long messageCount;
+    public long byteCount;
 
     /** Selects additional messages to lose. */
-    public Loss extraLoss = (from, to, message) -> false;
+    public LossFilter extraLoss = (from, to, message) -> false;
 
     /** Whether any link has ever been cut. */
     public boolean hasBeenCut;
 
     /** Whether members are discovered through a registry, and are therefore known to be running. */
-    public boolean areDiscovered;
+    public boolean usesDiscovery;
 
     /** Whether an endpoint without links reports that it is the only instance. */
     public boolean reportsAlone;
 
     public SimulatedLinks(
-            VirtualTime time, SplittableRandom random, double loss, double duplication, double backpressureRate) {
+            VirtualTime time, SplittableRandom random, double lossRate, double duplicationRate, double backpressureRate) {
         this.time = time;
         this.random = random;
-        this.loss = loss;
-        this.duplication = duplication;
+        this.lossRate = lossRate;
+        this.duplicationRate = duplicationRate;
         this.backpressureRate = backpressureRate;
         this.reorders = random.nextBoolean();
     }
@@ -66,15 +66,15 @@ public final class SimulatedLinks {
      *
      * @param isWorker whether the process links only to voters
      */
-    public End join(ProcessId process, boolean isWorker) {
-        End end = new End(process, isWorker);
+    public Endpoint join(ProcessId process, boolean isWorker) {
+        Endpoint end = new Endpoint(process, isWorker);
         ends.put(process.nodeId(), end);
         return end;
     }
 
     /** Brings up the links of a process that has subscribed. */
-    public void connect(End end) {
-        for (End other : List.copyOf(ends.values())) {
+    public void connect(Endpoint end) {
+        for (Endpoint other : List.copyOf(ends.values())) {
             if (other != end && areLinked(end, other)) {
                 end.notifyChange(other, MemberState.UP);
                 other.notifyChange(end, MemberState.UP);
@@ -82,9 +82,9 @@ public final class SimulatedLinks {
         }
     }
 
-    public void leave(End end) {
+    public void leave(Endpoint end) {
         ends.remove(end.process.nodeId(), end);
-        List<End> previouslyLinked =
+        List<Endpoint> previouslyLinked =
                 ends.values().stream().filter(other -> areLinked(end, other)).toList();
         end.goneAt = time.now().nanos();
         end.cutWhenGone = Map.copyOf(cut);
@@ -92,8 +92,8 @@ public final class SimulatedLinks {
     }
 
     /** Removes a process, and notifies the linked processes that it has stopped normally. */
-    public void shutDown(End end) {
-        List<End> previouslyLinked = ends.values().stream()
+    public void shutDown(Endpoint end) {
+        List<Endpoint> previouslyLinked = ends.values().stream()
                 .filter(other -> other != end && areLinked(end, other))
                 .toList();
         leave(end);
@@ -103,14 +103,14 @@ public final class SimulatedLinks {
 
     public void cut(String first, String other) {
         if (!first.equals(other)
-                && cut.putIfAbsent(key(first, other), time.now().nanos()) == null) {
+                && cut.putIfAbsent(linkKey(first, other), time.now().nanos()) == null) {
             hasBeenCut = true;
             notifyBoth(first, other, MemberState.SUSPECTED);
         }
     }
 
     public void restore(String first, String other) {
-        if (cut.remove(key(first, other)) != null) {
+        if (cut.remove(linkKey(first, other)) != null) {
             notifyBoth(first, other, MemberState.UP);
         }
     }
@@ -124,31 +124,31 @@ public final class SimulatedLinks {
     }
 
     private void notifyBoth(String first, String other, MemberState state) {
-        End firstEnd = ends.get(first);
-        End secondEnd = ends.get(other);
+        Endpoint firstEnd = ends.get(first);
+        Endpoint secondEnd = ends.get(other);
         if (firstEnd != null && secondEnd != null && !(firstEnd.isWorker && secondEnd.isWorker)) {
             firstEnd.notifyChange(secondEnd, state);
             secondEnd.notifyChange(firstEnd, state);
         }
     }
 
-    public boolean areLinked(End first, End other) {
+    public boolean areLinked(Endpoint first, Endpoint other) {
         return !first.isGone() && !other.isGone() && isOpen(first, other);
     }
 
-    private boolean isOpen(End first, End other) {
+    private boolean isOpen(Endpoint first, Endpoint other) {
         return !(first.isWorker && other.isWorker)
-                && !cut.containsKey(key(first.process.nodeId(), other.process.nodeId()));
+                && !cut.containsKey(linkKey(first.process.nodeId(), other.process.nodeId()));
     }
 
     /** Returns whether every message that was sent over an existing link arrives exactly once. */
     public boolean isReliable() {
-        return loss == 0 && backpressureRate == 0;
+        return lossRate == 0 && backpressureRate == 0;
     }
 
     /** Returns how long two previously linked processes have been unlinked, or 0 if they are linked. */
-    public long unlinkedNanos(End first, End other) {
-        String link = key(first.process.nodeId(), other.process.nodeId());
+    public long unlinkedNanos(Endpoint first, Endpoint other) {
+        String link = linkKey(first.process.nodeId(), other.process.nodeId());
         long since = Math.min(first.goneAt, other.goneAt);
         for (Map<String, Long> cuts : List.of(cut, first.cutWhenGone, other.cutWhenGone)) {
             since = Math.min(since, cuts.getOrDefault(link, Long.MAX_VALUE));
@@ -156,17 +156,17 @@ public final class SimulatedLinks {
         return Math.max(0, time.now().nanos() - since);
     }
 
-    private static String key(String first, String other) {
+    private static String linkKey(String first, String other) {
         return first.compareTo(other) < 0 ? first + "|" + other : other + "|" + first;
     }
 
     /** Decides which messages are lost. */
-    public interface Loss {
+    public interface LossFilter {
         boolean isLost(ProcessId from, ProcessId to, Body message);
     }
 
     /** One process's view of its links. */
-    public final class End implements Channel {
+    public final class Endpoint implements Channel {
 
         public final ProcessId process;
         public final boolean isWorker;
@@ -178,13 +178,13 @@ public final class SimulatedLinks {
         private long goneAt = Long.MAX_VALUE;
         private Map<String, Long> cutWhenGone = Map.of();
 
-        End(ProcessId process, boolean isWorker) {
+        Endpoint(ProcessId process, boolean isWorker) {
             this.process = process;
             this.isWorker = isWorker;
         }
 
         /** Adds an instance from the configured member list that has not been linked yet. */
-        public void list(String node) {
+        public void addListedMember(String node) {
             members.put(node, new Member(node, null, MemberState.GONE, null, null, null, null, "new"));
         }
 
@@ -192,25 +192,25 @@ public final class SimulatedLinks {
             return goneAt != Long.MAX_VALUE;
         }
 
-        private void notifyChange(End other, MemberState state) {
+        private void notifyChange(Endpoint other, MemberState state) {
             notifyChange(other, state, state == MemberState.UP ? null : "cut");
         }
 
-        private void notifyChange(End other, MemberState state, String problem) {
+        private void notifyChange(Endpoint other, MemberState state, String problem) {
             Member now = new Member(other.process.nodeId(), other.process, state, null, null, null, null, problem);
             Member before = members.put(other.process.nodeId(), now);
-            Member known = before != null
+            Member previous = before != null
                     ? before
                     : new Member(other.process.nodeId(), null, MemberState.GONE, null, null, null, null, "new");
-            runWhenUnfrozen(() -> watchers.forEach(watcher -> watcher.accept(new MemberChange(known, now))));
+            runWhenUnfrozen(() -> watchers.forEach(watcher -> watcher.accept(new MemberChange(previous, now))));
         }
 
         /** Freezes the process for the given time. Its links stay up, and it catches up with all events afterwards. */
-        public void freeze(Duration length) {
+        public void freeze(Duration duration) {
             isFrozen = true;
-            time.at(time.now().nanos() + length.toNanos(), () -> {
+            time.at(time.now().nanos() + duration.toNanos(), () -> {
                 isFrozen = false;
-                catchUp();
+                runDeferredTasks();
             });
         }
 
@@ -225,10 +225,10 @@ public final class SimulatedLinks {
 
         private void runWhenUnfrozen(Runnable task) {
             deferred.add(task);
-            catchUp();
+            runDeferredTasks();
         }
 
-        private void catchUp() {
+        private void runDeferredTasks() {
             while (!isFrozen && !deferred.isEmpty()) {
                 deferred.remove().run();
             }
@@ -236,29 +236,29 @@ public final class SimulatedLinks {
 
         @Override
         public boolean send(String node, Lane lane, Destination destination, Body body) {
-            End to = ends.get(node);
+            Endpoint to = ends.get(node);
             if (to == null || !areLinked(this, to)) {
                 return false;
             }
             if (!healed && random.nextDouble() < backpressureRate) {
                 return false;
             }
-            messages++;
-            bytes += body.length();
-            if (!healed && random.nextDouble() < loss || extraLoss.isLost(process, to.process, body)) {
+            messageCount++;
+            byteCount += body.length();
+            if (!healed && random.nextDouble() < lossRate || extraLoss.isLost(process, to.process, body)) {
                 return true;
             }
             scheduleDelivery(to, destination, body);
-            if (!healed && random.nextDouble() < duplication) {
+            if (!healed && random.nextDouble() < duplicationRate) {
                 scheduleDelivery(to, destination, body);
             }
             return true;
         }
 
-        private void scheduleDelivery(End to, Destination destination, Body body) {
+        private void scheduleDelivery(Endpoint to, Destination destination, Body body) {
             long delay = healed
-                    ? MILLIS
-                    : (long) (MILLIS * (0.2 + (random.nextInt(20) == 0 ? 100 : 3) * random.nextDouble()));
+                    ? NANOS_PER_MILLI
+                    : (long) (NANOS_PER_MILLI * (0.2 + (random.nextInt(20) == 0 ? 100 : 3) * random.nextDouble()));
             long at = time.now().nanos() + delay;
             if (healed || !reorders) {
                 String link = process + ">" + to.process;
@@ -296,7 +296,7 @@ public final class SimulatedLinks {
 
         @Override
         public boolean discovers() {
-            return areDiscovered;
+            return usesDiscovery;
         }
 
         @Override

@@ -42,7 +42,7 @@ class ConnectionsTests {
         List<DeadLetter> deadLetters = new ArrayList<>();
         Instance instance = instances.create(node, builder -> builder.deadLetters(deadLetters::add));
         ConnectionStateSynchronizer connections = new ConnectionsBuilder(instance.self, instance.synchronizer, managers)
-                .channel(instance.end)
+                .channel(instance.endpoint)
                 .timeSource(instances.time)
                 .scheduler(instances.time)
                 .workers(task -> instances.time.at(instances.time.now().nanos(), task))

@@ -37,20 +37,20 @@ final class DeadlockWalk {
     private final List<Caller> callers = new ArrayList<>();
     private final Map<Resource, Caller> holders = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
-    private final int locks;
+    private final int lockCount;
     private final long longWaitMillis;
     private boolean isHealed;
-    private long waits;
+    private long nextWaitNumber;
 
     int victims;
-    int victimsOfKnots;
+    int victimsInvolvingPermits;
     int abandonedWaits;
 
     DeadlockWalk(long seed) {
         this.seed = seed;
         random = new SplittableRandom(seed);
         links = new SimulatedLinks(time, random.split(), random.nextInt(3) * 0.15, 0.1, 0.05);
-        locks = random.nextInt(2, 7);
+        lockCount = random.nextInt(2, 7);
         // With a short threshold, more responses describe waits that have already ended
         longWaitMillis = random.nextBoolean() ? 1500 : 50;
         IntStream.range(0, random.nextInt(2, 5)).forEach(number -> instances.add(new Instance("node" + number)));
@@ -58,9 +58,9 @@ final class DeadlockWalk {
 
     DeadlockWalk run() {
         instances.forEach(instance -> links.connect(instance.end));
-        callers.forEach(Caller::pause);
+        callers.forEach(Caller::scheduleNextStep);
         for (int second = 0; second < 60; second++) {
-            SimulatedLinks.End end = instances.get(random.nextInt(instances.size())).end;
+            SimulatedLinks.Endpoint end = instances.get(random.nextInt(instances.size())).end;
             if (random.nextInt(8) == 0 && !end.isFrozen()) {
                 end.freeze(Duration.ofMillis(random.nextInt(5_000)));
             }
@@ -69,8 +69,8 @@ final class DeadlockWalk {
         isHealed = true;
         links.heal();
         time.advance(Duration.ofMinutes(3));
-        require(holders.isEmpty(), "a deadlock was not broken");
-        require(time.scheduled() == 0, "a detector keeps running without a long wait");
+        check(holders.isEmpty(), "a deadlock was not broken");
+        check(time.scheduled() == 0, "a detector keeps running without a long wait");
         if (!violations.isEmpty()) {
             throw new AssertionError(violations.get(0));
         }
@@ -78,13 +78,13 @@ final class DeadlockWalk {
     }
 
     /** Records the violation instead of throwing, because a detector would only log the exception. */
-    private void require(boolean holds, String violation) {
-        if (!holds) {
+    private void check(boolean condition, String violation) {
+        if (!condition) {
             violations.add(violation + "\nseed " + seed + ", at " + time.nanos() / 1_000_000 + " ms");
         }
     }
 
-    private void after(long millis, Runnable event) {
+    private void schedule(long millis, Runnable event) {
         time.at(time.nanos() + millis * 1_000_000, event);
     }
 
@@ -92,7 +92,7 @@ final class DeadlockWalk {
      * Returns the threads that the caller waits for, directly or indirectly, if all of them are blocked and the caller
      * is among them. Otherwise, returns an empty set.
      */
-    private Set<Caller> deadlockOf(Caller caller) {
+    private Set<Caller> findDeadlock(Caller caller) {
         List<Caller> reached = new ArrayList<>(List.of(caller));
         Set<Caller> blockers = new LinkedHashSet<>();
         for (int i = 0; i < reached.size(); i++) {
@@ -106,7 +106,7 @@ final class DeadlockWalk {
     }
 
     private final class Instance implements LongWaits {
-        final SimulatedLinks.End end;
+        final SimulatedLinks.Endpoint end;
         final long clockErrorMicros = random.nextLong(-2_000_000, 2_000_000);
         Runnable listener;
 
@@ -117,12 +117,12 @@ final class DeadlockWalk {
         }
 
         @Override
-        public void onLongWait(Runnable value) {
+        public void addListener(Runnable value) {
             listener = value;
         }
 
         @Override
-        public List<Wait> all() {
+        public List<Wait> list() {
             return callers.stream()
                     .filter(this::isInLongWait)
                     .map(caller -> caller.wait)
@@ -130,7 +130,7 @@ final class DeadlockWalk {
         }
 
         @Override
-        public List<Hold> holdsOf(Resource resource) {
+        public List<Hold> findHolds(Resource resource) {
             Caller holder = holders.get(resource);
             return holder != null && isInLongWait(holder) ? List.of(new Hold(resource, holder.wait)) : List.of();
         }
@@ -140,20 +140,20 @@ final class DeadlockWalk {
         }
 
         @Override
-        public void refuseVictim(Deadlock deadlock) {
+        public void abortVictim(Deadlock deadlock) {
             callers.stream()
                     .filter(caller -> isInLongWait(caller) && deadlock.victim().equals(caller.wait))
                     .findFirst()
                     .ifPresent(victim -> {
-                        require(victim.wasDeadlocked, "a victim was never deadlocked");
-                        require(!victim.wasRescued, "a deadlock has a second victim");
-                        deadlockOf(victim).forEach(member -> member.wasRescued = true);
+                        check(victim.wasDeadlocked, "a victim was never deadlocked");
+                        check(!victim.wasFreedByOtherVictim, "a deadlock has a second victim");
+                        findDeadlock(victim).forEach(member -> member.wasFreedByOtherVictim = true);
                         victims++;
-                        victimsOfKnots += deadlock.holds().stream()
+                        victimsInvolvingPermits += deadlock.holds().stream()
                                         .anyMatch(hold -> hold.holder().wanted().size() > 1)
                                 ? 1
                                 : 0;
-                        victim.giveUp();
+                        victim.abandonWait();
                     });
         }
     }
@@ -167,14 +167,14 @@ final class DeadlockWalk {
         boolean wasDeadlocked;
 
         /** Whether the caller's last deadlock was broken by another victim. */
-        boolean wasRescued;
+        boolean wasFreedByOtherVictim;
 
         Caller(Instance instance) {
             this.instance = instance;
         }
 
-        void pause() {
-            after(random.nextInt(600), this::nextStep);
+        void scheduleNextStep() {
+            schedule(random.nextInt(600), this::nextStep);
         }
 
         private void nextStep() {
@@ -182,21 +182,21 @@ final class DeadlockWalk {
             if (held > 0 && (isHealed || random.nextInt(4) < held)) {
                 releaseAll();
             } else if (!isHealed) {
-                int lock = random.nextInt(locks + 1);
-                take(lock == locks ? PERMITS : List.of(Resource.named("lock" + lock)), held > 0);
+                int lock = random.nextInt(lockCount + 1);
+                acquire(lock == lockCount ? PERMITS : List.of(Resource.named("lock" + lock)), held > 0);
             }
         }
 
-        private void take(List<Resource> wanted, boolean isHolder) {
+        private void acquire(List<Resource> wanted, boolean isHolder) {
             Resource free = wanted.stream()
                     .filter(candidate -> !holders.containsKey(candidate))
                     .findFirst()
                     .orElse(null);
             if (free != null) {
                 holders.put(free, this);
-                pause();
+                scheduleNextStep();
             } else if (wanted.stream().map(holders::get).anyMatch(this::equals)) {
-                pause();
+                scheduleNextStep();
             } else {
                 block(wanted, isHolder);
             }
@@ -204,28 +204,28 @@ final class DeadlockWalk {
 
         private void block(List<Resource> wanted, boolean isHolder) {
             long deadline = time.micros() + instance.clockErrorMicros + random.nextLong(30_000_000);
-            Wait newWait = new Wait(new Holder(instance.end.process, "worker"), waits++, deadline, wanted);
+            Wait newWait = new Wait(new Holder(instance.end.process, "worker"), nextWaitNumber++, deadline, wanted);
             wait = newWait;
-            Set<Caller> deadlock = deadlockOf(this);
+            Set<Caller> deadlock = findDeadlock(this);
             if (!deadlock.isEmpty() && deadlock.stream().allMatch(member -> member.instance == instance)) {
                 // The lock manager refuses a purely local deadlock in the same way
-                giveUp();
+                abandonWait();
                 return;
             }
             for (Caller member : deadlock) {
                 member.wasDeadlocked = true;
-                member.wasRescued = false;
+                member.wasFreedByOtherVictim = false;
             }
-            after(longWaitMillis, () -> {
+            schedule(longWaitMillis, () -> {
                 if (isHolder && newWait.equals(wait)) {
                     isWaitLong = true;
                     instance.listener.run();
                 }
             });
-            after(random.nextInt(random.nextBoolean() ? 3_000 : 60_000), () -> {
+            schedule(random.nextInt(random.nextBoolean() ? 3_000 : 60_000), () -> {
                 if (!isHealed && newWait.equals(wait)) {
                     abandonedWaits++;
-                    giveUp();
+                    abandonWait();
                 }
             });
         }
@@ -234,16 +234,16 @@ final class DeadlockWalk {
          * Ends the wait. The caller then either releases its locks or keeps them, as a caller of {@code tryAcquire}
          * may.
          */
-        void giveUp() {
+        void abandonWait() {
             endWait();
-            after(random.nextInt(50), random.nextBoolean() ? this::releaseAll : this::pause);
+            schedule(random.nextInt(50), random.nextBoolean() ? this::releaseAll : this::scheduleNextStep);
         }
 
         private void endWait() {
             wait = null;
             isWaitLong = false;
             wasDeadlocked = false;
-            wasRescued = false;
+            wasFreedByOtherVictim = false;
         }
 
         private void releaseAll() {
@@ -260,10 +260,10 @@ final class DeadlockWalk {
                         .ifPresent(next -> {
                             holders.put(resource, next);
                             next.endWait();
-                            next.pause();
+                            next.scheduleNextStep();
                         });
             }
-            pause();
+            scheduleNextStep();
         }
     }
 }

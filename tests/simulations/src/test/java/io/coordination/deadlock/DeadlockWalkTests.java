@@ -29,7 +29,7 @@ class DeadlockWalkTests {
         }
         List<int[]> counts = LongStream.range(0, SEEDS)
                 .mapToObj(seed -> new DeadlockWalk(seed).run())
-                .map(walk -> new int[] {walk.victims, walk.victimsOfKnots, walk.abandonedWaits})
+                .map(walk -> new int[] {walk.victims, walk.victimsInvolvingPermits, walk.abandonedWaits})
                 .toList();
 
         assertThat(counts.stream().mapToInt(walkCounts -> walkCounts[0]).sum())
@@ -67,7 +67,7 @@ class DeadlockWalkTests {
                         "a deadlock was not broken",
                         Mutant.of(
                                 DeadlockDetector.class,
-                                "ownWaits.isEmpty() ? Alarm.NEVER : now + ROUND_INTERVAL",
+                                "localWaits.isEmpty() ? Alarm.NEVER : now + ROUND_INTERVAL_NANOS",
                                 "Alarm.NEVER")));
     }
 }

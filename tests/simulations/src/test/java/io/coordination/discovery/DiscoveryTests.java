@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DiscoveryTests {
     private final SimulatedCluster cluster = new SimulatedCluster(1);
 
-    private SimulatedInstance startThree() {
+    private SimulatedInstance startThreeInstances() {
         SimulatedInstance a = cluster.start("a");
         cluster.start("b");
         cluster.start("c");
@@ -29,7 +29,7 @@ class DiscoveryTests {
         return a;
     }
 
-    private static List<String> present(SimulatedInstance instance) {
+    private static List<String> visibleMembers(SimulatedInstance instance) {
         return instance.members().stream()
                 .filter(member -> member.state() != MemberState.GONE)
                 .map(Member::node)
@@ -45,9 +45,9 @@ class DiscoveryTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void newInstanceJoinsWithinTwoSeconds(boolean firewall) {
-        cluster.firewallDrops = firewall;
-        startThree();
+    void newInstanceJoinsWithinTwoSeconds(boolean isFirewalled) {
+        cluster.isFirewalled = isFirewalled;
+        startThreeInstances();
         cluster.start("d");
         cluster.advance(1_900);
         cluster.assertAllMessagesDelivered();
@@ -55,29 +55,29 @@ class DiscoveryTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void stoppedAndKilledInstancesAreRemovedInTime(boolean firewall) {
-        cluster.firewallDrops = firewall;
-        SimulatedInstance a = startThree();
+    void stoppedAndKilledInstancesAreRemovedInTime(boolean isFirewalled) {
+        cluster.isFirewalled = isFirewalled;
+        SimulatedInstance a = startThreeInstances();
         cluster.running.get(2).stop();
         cluster.advance(100);
-        assertThat(present(a)).containsExactly("b");
+        assertThat(visibleMembers(a)).containsExactly("b");
         cluster.running.get(1).kill();
         cluster.advance(10_000);
-        assertThat(present(a)).isEmpty();
+        assertThat(visibleMembers(a)).isEmpty();
         cluster.advance(2_000);
         assertThat(a.members()).isEmpty();
     }
 
     @Test
     void linksBecomeDirectWhenNetworkAllows() {
-        cluster.firewallDrops = true;
+        cluster.isFirewalled = true;
         cluster.isPolled = true;
-        SimulatedInstance a = startThree();
+        SimulatedInstance a = startThreeInstances();
         assertThat(a.members())
                 .hasSize(2)
                 .allSatisfy(member -> assertThat(member.detour()).containsAnyOf("did not respond", "has not answered"));
         cluster.assertAllMessagesDelivered();
-        cluster.firewallDrops = false;
+        cluster.isFirewalled = false;
         cluster.advance(36_000);
         assertThat(a.members()).extracting(Member::detour).containsOnlyNulls();
         cluster.assertAllMessagesDelivered();
@@ -92,23 +92,23 @@ class DiscoveryTests {
         }
         cluster.advance(10_000);
         assertThat(cluster.running)
-                .allSatisfy(instance -> assertThat(present(instance)).hasSize(23));
-        long before = cluster.statements;
+                .allSatisfy(instance -> assertThat(visibleMembers(instance)).hasSize(23));
+        long before = cluster.statementCount;
         cluster.advance(25_000);
-        assertThat(cluster.statements - before).isBetween(50L, 250L);
+        assertThat(cluster.statementCount - before).isBetween(50L, 250L);
     }
 
     @Test
     void messagingContinuesWhileStoreIsUnavailable() {
-        SimulatedInstance a = startThree();
-        cluster.storeIsUnavailable = true;
+        SimulatedInstance a = startThreeInstances();
+        cluster.isStoreUnavailable = true;
         cluster.advance(30_000);
         cluster.network.breakPipes(a.host);
         cluster.advance(30_000);
         cluster.assertAllMessagesDelivered();
         assertThat(a.discovery.problem()).contains("The store is unavailable");
         cluster.start("d");
-        cluster.storeIsUnavailable = false;
+        cluster.isStoreUnavailable = false;
         cluster.advance(5_000);
         cluster.assertAllMessagesDelivered();
         assertThat(a.discovery.problem()).isNull();
@@ -116,11 +116,11 @@ class DiscoveryTests {
 
     @Test
     void clearedRegistryIsRefilledWithoutBreakingLinks() {
-        SimulatedInstance a = startThree();
+        SimulatedInstance a = startThreeInstances();
         long opened = a.discovery.channel().counts().opened();
-        cluster.rows.clear();
+        cluster.registrations.clear();
         cluster.advance(5_000);
-        assertThat(cluster.rows).hasSize(3);
+        assertThat(cluster.registrations).hasSize(3);
         assertThat(a.discovery.channel().counts().opened()).isEqualTo(opened);
         cluster.assertAllMessagesDelivered();
     }
@@ -129,29 +129,29 @@ class DiscoveryTests {
     void toleratesClockSkewOfAnHour() {
         cluster.start("early", Duration.ofHours(1));
         cluster.start("late", Duration.ofHours(-1));
-        startThree();
+        startThreeInstances();
         cluster.assertAllMessagesDelivered();
     }
 
     @Test
     void instanceRejoinsAfterBeingFrozenForAMinute() {
-        SimulatedInstance a = startThree();
+        SimulatedInstance a = startThreeInstances();
         a.freeze();
         cluster.advance(60_000);
-        assertThat(present(cluster.running.get(1))).containsExactly("c");
-        a.thaw();
+        assertThat(visibleMembers(cluster.running.get(1))).containsExactly("c");
+        a.unfreeze();
         cluster.advance(5_000);
         cluster.assertAllMessagesDelivered();
     }
 
     @Test
     void duplicateNodeIdWaitsUntilFirstInstanceLeaves() {
-        SimulatedInstance first = startThree();
+        SimulatedInstance first = startThreeInstances();
         SimulatedInstance second = cluster.start("a");
         cluster.advance(8_000);
         assertThat(second.discovery.problem()).contains("a/1 is running with the same node id");
         assertThat(first.discovery.problem()).isNull();
-        assertThat(present(second)).isEmpty();
+        assertThat(visibleMembers(second)).isEmpty();
         first.stop();
         cluster.advance(8_000);
         cluster.assertAllMessagesDelivered();
@@ -176,47 +176,47 @@ class DiscoveryTests {
     @ParameterizedTest
     @MethodSource("seeds")
     void instancesFindEachOtherAfterRandomFaults(long seed) {
-        SimulatedCluster walk = new SimulatedCluster(seed);
-        SplittableRandom random = walk.random;
-        walk.isPolled = random.nextBoolean();
-        walk.packetFilter = text -> random.nextInt(50) == 0 ? null : text;
+        SimulatedCluster simulation = new SimulatedCluster(seed);
+        SplittableRandom random = simulation.random;
+        simulation.isPolled = random.nextBoolean();
+        simulation.packetFilter = text -> random.nextInt(50) == 0 ? null : text;
         for (int step = 0; step < 100; step++) {
-            step(walk, "instance-" + random.nextInt(5));
-            walk.advance(random.nextInt(random.nextInt(5) == 0 ? 5_000 : 100));
+            step(simulation, "instance-" + random.nextInt(5));
+            simulation.advance(random.nextInt(random.nextInt(5) == 0 ? 5_000 : 100));
         }
-        walk.storeIsUnavailable = false;
-        walk.maxLatencyMillis = 2;
-        walk.packetFilter = text -> text;
-        walk.running.forEach(SimulatedInstance::thaw);
-        walk.start("last");
-        walk.advance(100_000);
-        walk.assertAllMessagesDelivered();
-        for (SimulatedInstance instance : walk.running) {
+        simulation.isStoreUnavailable = false;
+        simulation.maxLatencyMillis = 2;
+        simulation.packetFilter = text -> text;
+        simulation.running.forEach(SimulatedInstance::unfreeze);
+        simulation.start("last");
+        simulation.advance(100_000);
+        simulation.assertAllMessagesDelivered();
+        for (SimulatedInstance instance : simulation.running) {
             assertThat(instance.members())
-                    .hasSize(walk.running.size() - 1)
-                    .allMatch(member -> member.linked() != null && (walk.firewallDrops || member.detour() == null));
+                    .hasSize(simulation.running.size() - 1)
+                    .allMatch(member -> member.linked() != null && (simulation.isFirewalled || member.detour() == null));
         }
     }
 
-    private static void step(SimulatedCluster walk, String node) {
-        SimulatedInstance instance = walk.running.stream()
+    private static void step(SimulatedCluster simulation, String node) {
+        SimulatedInstance instance = simulation.running.stream()
                 .filter(candidate -> candidate.self.nodeId().equals(node))
                 .findAny()
                 .orElse(null);
         if (instance == null) {
-            walk.start(node);
+            simulation.start(node);
             return;
         }
-        instance.thaw();
-        switch (walk.random.nextInt(14)) {
+        instance.unfreeze();
+        switch (simulation.random.nextInt(14)) {
             case 0 -> instance.stop();
             case 1 -> instance.kill();
             case 2 -> instance.freeze();
-            case 3 -> walk.network.breakPipes(instance.host);
-            case 4 -> walk.rows.clear();
-            case 5 -> walk.storeIsUnavailable = !walk.storeIsUnavailable;
-            case 6 -> walk.firewallDrops = !walk.firewallDrops;
-            case 7 -> walk.maxLatencyMillis = walk.random.nextBoolean() ? 2 : 4_000;
+            case 3 -> simulation.network.breakPipes(instance.host);
+            case 4 -> simulation.registrations.clear();
+            case 5 -> simulation.isStoreUnavailable = !simulation.isStoreUnavailable;
+            case 6 -> simulation.isFirewalled = !simulation.isFirewalled;
+            case 7 -> simulation.maxLatencyMillis = simulation.random.nextBoolean() ? 2 : 4_000;
             default -> instance.publish();
         }
     }

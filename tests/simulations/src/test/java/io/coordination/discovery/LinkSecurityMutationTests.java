@@ -26,29 +26,29 @@ class LinkSecurityMutationTests {
                 mutation(
                         "an impostor",
                         Mutant.of(
-                                type("tls.PinnedKey"),
+                                loadClass("tls.PinnedKeyTrustManager"),
                                 "!fingerprintOf(chain[0].getPublicKey()).equals(fingerprint)",
                                 "false"),
                         tests -> tests.storeReaderCannotImpersonateInstance(true)),
                 mutation(
                         "an impostor",
                         Mutant.of(
-                                type("channel.Handshake"),
+                                loadClass("channel.Handshake"),
                                 "contact.encryption() instanceof Encryption.Tls tls",
                                 "$0 && role == Role.DIALER"),
                         tests -> tests.storeReaderCannotImpersonateInstance(false)),
                 mutation(
                         "a forged frame",
-                        Mutant.of(type("channel.TlsCipher"), "&& !hasDecryptedData", ""),
+                        Mutant.of(loadClass("channel.TlsCipher"), "&& !hasDecryptedData", ""),
                         tests -> tests.forgedFrameOnlyBreaksTheLink(new Frame.Refused("gone"))),
                 mutation(
                         "a dead instance",
-                        Mutant.of(type("channel.Link"), "lastCountedAt = now.nanos(); }", "lastReceivedAt = $0"),
+                        Mutant.of(loadClass("channel.Link"), "lastCountedAt = now.nanos(); }", "lastReceivedAt = $0"),
                         LinkSecurityTests::forgedFramesDoNotKeepDeadInstanceAlive),
                 mutation(
                         "a downgrade",
                         Mutant.of(
-                                type("channel.Handshake"),
+                                loadClass("channel.Handshake"),
                                 "remoteGreeting.fields().containsKey(Greeting.TLS)",
                                 "false"),
                         LinkSecurityTests::newInstancesRefuseDowngradeToLegacyCipher),
@@ -58,7 +58,7 @@ class LinkSecurityMutationTests {
                         tests -> tests.instanceWithSecretLinksOnlyToInstancesWithSameSecret(null, true, false)),
                 mutation(
                         "an instance of release 0.2",
-                        Mutant.of(type("channel.Handshake"), "&& !isCertified", "&& false"),
+                        Mutant.of(loadClass("channel.Handshake"), "&& !hasCertificate", "&& false"),
                         tests -> tests.release02InstanceLinksOnlyIfAllowed(false, true, null, "")));
     }
 
@@ -74,7 +74,7 @@ class LinkSecurityMutationTests {
         return Arguments.of(expectedViolation, mutant, rule);
     }
 
-    private static Class<?> type(String name) {
+    private static Class<?> loadClass(String name) {
         return ReflectionSupport.tryToLoadClass("io.coordination." + name)
                 .toOptional()
                 .orElseThrow();

@@ -9,7 +9,7 @@ import io.coordination.channel.Contact;
 import io.coordination.channel.Destination;
 import io.coordination.channel.Encryption;
 import io.coordination.channel.Frame;
-import io.coordination.channel.FrameBytes;
+import io.coordination.channel.FrameCodec;
 import io.coordination.channel.Greeting;
 import io.coordination.channel.Lane;
 import io.coordination.channel.Member;
@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Verifies the rules of the threat model between instances in virtual time. */
 class LinkSecurityTests {
     private static final String SECRET = "only the instances know this";
-    private static final Destination NEWS = new Destination("news");
+    private static final Destination DESTINATION = new Destination("news");
 
     private final SimulatedCluster cluster = new SimulatedCluster(1);
 
@@ -54,7 +54,7 @@ class LinkSecurityTests {
     void storeSeesNeitherMessagesNorDestinations() {
         startTwoLinkedThroughStore();
         List<String> seen = new ArrayList<>();
-        cluster.packetFilter = text -> withBytes(text, bytes -> {
+        cluster.packetFilter = text -> modifyPayload(text, bytes -> {
             seen.add(bytes);
             return bytes;
         });
@@ -66,8 +66,8 @@ class LinkSecurityTests {
 
     @Test
     void unencryptedHelloCannotBeTamperedWith() {
-        cluster.firewallDrops = true;
-        cluster.packetFilter = text -> withBytes(text, bytes -> bytes.replace("messages", "massages"));
+        cluster.isFirewalled = true;
+        cluster.packetFilter = text -> modifyPayload(text, bytes -> bytes.replace("messages", "massages"));
         SimulatedInstance a = cluster.start("a");
         cluster.start("b");
 
@@ -84,7 +84,7 @@ class LinkSecurityTests {
         SimulatedInstance a = startTwoLinkedThroughStore();
         cluster.packetFilter = text -> random.nextInt(8) > 0
                 ? text
-                : withBytes(text, bytes -> {
+                : modifyPayload(text, bytes -> {
                     int at = random.nextInt(bytes.length() + 1);
                     return bytes.substring(0, at)
                             + (char) random.nextInt(256)
@@ -106,17 +106,17 @@ class LinkSecurityTests {
     }
 
     /** Modifies the bytes of a packet, which are passed as an ISO 8859-1 string. */
-    private static String withBytes(String packet, UnaryOperator<String> change) {
-        int data = packet.lastIndexOf(' ') + 1;
-        String bytes = new String(Base64.getDecoder().decode(packet.substring(data)), StandardCharsets.ISO_8859_1);
-        return packet.substring(0, data)
+    private static String modifyPayload(String packet, UnaryOperator<String> change) {
+        int payload = packet.lastIndexOf(' ') + 1;
+        String bytes = new String(Base64.getDecoder().decode(packet.substring(payload)), StandardCharsets.ISO_8859_1);
+        return packet.substring(0, payload)
                 + Base64.getEncoder().encodeToString(change.apply(bytes).getBytes(StandardCharsets.ISO_8859_1));
     }
 
     static Stream<Frame> framesOutsideOfTls() {
         return Stream.of(
                 new Frame.Refused("b/2 is shutting down."),
-                new Frame.Message(0, NEWS, Body.of(new byte[1])),
+                new Frame.Message(0, DESTINATION, Body.of(new byte[1])),
                 new Frame.Message(0, new Destination("tls"), Body.of(new byte[100])),
                 new Frame.Acknowledged(1),
                 new Frame.Ping(0),
@@ -130,7 +130,7 @@ class LinkSecurityTests {
         SimulatedInstance a = startTwoLinkedThroughStore();
         List<MemberChange> changes = new ArrayList<>();
         a.discovery.channel().watch(changes::add);
-        a.discovery.channel().receive(NEWS, (from, body) -> a.received.add("forged"));
+        a.discovery.channel().receive(DESTINATION, (from, body) -> a.received.add("forged"));
 
         inject(a, forged);
         cluster.advance(2_000);
@@ -155,7 +155,7 @@ class LinkSecurityTests {
             cluster.advance(1_000);
         }
 
-        assertThat(linked(a)).as("a dead instance").isEmpty();
+        assertThat(linkedNodeIds(a)).as("a dead instance").isEmpty();
     }
 
     @ParameterizedTest
@@ -163,7 +163,7 @@ class LinkSecurityTests {
     void unauthenticatedCloseReasonIsNotTrusted(boolean isRefusal) {
         for (String reason : List.of("odd/1 is shutting down.", "one line\nand a forged one\u2028")) {
             SimulatedCluster isolatedCluster = new SimulatedCluster(1);
-            isolatedCluster.intercept = listener -> {
+            isolatedCluster.dialInterceptor = listener -> {
                 if (isRefusal) {
                     listener.opened(new SilentPipe());
                     listener.received(new Frame.Refused(reason));
@@ -191,15 +191,15 @@ class LinkSecurityTests {
         b.kill();
         cluster.network.breakPipes(a.host);
         String keyOfA = detailsOf(a).fingerprint();
-        Secret known = Secret.of(
+        Secret publiclyKnownSecret = Secret.of(
                 Stream.of(keyOfA, detailsOf(b).fingerprint()).sorted().collect(Collectors.joining(" ")) + " ");
         Encryption encryption =
-                triesTls ? new Encryption.Tls(new ProcessKey().towards(keyOfA, null)) : new Encryption.SharedSecret();
+                triesTls ? new Encryption.Tls(new ProcessKey().forPeer(keyOfA, null)) : new Encryption.SharedSecret();
 
         long opened = a.discovery.channel().counts().opened();
-        PeerChannel impostor = channelOf(b.self);
+        PeerChannel impostor = startChannel(b.self);
 
-        impostor.discovered(List.of(new Contact(a.self, List.of(InMemoryNetwork.address(a.host)), known, encryption)));
+        impostor.discovered(List.of(new Contact(a.self, List.of(InMemoryNetwork.address(a.host)), publiclyKnownSecret, encryption)));
         cluster.advance(2_000);
 
         assertThat(a.discovery.channel().counts().opened()).as("an impostor").isEqualTo(opened);
@@ -214,7 +214,7 @@ class LinkSecurityTests {
 
         cluster.advance(1_900);
 
-        assertThat(linked(a)).as("a downgrade").isEmpty();
+        assertThat(linkedNodeIds(a)).as("a downgrade").isEmpty();
         assertThat(a.discovery.channel().counts().refused(Cause.SECRET)).isPositive();
     }
 
@@ -227,20 +227,20 @@ class LinkSecurityTests {
         ", false, false",
         ", true, false"
     })
-    void instanceWithSecretLinksOnlyToInstancesWithSameSecret(String otherSecret, boolean firewall, boolean links) {
-        cluster.firewallDrops = firewall;
+    void instanceWithSecretLinksOnlyToInstancesWithSameSecret(String otherSecret, boolean isFirewalled, boolean shouldLink) {
+        cluster.isFirewalled = isFirewalled;
         cluster.security = new LinkSecurity(SECRET, null, null);
-        SimulatedInstance guarded = cluster.start("b");
+        SimulatedInstance instanceWithSecret = cluster.start("b");
         cluster.security = new LinkSecurity(otherSecret, null, null);
         cluster.start("a");
         cluster.start("c");
 
         cluster.advance(5_000);
 
-        assertThat(linked(guarded)).as("instances with another secret").hasSize(links ? 2 : 0);
-        assertThat(guarded.members())
+        assertThat(linkedNodeIds(instanceWithSecret)).as("instances with another secret").hasSize(shouldLink ? 2 : 0);
+        assertThat(instanceWithSecret.members())
                 .hasSize(2)
-                .allMatch(member -> links || member.problem().contains("secret"));
+                .allMatch(member -> shouldLink || member.problem().contains("secret"));
     }
 
     @ParameterizedTest
@@ -252,31 +252,31 @@ class LinkSecurityTests {
         "false, true, , presents its certificate only",
         "false, true, true, "
     })
-    void release02InstanceLinksOnlyIfAllowed(boolean hasSecret, boolean hasCertificates, Boolean legacy, String problem)
+    void release02InstanceLinksOnlyIfAllowed(boolean hasSecret, boolean hasCertificates, Boolean legacyCipher, String expectedProblem)
             throws GeneralSecurityException {
-        SSLContext unused = SSLContext.getDefault();
+        SSLContext sslContext = SSLContext.getDefault();
         cluster.security =
-                new LinkSecurity(hasSecret ? SECRET : null, hasCertificates ? unused::createSSLEngine : null, legacy);
+                new LinkSecurity(hasSecret ? SECRET : null, hasCertificates ? sslContext::createSSLEngine : null, legacyCipher);
         SimulatedInstance a = cluster.start("a");
         cluster.advance(100);
-        a.discovery.channel().receive(NEWS, (from, body) -> a.received.add("of 0.2"));
+        a.discovery.channel().receive(DESTINATION, (from, body) -> a.received.add("of 0.2"));
         ProcessId old = new ProcessId("old", 1);
         LegacyKeys keys = LegacyKeys.generate().orElseThrow();
         register(old, "1 " + keys.publicKey() + " " + "0".repeat(32) + " " + InMemoryNetwork.address("old"));
-        PeerChannel channel = channelOf(old);
+        PeerChannel channel = startChannel(old);
         String key = detailsOf(a).legacyKey();
         if (!key.equals(RegistrationDetails.NO_KEY)) {
-            channel.discovered(List.of(new Contact(a.self, List.of(), keys.secretWith(key))));
+            channel.discovered(List.of(new Contact(a.self, List.of(), keys.deriveSharedSecret(key))));
         }
 
         cluster.advance(4_000);
-        channel.send("a", Lane.DATA, NEWS, Body.of(new byte[1]));
+        channel.send("a", Lane.DATA, DESTINATION, Body.of(new byte[1]));
         cluster.advance(100);
 
-        assertThat(a.received).as("an instance of release 0.2").hasSize(problem == null ? 1 : 0);
+        assertThat(a.received).as("an instance of release 0.2").hasSize(expectedProblem == null ? 1 : 0);
         assertThat(a.members())
                 .singleElement()
-                .matches(member -> problem == null || member.problem().contains(problem));
+                .matches(member -> expectedProblem == null || member.problem().contains(expectedProblem));
     }
 
     @ParameterizedTest
@@ -295,7 +295,7 @@ class LinkSecurityTests {
 
         cluster.advance(2_000);
 
-        assertThat(linked(a)).containsExactly("b");
+        assertThat(linkedNodeIds(a)).containsExactly("b");
         assertThat(a.members().get(1).problem())
                 .contains("registration of odd/1 cannot be used")
                 .doesNotContain("\n");
@@ -306,12 +306,12 @@ class LinkSecurityTests {
         SimulatedInstance a = cluster.start("a");
         SimulatedInstance b = cluster.start("b");
         List<Body> arrived = new ArrayList<>();
-        b.discovery.channel().receive(NEWS, (from, body) -> arrived.add(body));
+        b.discovery.channel().receive(DESTINATION, (from, body) -> arrived.add(body));
         byte[] largestBody = new byte[Body.LONGEST];
         cluster.random.nextBytes(largestBody);
 
         cluster.advance(Duration.ofMinutes(62).toMillis());
-        a.discovery.channel().send("b", Lane.DATA, NEWS, Body.of(largestBody));
+        a.discovery.channel().send("b", Lane.DATA, DESTINATION, Body.of(largestBody));
         cluster.assertAllMessagesDelivered();
 
         assertThat(arrived).containsExactly(Body.of(largestBody));
@@ -319,7 +319,7 @@ class LinkSecurityTests {
     }
 
     private SimulatedInstance startTwoLinkedThroughStore() {
-        cluster.firewallDrops = true;
+        cluster.isFirewalled = true;
         SimulatedInstance a = cluster.start("a");
         cluster.packetFilter = text -> {
             lastPacket = text.startsWith(a.address()) ? lastPacket : text.split(" ");
@@ -336,11 +336,11 @@ class LinkSecurityTests {
      */
     private void inject(SimulatedInstance to, Frame frame) {
         lastPacket[2] = Long.toString(Long.parseLong(lastPacket[2]) + 1);
-        String data = Base64.getEncoder().encodeToString(FrameBytes.write(List.of(frame)));
-        to.receive(String.join(" ", lastPacket[0], lastPacket[1], lastPacket[2], "last", data));
+        String payload = Base64.getEncoder().encodeToString(FrameCodec.write(List.of(frame)));
+        to.receive(String.join(" ", lastPacket[0], lastPacket[1], lastPacket[2], "last", payload));
     }
 
-    private PeerChannel channelOf(ProcessId process) {
+    private PeerChannel startChannel(ProcessId process) {
         PeerChannel channel = new PeerChannelBuilder(
                         process, cluster.network.transport(process.nodeId()), cluster.time, cluster.time)
                 .cluster("shop")
@@ -351,14 +351,14 @@ class LinkSecurityTests {
     }
 
     private void register(ProcessId process, String details) {
-        cluster.rows.put(process.toString(), new Registry.Entry(process, details, 0, Long.MAX_VALUE));
+        cluster.registrations.put(process.toString(), new Registry.Entry(process, details, 0, Long.MAX_VALUE));
     }
 
     private RegistrationDetails detailsOf(SimulatedInstance instance) {
-        return RegistrationDetails.parse(cluster.rows.get(instance.address()).details());
+        return RegistrationDetails.parse(cluster.registrations.get(instance.address()).details());
     }
 
-    private static List<String> linked(SimulatedInstance instance) {
+    private static List<String> linkedNodeIds(SimulatedInstance instance) {
         return instance.members().stream()
                 .filter(member -> member.linked() != null)
                 .map(Member::node)

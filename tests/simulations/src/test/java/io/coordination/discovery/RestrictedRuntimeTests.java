@@ -17,15 +17,15 @@ class RestrictedRuntimeTests {
 
     @Test
     void instancesLinkWithoutX25519AsInFipsMode() throws IOException {
-        assertThat(outputWithout("X25519|X448|XDH")).contains("All messages were delivered.");
+        assertThat(runWithoutAlgorithms("X25519|X448|XDH")).contains("All messages were delivered.");
     }
 
     @Test
     void startupWithoutAnyCurveFailsWithExplanation() throws IOException {
-        assertThat(outputWithout(".*")).contains("LinkException", "jdk.crypto.ec");
+        assertThat(runWithoutAlgorithms(".*")).contains("LinkException", "jdk.crypto.ec");
     }
 
-    private static String outputWithout(String algorithms) throws IOException {
+    private static String runWithoutAlgorithms(String algorithms) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         Process process = new ProcessBuilder(
                         java,
@@ -39,14 +39,14 @@ class RestrictedRuntimeTests {
         return new String(process.getInputStream().readAllBytes(), UTF_8);
     }
 
-    public static void main(String[] missing) {
+    public static void main(String[] arguments) {
         Provider original = Security.getProvider("SunEC");
         Security.removeProvider(original.getName());
         // Keep the same name, because the JDK's keys look up their provider by name
         Security.addProvider(new Provider(original.getName(), "1", "fewer curves") {
             @Override
             public Provider.Service getService(String type, String algorithm) {
-                return algorithm.matches("(?i)" + missing[0]) ? null : original.getService(type, algorithm);
+                return algorithm.matches("(?i)" + arguments[0]) ? null : original.getService(type, algorithm);
             }
         });
         SimulatedCluster cluster = new SimulatedCluster(1);

@@ -41,15 +41,15 @@ final class SimulatedCluster {
     /** Bandwidth is unlimited, because signatures vary in length, which must not make a seeded run nondeterministic. */
     final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), Long.MAX_VALUE);
 
-    final Map<String, Entry> rows = new HashMap<>();
+    final Map<String, Entry> registrations = new HashMap<>();
     final List<SimulatedInstance> running = new ArrayList<>();
     final SplittableRandom random;
 
-    boolean storeIsUnavailable;
-    boolean firewallDrops;
+    boolean isStoreUnavailable;
+    boolean isFirewalled;
     boolean isPolled;
     int maxLatencyMillis = 2;
-    long statements;
+    long statementCount;
 
     /** The security settings for instances that are started later. */
     LinkSecurity security = LinkSecurity.DEFAULT;
@@ -61,7 +61,7 @@ final class SimulatedCluster {
     UnaryOperator<String> registrationFilter = details -> details;
 
     /** Handles direct connection attempts instead of the network, or null to use the network. */
-    Consumer<Pipe.Listener> intercept;
+    Consumer<Pipe.Listener> dialInterceptor;
 
     private final Map<String, SimulatedInstance> mailboxes = new HashMap<>();
 
@@ -99,8 +99,8 @@ final class SimulatedCluster {
     }
 
     private void recordStatement() {
-        statements++;
-        if (storeIsUnavailable) {
+        statementCount++;
+        if (isStoreUnavailable) {
             throw new IllegalStateException("The store is unavailable.");
         }
     }
@@ -121,7 +121,7 @@ final class SimulatedCluster {
             self = new ProcessId(node, mailboxes.size() + 1);
             host = "host-" + self.incarnation();
             TimeSource clock = () -> new Moment(time.nanos(), time.now().micros() + clockAhead.toNanos() / 1_000);
-            Scheduler timer = new Scheduler() {
+            Scheduler scheduler = new Scheduler() {
                 @Override
                 public Scheduled at(long nanos, Runnable task) {
                     return time.at(nanos, () -> {
@@ -144,13 +144,13 @@ final class SimulatedCluster {
                     new SimulatedTransport(host),
                     security,
                     clock,
-                    timer,
-                    task -> timer.at(time.nanos() + 1_000 + random.nextLong(maxLatencyMillis * 1_000_000L), task));
+                    scheduler,
+                    task -> scheduler.at(time.nanos() + 1_000 + random.nextLong(maxLatencyMillis * 1_000_000L), task));
             messages = new SynchronizerBuilder(self, new TextCodec())
                     .channel(discovery.channel())
                     .timeSource(clock)
-                    .scheduler(timer)
-                    .workers(task -> timer.at(time.nanos(), task))
+                    .scheduler(scheduler)
+                    .workers(task -> scheduler.at(time.nanos(), task))
                     .farewell(Duration.ZERO)
                     .build();
             messages.subscribe(Subscriber.of("talk", String.class, message -> received.add(message.payload())));
@@ -187,7 +187,7 @@ final class SimulatedCluster {
             network.unplug(host);
         }
 
-        void thaw() {
+        void unfreeze() {
             if (isFrozen) {
                 isFrozen = false;
                 network.plugIn(host);
@@ -202,26 +202,26 @@ final class SimulatedCluster {
         public void put(String id, ProcessId process, String details, Duration lifetime) {
             recordStatement();
             long now = time.now().micros();
-            Entry before = rows.get(id);
-            rows.put(
+            Entry previous = registrations.get(id);
+            registrations.put(
                     id,
                     new Entry(
                             process,
                             registrationFilter.apply(details),
-                            before != null && before.until() > now ? before.since() : now,
+                            previous != null && previous.until() > now ? previous.since() : now,
                             now + lifetime.toNanos() / 1_000));
         }
 
         @Override
         public void remove(String id) {
             recordStatement();
-            rows.remove(id);
+            registrations.remove(id);
         }
 
         @Override
         public List<Entry> list() {
             recordStatement();
-            return rows.values().stream()
+            return registrations.values().stream()
                     .filter(row -> row.until() > time.now().micros())
                     .toList();
         }
@@ -232,21 +232,21 @@ final class SimulatedCluster {
         }
 
         @Override
-        public void open(Consumer<String> value) {
-            receiver = value;
+        public void open(Consumer<String> packetReceiver) {
+            receiver = packetReceiver;
         }
 
         @Override
-        public void send(List<Packet> sent) {
+        public void send(List<Packet> outgoingPackets) {
             recordStatement();
-            for (Packet packet : sent) {
-                SimulatedInstance to = mailboxes.get(packet.to());
+            for (Packet packet : outgoingPackets) {
+                SimulatedInstance recipient = mailboxes.get(packet.to());
                 String text = packetFilter.apply(packet.text());
-                if (text != null && to != null) {
-                    to.packets.add(text);
+                if (text != null && recipient != null) {
+                    recipient.packets.add(text);
                 }
-                if (!isPolled && to != null && !to.isFrozen) {
-                    time.at(time.nanos(), to::drainPackets);
+                if (!isPolled && recipient != null && !recipient.isFrozen) {
+                    time.at(time.nanos(), recipient::drainPackets);
                 }
             }
         }
@@ -299,9 +299,9 @@ final class SimulatedCluster {
 
         @Override
         public void dial(URI address, Pipe.Listener listener) {
-            if (intercept != null) {
-                intercept.accept(listener);
-            } else if (!firewallDrops && !address.equals(UNREACHABLE)) {
+            if (dialInterceptor != null) {
+                dialInterceptor.accept(listener);
+            } else if (!isFirewalled && !address.equals(UNREACHABLE)) {
                 transport.dial(address, listener);
             }
         }
@@ -314,8 +314,8 @@ final class SimulatedCluster {
 
     private static final class TextCodec implements PayloadCodec {
         @Override
-        public byte[] write(Object value) {
-            return value.toString().getBytes(StandardCharsets.UTF_8);
+        public byte[] write(Object packetReceiver) {
+            return packetReceiver.toString().getBytes(StandardCharsets.UTF_8);
         }
 
         @Override

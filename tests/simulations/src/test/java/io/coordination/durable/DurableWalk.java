@@ -35,10 +35,10 @@ final class DurableWalk {
 
     private static final String PER_INSTANCE_LISTENER = "mails";
     private static final String POISONED_KEY = "k0";
-    private static final long MILLI = 1_000_000;
-    private static final long SECOND = 1_000 * MILLI;
-    private static final long EVICTION_TIMEOUT = 30 * SECOND;
-    private static final long FAULTS_END = 90 * SECOND;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long NANOS_PER_SECOND = 1_000 * NANOS_PER_MILLI;
+    private static final long EVICTION_TIMEOUT = 30 * NANOS_PER_SECOND;
+    private static final long FAULTS_END = 90 * NANOS_PER_SECOND;
 
     private static final SubscriberOptions OPTIONS =
             OncePerApplication.DEFAULTS.withConcurrency(2).withBackoff(Duration.ofSeconds(1), Duration.ofSeconds(4));
@@ -57,10 +57,10 @@ final class DurableWalk {
     private final List<Instance> instances = new ArrayList<>();
 
     /** The positions that the once-per-application listener has not handled yet, by key. */
-    private final Map<String, Deque<Long>> unshipped = new TreeMap<>();
+    private final Map<String, Deque<Long>> unhandledOncePositions = new TreeMap<>();
 
-    private final Set<Long> unmailed = new TreeSet<>();
-    private final Map<Long, Long> pausedUntil = new HashMap<>();
+    private final Set<Long> unhandledPerInstancePositions = new TreeSet<>();
+    private final Map<Long, Long> backoffUntil = new HashMap<>();
 
     private long now;
     private long order;
@@ -81,26 +81,26 @@ final class DurableWalk {
         runUntil(FAULTS_END, () -> false);
         start(List.of(ONCE_LISTENER, PER_INSTANCE_LISTENER));
         runUntil(
-                now + 120 * SECOND,
-                () -> unshipped.entrySet().stream()
+                now + 120 * NANOS_PER_SECOND,
+                () -> unhandledOncePositions.entrySet().stream()
                         .allMatch(
                                 key -> key.getValue().isEmpty() || key.getKey().equals(POISONED_KEY)),
                 "a failing key has blocked other keys");
         isPoisoned = false;
         runUntil(
-                now + 120 * SECOND,
+                now + 120 * NANOS_PER_SECOND,
                 () -> tables.log.isEmpty() && tables.keys.isEmpty() && tables.deliveries.isEmpty(),
                 "rows remain");
         return this;
     }
 
-    private void runUntil(long end, BooleanSupplier isDone, String violation) {
-        runUntil(end, isDone);
+    private void runUntil(long finishCall, BooleanSupplier isDone, String violation) {
+        runUntil(finishCall, isDone);
         check(isDone.getAsBoolean(), violation);
     }
 
-    private void runUntil(long end, BooleanSupplier isDone) {
-        while (!events.isEmpty() && events.element().at() <= end && !isDone.getAsBoolean()) {
+    private void runUntil(long finishCall, BooleanSupplier isDone) {
+        while (!events.isEmpty() && events.element().at() <= finishCall && !isDone.getAsBoolean()) {
             Event event = events.remove();
             now = event.at();
             tables.now = now / 1_000;
@@ -113,7 +113,7 @@ final class DurableWalk {
         events.add(new Event(Math.max(time, now), order, action));
     }
 
-    private boolean isFault(int oneIn) {
+    private boolean shouldInjectFault(int oneIn) {
         return now < FAULTS_END && random.nextInt(oneIn) == 0;
     }
 
@@ -121,12 +121,12 @@ final class DurableWalk {
         for (int count = random.nextInt(1, 8); count > 0; count--) {
             String key = "k" + random.nextInt(6);
             long position = tables.append(key).position();
-            unshipped.computeIfAbsent(key, unused -> new ArrayDeque<>()).add(position);
-            unmailed.add(position);
+            unhandledOncePositions.computeIfAbsent(key, unused -> new ArrayDeque<>()).add(position);
+            unhandledPerInstancePositions.add(position);
         }
         instances.stream()
-                .filter(instance -> !isFault(5))
-                .forEach(instance -> instance.after(MILLI, () -> instance.dispatcher.wake(now)));
+                .filter(instance -> !shouldInjectFault(5))
+                .forEach(instance -> instance.after(NANOS_PER_MILLI, () -> instance.dispatcher.wake(now)));
     }
 
     private void injectFault() {
@@ -146,7 +146,7 @@ final class DurableWalk {
         } else if (kind == 4) {
             instance.after(0, () -> instance.dispatcher.stop(now));
         } else {
-            instance.resumesAt = Math.max(instance.resumesAt, Math.min(FAULTS_END, now + random.nextLong(20 * SECOND)));
+            instance.resumesAt = Math.max(instance.resumesAt, Math.min(FAULTS_END, now + random.nextLong(20 * NANOS_PER_SECOND)));
         }
     }
 
@@ -159,7 +159,7 @@ final class DurableWalk {
 
     private void check(boolean condition, String violation) {
         if (!condition) {
-            throw new AssertionError(violation + "\nseed " + seed + ", at " + now / MILLI + " ms");
+            throw new AssertionError(violation + "\nseed " + seed + ", at " + now / NANOS_PER_MILLI + " ms");
         }
     }
 
@@ -173,7 +173,7 @@ final class DurableWalk {
         final List<String> listeners;
         final Dispatcher dispatcher;
         long resumesAt;
-        long alarm = Alarm.NEVER;
+        long alarmAt = Alarm.NEVER;
         long position;
         boolean wasEvicted;
 
@@ -190,7 +190,7 @@ final class DurableWalk {
                     after(resumesAt - now, action);
                 } else if (instances.contains(this)) {
                     action.run();
-                    settle();
+                    dispatchPendingWork();
                 }
             });
         }
@@ -209,47 +209,47 @@ final class DurableWalk {
         }
 
         void heartbeat() {
-            if (!listeners.stream().allMatch(listener -> tables.heartbeat(listener, node))) {
+            if (!listeners.stream().allMatch(listener -> tables.recordHeartbeat(listener, node))) {
                 wasEvicted = true;
                 long unused = register();
             }
             if (listeners.contains(PER_INSTANCE_LISTENER)) {
-                mail();
+                runPerInstanceListener();
             }
             tables.apply(Retention.cleanUp(tables.progress(), EVICTION_TIMEOUT / 1_000, 0));
             Map<Long, LogEntry> deleted = tables.log.headMap(tables.progress().start(), true);
             deleted.values()
                     .forEach(entry -> check(
-                            !unmailed.contains(entry.position())
-                                    && !unshipped.get(keyOf(entry)).contains(entry.position()),
+                            !unhandledPerInstancePositions.contains(entry.position())
+                                    && !unhandledOncePositions.get(keyOf(entry)).contains(entry.position()),
                             "an unhandled message was deleted"));
             deleted.clear();
             dispatcher.wake(now);
-            after(SECOND, this::heartbeat);
+            after(NANOS_PER_SECOND, this::heartbeat);
         }
 
         /** Handles a random number of messages, so that some instances are slower than others. */
-        private void mail() {
+        private void runPerInstanceListener() {
             for (int count = random.nextInt(now < FAULTS_END ? 6 : 50); count > 0 && position < tables.head; count--) {
                 check(tables.log.containsKey(position + 1) || wasEvicted, "a running instance has missed a message");
-                unmailed.remove(++position);
+                unhandledPerInstancePositions.remove(++position);
             }
             tables.advance(PER_INSTANCE_LISTENER, node, position);
         }
 
-        private void settle() {
+        private void dispatchPendingWork() {
             if (listeners.contains(ONCE_LISTENER)) {
                 for (Call call = dispatcher.nextCall(now); call != null; call = dispatcher.nextCall(now)) {
-                    begin(call);
+                    startCall(call);
                 }
                 Poll poll = dispatcher.nextPoll(now);
                 if (poll != null) {
-                    send(poll);
+                    sendPoll(poll);
                 }
-                long due = dispatcher.due();
-                if (due < alarm) {
-                    alarm = due;
-                    after(Math.max(0, due - now), () -> alarm = alarm == due ? Alarm.NEVER : alarm);
+                long due = dispatcher.nextDueAt();
+                if (due < alarmAt) {
+                    alarmAt = due;
+                    after(Math.max(0, due - now), () -> alarmAt = alarmAt == due ? Alarm.NEVER : alarmAt);
                 }
             }
             if (dispatcher.isFinished()) {
@@ -258,10 +258,10 @@ final class DurableWalk {
             }
         }
 
-        private void send(Poll poll) {
+        private void sendPoll(Poll poll) {
             at(now + delay(), () -> {
-                if (isFault(40)) {
-                    after(delay(), () -> dispatcher.pollFailed(now));
+                if (shouldInjectFault(40)) {
+                    after(delay(), () -> dispatcher.onPollFailed(now));
                     return;
                 }
                 Map<String, KeyRow> before = Map.copyOf(tables.keys);
@@ -270,53 +270,53 @@ final class DurableWalk {
                 poll.releases().stream()
                         .filter(release -> before.containsKey(release.key())
                                 && before.get(release.key()).owner().equals(node))
-                        .forEach(release -> pausedUntil.put(
-                                release.position(), tables.now + release.pause().toNanos() / 1_000));
-                after(delay(), isFault(40) ? () -> dispatcher.pollFailed(now) : () -> dispatcher.polled(result, now));
+                        .forEach(release -> backoffUntil.put(
+                                release.position(), tables.now + release.backoff().toNanos() / 1_000));
+                after(delay(), shouldInjectFault(40) ? () -> dispatcher.onPollFailed(now) : () -> dispatcher.onPollCompleted(result, now));
             });
         }
 
         private void checkOwnerChange(KeyRow before) {
             if (!before.owner().isEmpty() && !before.owner().equals(node)) {
                 KeyRow after = tables.keys.get(before.key());
-                boolean isTaken = after == null || !after.owner().equals(before.owner());
-                check(!isTaken || before.dueAt() <= tables.now, "a lease was taken from its owner");
-                takeovers += isTaken ? 1 : 0;
+                boolean isTakenOver = after == null || !after.owner().equals(before.owner());
+                check(!isTakenOver || before.dueAt() <= tables.now, "a lease was taken from its owner");
+                takeovers += isTakenOver ? 1 : 0;
             }
         }
 
         private long delay() {
-            return isFault(60) ? random.nextLong(15 * SECOND) : random.nextLong(MILLI, 5 * MILLI);
+            return shouldInjectFault(60) ? random.nextLong(15 * NANOS_PER_SECOND) : random.nextLong(NANOS_PER_MILLI, 5 * NANOS_PER_MILLI);
         }
 
-        private void begin(Call call) {
+        private void startCall(Call call) {
             KeyRow row = tables.keys.get(call.key());
             long position = call.entry().position();
             check(
                     row != null && row.owner().equals(node) && row.dueAt() > tables.now,
                     "a message began without a lease");
             check(
-                    tables.now >= pausedUntil.getOrDefault(position, 0L),
+                    tables.now >= backoffUntil.getOrDefault(position, 0L),
                     "a message was redelivered before its backoff had ended");
             after(
-                    isFault(12) ? random.nextLong(14 * SECOND) : random.nextLong(40 * MILLI),
-                    () -> dispatcher.ended(call, end(call), now));
+                    shouldInjectFault(12) ? random.nextLong(14 * NANOS_PER_SECOND) : random.nextLong(40 * NANOS_PER_MILLI),
+                    () -> dispatcher.onCallEnded(call, finishCall(call), now));
         }
 
-        private Outcome end(Call call) {
+        private Outcome finishCall(Call call) {
             long position = call.entry().position();
-            if (isFault(15) || (isPoisoned && call.key().equals(POISONED_KEY) && now > FAULTS_END / 2)) {
+            if (shouldInjectFault(15) || (isPoisoned && call.key().equals(POISONED_KEY) && now > FAULTS_END / 2)) {
                 return random.nextBoolean() ? Outcome.FAILED : Outcome.UNAVAILABLE;
             }
             if (tables.deliveries.remove(position) == null) {
                 lostRaces++;
                 return Outcome.LOST;
             }
-            Deque<Long> keyPositions = unshipped.get(call.key());
+            Deque<Long> keyPositions = unhandledOncePositions.get(call.key());
             check(keyPositions.contains(position), "a message was handled twice");
             check(keyPositions.remove() == position, "a message overtook an earlier message with the same key");
             // The response to the commit may be lost
-            return isFault(30) ? Outcome.FAILED : Outcome.DONE;
+            return shouldInjectFault(30) ? Outcome.FAILED : Outcome.DONE;
         }
     }
 }

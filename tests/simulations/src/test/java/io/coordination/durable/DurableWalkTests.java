@@ -44,77 +44,77 @@ class DurableWalkTests {
     }
 
     static Stream<Mutation> mutations() {
-        String overtook = "a message overtook an earlier message with the same key";
-        String deleted = "an unhandled message was deleted";
-        String withoutLease = "a message began without a lease";
-        String taken = "a lease was taken from its owner";
+        String outOfOrder = "a message overtook an earlier message with the same key";
+        String deletedUnhandled = "an unhandled message was deleted";
+        String startedWithoutLease = "a message began without a lease";
+        String leaseTakenFromOwner = "a lease was taken from its owner";
         return Stream.of(
                 new Mutation(
                         "a key continues after a failure",
-                        overtook,
+                        outOfOrder,
                         Mutant.of(Dispatcher.class, "outcome == Outcome.DONE && !held", "!held")),
                 new Mutation(
                         "a lease is measured from the response",
-                        withoutLease,
+                        startedWithoutLease,
                         Mutant.of(
                                 Dispatcher.class,
-                                "Math.min(now + TIME_SLICE, polledAt + LEASE - MARGIN)",
-                                "now + TIME_SLICE")),
+                                "Math.min(now + TIME_SLICE_NANOS, polledAt + LEASE_NANOS - LEASE_MARGIN_NANOS)",
+                                "now + TIME_SLICE_NANOS")),
                 new Mutation(
                         "a claimed key is kept indefinitely",
-                        withoutLease,
+                        startedWithoutLease,
                         Mutant.of(Dispatcher.class, "isStopped || now >= held.startDeadline", "isStopped")
                                 .and(Dispatcher.class, "held -> held.startDeadline", "held -> Alarm.NEVER")),
                 new Mutation(
                         "new messages ignore rows that were not read",
-                        taken,
+                        leaseTakenFromOwner,
                         Mutant.of(KeyAssignment.class, "snapshot.earliest().size() <= poll.maxKeys();", "true;")),
                 new Mutation(
                         "a former owner releases a key",
-                        taken,
+                        leaseTakenFromOwner,
                         Mutant.of(
                                 KeyAssignment.class, "row != null && row.owner().equals(poll.owner())", "row != null")),
                 new Mutation(
                         "a failure has no backoff",
                         "a message was redelivered before its backoff had ended",
-                        Mutant.of(KeyAssignment.class, "now + micros(release.pause())", "now")),
+                        Mutant.of(KeyAssignment.class, "now + toMicros(release.backoff())", "now")),
                 new Mutation(
                         "grouping by key does not advance the cursor",
                         "a message was handled twice|the instances poll endlessly",
                         Mutant.of(KeyAssignment.class, "transaction.write(cursor,", "transaction.write(0,")),
                 new Mutation(
                         "a key with deliveries is deleted",
-                        overtook + "|a failing key.*|rows remain",
+                        outOfOrder + "|a failing key.*|rows remain",
                         Mutant.of(
                                 KeyAssignment.class,
                                 "if (row.first() == 0) {",
-                                "if (row.first() == 0 || due.size() > poll.maxKeys()) {")),
+                                "if (row.first() == 0 || dueRows.size() > poll.maxKeys()) {")),
                 new Mutation(
                         "a message that was only assigned to a key counts as handled",
-                        deleted,
+                        deletedUnhandled,
                         Mutant.of(TopicProgress.class, "pendingOf(listener.listener()).first() - 1", "Long.MAX_VALUE")),
                 new Mutation(
                         "messages are retained only for running listeners",
-                        deleted,
+                        deletedUnhandled,
                         Mutant.of(
                                 Retention.class,
                                 "if (cursor.isListener()) {",
-                                "if (cursor.isListener() && !progress.running(cursor.listener()).isEmpty()) {")),
+                                "if (cursor.isListener() && !progress.findRunningInstances(cursor.listener()).isEmpty()) {")),
                 new Mutation(
                         "messages are not retained for a slow instance",
                         "a running instance has missed a message",
                         Mutant.of(
                                 Retention.class,
                                 "} else if (cursor.kind() == Kind.READER) {",
-                                "} else if (handled < 0) {")),
+                                "} else if (handledUpTo < 0) {")),
                 new Mutation(
                         "a new instance starts at the head",
-                        deleted,
+                        deletedUnhandled,
                         Mutant.of(
-                                Retention.class, ".orElse(progress.handledBy(listener))", ".orElse(progress.head())")),
+                                Retention.class, ".orElse(progress.handledPosition(listener))", ".orElse(progress.head())")),
                 new Mutation(
                         "the first listeners start at the head",
-                        deleted + "|" + overtook,
+                        deletedUnhandled + "|" + outOfOrder,
                         Mutant.of(
                                 Retention.class,
                                 "? progress.start() : progress.head()",

@@ -6,7 +6,7 @@ import io.coordination.channel.Body;
 import io.coordination.durable.Cursor.Kind;
 import io.coordination.durable.Cursors.Changes;
 import io.coordination.durable.KeyTransaction.KeyRow;
-import io.coordination.durable.TopicProgress.Pending;
+import io.coordination.durable.TopicProgress.PendingWork;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,7 +50,7 @@ final class SimulatedTables implements KeyTransaction {
     TopicProgress progress() {
         List<Cursor> allCursors = new ArrayList<>(cursors.values());
         allCursors.add(new Cursor(Kind.HEAD, TOPIC, "", "", head, 0));
-        Pending pending = new Pending(
+        PendingWork pending = new PendingWork(
                 deliveries.isEmpty() ? Long.MAX_VALUE : deliveries.firstKey(),
                 keys.values().stream().mapToLong(KeyRow::dueAt).min().orElse(Long.MAX_VALUE));
         return new TopicProgress(
@@ -67,22 +67,22 @@ final class SimulatedTables implements KeyTransaction {
                 .forEach(cursor -> cursors.merge(
                         id(cursor.listener(), cursor.node()),
                         cursor,
-                        (old, put) -> put.at(Math.max(old.position(), put.position()))));
+                        (existing, put) -> put.withPosition(Math.max(existing.position(), put.position()))));
         changes.delete().forEach(cursor -> cursors.remove(id(cursor.listener(), cursor.node())));
     }
 
     /** Records a heartbeat, and returns whether the instance is still registered. */
-    boolean heartbeat(String listener, String node) {
+    boolean recordHeartbeat(String listener, String node) {
         return cursors.computeIfPresent(
                         id(listener, node),
-                        (id, old) -> new Cursor(old.kind(), TOPIC, listener, node, old.position(), now))
+                        (id, existing) -> new Cursor(existing.kind(), TOPIC, listener, node, existing.position(), now))
                 != null;
     }
 
     void advance(String listener, String node, long position) {
         Stream.of("", node)
                 .forEach(cursorNode -> cursors.computeIfPresent(
-                        id(listener, cursorNode), (id, old) -> old.at(Math.max(old.position(), position))));
+                        id(listener, cursorNode), (id, existing) -> existing.withPosition(Math.max(existing.position(), position))));
     }
 
     private static String id(String listener, String node) {
@@ -95,19 +95,19 @@ final class SimulatedTables implements KeyTransaction {
                 now,
                 requestedKeys.stream()
                         .filter(keys::containsKey)
-                        .map(key -> withFirst(keys.get(key)))
+                        .map(key -> withFirstPosition(keys.get(key)))
                         .toList(),
                 keys.values().stream()
                         .sorted(Comparator.comparingLong(KeyRow::dueAt))
                         .limit(earliest)
-                        .map(this::withFirst)
+                        .map(this::withFirstPosition)
                         .toList(),
                 log.tailMap(cursors.get(id(ONCE_LISTENER, "")).position(), false).values().stream()
                         .limit(messages)
                         .toList());
     }
 
-    private KeyRow withFirst(KeyRow row) {
+    private KeyRow withFirstPosition(KeyRow row) {
         return new KeyRow(
                 row.key(),
                 row.owner(),
@@ -124,8 +124,8 @@ final class SimulatedTables implements KeyTransaction {
     }
 
     @Override
-    public Stored read(List<String> candidateKeys, List<String> claimed, int deliveriesPerKey) {
-        return new Stored(
+    public StoredKeys read(List<String> candidateKeys, List<String> claimed, int deliveriesPerKey) {
+        return new StoredKeys(
                 candidateKeys.stream().filter(keys::containsKey).collect(Collectors.toSet()),
                 claimed.stream()
                         .collect(Collectors.toMap(

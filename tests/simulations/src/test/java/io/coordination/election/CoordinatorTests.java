@@ -60,7 +60,7 @@ class CoordinatorTests {
         threads.shutdownNow();
     }
 
-    private Leadership lead() {
+    private Leadership becomeLeader() {
         coordinator.start();
         while (!coordinator.isLeader(GROUP)) {
             time.advance(Duration.ofMillis(1));
@@ -70,14 +70,14 @@ class CoordinatorTests {
 
     @Test
     void leadershipIsReleasedAfterItsWorkEnds() throws Exception {
-        Leadership leadership = lead();
-        CompletableFuture<String> inside = new CompletableFuture<>();
+        Leadership leadership = becomeLeader();
+        CompletableFuture<String> workStarted = new CompletableFuture<>();
         CountDownLatch interrupted = new CountDownLatch(1);
-        CompletableFuture<String> ended = new CompletableFuture<>();
+        CompletableFuture<String> outcome = new CompletableFuture<>();
         threads.execute(() -> {
             try {
-                ended.complete(coordinator.callAsLeader(GROUP, now -> {
-                    inside.complete("inside");
+                outcome.complete(coordinator.callAsLeader(GROUP, current -> {
+                    workStarted.complete("inside");
                     try {
                         new CountDownLatch(1).await();
                     } finally {
@@ -87,10 +87,10 @@ class CoordinatorTests {
                     return "never";
                 }));
             } catch (InterruptedException stopped) {
-                ended.complete("stopped");
+                outcome.complete("stopped");
             }
         });
-        inside.get();
+        workStarted.get();
 
         CompletableFuture<?> stepDown = coordinator.stepDown(GROUP).toCompletableFuture();
 
@@ -101,7 +101,7 @@ class CoordinatorTests {
         release.countDown();
         stepDown.get();
         assertThat(leadership.lease().remaining()).isZero();
-        assertThat(ended.get()).isEqualTo("stopped");
+        assertThat(outcome.get()).isEqualTo("stopped");
         assertThat(log).isEmpty();
         assertThat(coordinator.status(GROUP).leader()).isNull();
     }
@@ -116,7 +116,7 @@ class CoordinatorTests {
 
     @Test
     void blockedListenerDoesNotKeepLeadershipForever() throws Exception {
-        Leadership leadership = lead();
+        Leadership leadership = becomeLeader();
         CountDownLatch notified = new CountDownLatch(1);
         Object unused = coordinator.watch(new LeadershipListener() {
             @Override
@@ -155,26 +155,26 @@ class CoordinatorTests {
         });
         assertThat(first).isNotEqualTo(second);
 
-        lead();
+        becomeLeader();
 
         assertThat(notified.get()).isEqualTo(GROUP);
     }
 
     @Test
     void lateListenerIsNotifiedOfCurrentState() throws Exception {
-        Leadership leadership = lead();
+        Leadership leadership = becomeLeader();
         CompletableFuture<String> notified = new CompletableFuture<>();
         Object unused = coordinator.watch(new LeadershipListener() {
             private @Nullable Leader leader;
 
             @Override
-            public void changed(String group, @Nullable Leader now) {
-                leader = now;
+            public void changed(String group, @Nullable Leader current) {
+                leader = current;
             }
 
             @Override
-            public void elected(Leadership now) {
-                notified.complete(now.term() + " " + leader);
+            public void elected(Leadership current) {
+                notified.complete(current.term() + " " + leader);
             }
         });
         assertThat(notified.get())
@@ -183,17 +183,17 @@ class CoordinatorTests {
 
     @Test
     void stepDownWaitsForAsynchronousWork() throws Exception {
-        lead();
-        CompletableFuture<Void> end = new CompletableFuture<>();
+        becomeLeader();
+        CompletableFuture<Void> workCompletion = new CompletableFuture<>();
         CountDownLatch stopped = new CountDownLatch(1);
-        Leadership leadership = coordinator.leadUntil(GROUP, end, stopped::countDown);
+        Leadership leadership = coordinator.leadUntil(GROUP, workCompletion, stopped::countDown);
 
         CompletableFuture<?> stepDown = coordinator.stepDown(GROUP).toCompletableFuture();
 
         stopped.await();
         assertThat(stepDown).isNotDone();
         assertThat(leadership.lease().remaining()).isPositive();
-        end.complete(null);
+        workCompletion.complete(null);
         stepDown.get();
         assertThat(leadership.lease().remaining()).isZero();
         assertThat(log).isEmpty();
@@ -201,11 +201,11 @@ class CoordinatorTests {
 
     @Test
     void pausedLeaderDetectsLostLeadership() {
-        Leadership leadership = lead();
+        Leadership leadership = becomeLeader();
 
-        assertThatThrownBy(() -> coordinator.callAsLeader(GROUP, now -> {
+        assertThatThrownBy(() -> coordinator.callAsLeader(GROUP, current -> {
                     time.suspend(Duration.ofMinutes(1));
-                    assertThat(now.isHeld()).isFalse();
+                    assertThat(current.isHeld()).isFalse();
                     return null;
                 }))
                 .isInstanceOf(LeaseLostException.class);
@@ -213,12 +213,12 @@ class CoordinatorTests {
         assertThatThrownBy(leadership::ensureHeld)
                 .isInstanceOf(NotLeaderException.class)
                 .hasMessageContaining(leadership.term().toString());
-        assertThat(lead().term()).isGreaterThan(leadership.term());
+        assertThat(becomeLeader().term()).isGreaterThan(leadership.term());
     }
 
     @Test
     void singleInstanceReacquiresLostLeaseImmediately() {
-        Leadership leadership = lead();
+        Leadership leadership = becomeLeader();
         time.suspend(Duration.ofMinutes(1));
         assertThat(leadership.isHeld()).isFalse();
 
@@ -253,12 +253,12 @@ class CoordinatorTests {
                 time.advance(Duration.ofMillis(100));
             }
             Leadership leadership = coordinators.get(leader).leadership(GROUP).orElseThrow();
-            Leader known = new Leader(new ProcessId(leader == 0 ? "a" : "b", 1), leadership.term());
+            Leader expectedLeader = new Leader(new ProcessId(leader == 0 ? "a" : "b", 1), leadership.term());
             coordinators.get(1 - leader).start();
-            while (!known.equals(coordinators.get(1 - leader).status(GROUP).leader())) {
+            while (!expectedLeader.equals(coordinators.get(1 - leader).status(GROUP).leader())) {
                 time.advance(Duration.ofMillis(100));
             }
-            assertThat(coordinators.get(leader).status(GROUP).leader()).isEqualTo(known);
+            assertThat(coordinators.get(leader).status(GROUP).leader()).isEqualTo(expectedLeader);
 
             assertThat(coordinators.get(leader).pause()).isCompleted();
             assertThat(coordinators.get(leader).isLeader(GROUP)).isFalse();
@@ -268,14 +268,14 @@ class CoordinatorTests {
 
     @Test
     void invalidCallsFailWithClearMessages() {
-        assertThatThrownBy(() -> coordinator.callAsLeader(GROUP, now -> "not run"))
+        assertThatThrownBy(() -> coordinator.callAsLeader(GROUP, current -> "not run"))
                 .isInstanceOf(NotLeaderException.class)
                 .hasMessage("This instance does not lead \"expiry\", and the group has no leader.");
         assertThatThrownBy(() -> coordinator.handOver(GROUP, "other")).isInstanceOf(NotLeaderException.class);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> coordinator.isLeader("expirry"))
                 .withMessageContaining("group named \"expirry\"; its groups are [expiry]");
-        lead();
+        becomeLeader();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> coordinator.handOver(GROUP, "other"))
                 .withMessageContaining("\"other\" cannot take over \"expiry\": it is not linked");

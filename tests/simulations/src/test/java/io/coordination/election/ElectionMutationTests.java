@@ -2,7 +2,7 @@ package io.coordination.election;
 
 import io.coordination.Mutant;
 import io.coordination.Mutation;
-import io.coordination.election.ElectionWalk.Weakness;
+import io.coordination.election.ElectionWalk.InjectedDefect;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +16,7 @@ class ElectionMutationTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void weakenedRuleIsDetected(Mutation mutation, Weakness weakness) {
+    void weakenedRuleIsDetected(Mutation mutation, InjectedDefect weakness) {
         mutation.assertDetectedWithin(MAX_SEEDS, seed -> new ElectionWalk(seed, weakness).run());
     }
 
@@ -28,18 +28,18 @@ class ElectionMutationTests {
                                 ".* won instead of .*",
                                 Mutant.of(
                                         Ballot.class,
-                                        "sort(ORDER)",
-                                        "sort(Comparator.comparingLong(Candidate::knowledge).reversed().thenComparing(Candidate::process))")),
-                        Weakness.NONE),
+                                        "sort(CANDIDATE_ORDER)",
+                                        "sort(Comparator.comparingLong(Candidate::seenMessageCount).reversed().thenComparing(Candidate::process))")),
+                        InjectedDefect.NONE),
                 Arguments.of(
                         new Mutation("an election needs no lock", ".* has two winners: .*", Mutant.NONE),
-                        new Weakness("election", Duration.ofSeconds(30))),
+                        new InjectedDefect("election", Duration.ofSeconds(30))),
                 Arguments.of(
                         new Mutation(
                                 "a winner needs no lease",
                                 ".* (lead at the same time|leads with term .* after .*)",
                                 Mutant.NONE),
-                        new Weakness("leader", Duration.ofSeconds(30))),
+                        new InjectedDefect("leader", Duration.ofSeconds(30))),
                 Arguments.of(
                         new Mutation(
                                 "reports of an earlier leader are accepted",
@@ -48,12 +48,12 @@ class ElectionMutationTests {
                                         GroupView.class,
                                         "leaderTerm < term || leaderTerm == term &&",
                                         "leaderTerm == term &&")),
-                        Weakness.NONE),
+                        InjectedDefect.NONE),
                 Arguments.of(
                         new Mutation(
                                 "a leader steps down before its work has ended",
                                 ".* leads before the work of .* has ended.*",
                                 Mutant.NONE),
-                        new Weakness("", Duration.ZERO)));
+                        new InjectedDefect("", Duration.ZERO)));
     }
 }

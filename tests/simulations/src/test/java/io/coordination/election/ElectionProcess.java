@@ -19,11 +19,11 @@ final class ElectionProcess {
     final ProcessId self;
     final int priority;
     final PausingTime time;
-    final SimulatedLinks.End endpoint;
-    boolean isCut;
+    final SimulatedLinks.Endpoint endpoint;
+    boolean isCutOffFromStore;
     private final ElectionWalk walk;
     private final InstanceCoordinator coordinator;
-    private final long knowledge;
+    private final long seenMessageCount;
     private @Nullable Leader reportedLeader;
     private long lastTerm;
 
@@ -36,10 +36,10 @@ final class ElectionProcess {
         this.walk = walk;
         this.time = new PausingTime(walk.time);
         this.endpoint = walk.links.join(self, false);
-        this.knowledge = walk.random.nextInt(3);
+        this.seenMessageCount = walk.random.nextInt(3);
         DistributedLockManager locks = new LockManagerBuilder()
                 .process(self)
-                .store(new RemoteStore(walk.storeForProcess(), walk.time, time, walk.random.split(), () -> isCut))
+                .store(new RemoteStore(walk.storeForProcess(), walk.time, time, walk.random.split(), () -> isCutOffFromStore))
                 .timeSource(time)
                 .scheduler(time)
                 .executor(time::execute)
@@ -52,9 +52,9 @@ final class ElectionProcess {
                                 .withPreference(walk.preference)
                                 .withLease(walk.lease)
                                 .withWindow(walk.window)
-                                .withStopWithin(walk.weakness.stopWithin()))
+                                .withStopWithin(walk.defect.stopWithin()))
                 .channel(new PausingChannel(endpoint, time::execute))
-                .clock(() -> VectorClock.of(Map.of("all", knowledge + 1)))
+                .clock(() -> VectorClock.of(Map.of("all", seenMessageCount + 1)))
                 .timeSource(time)
                 .scheduler(time)
                 .callbacks(time::execute)
@@ -101,7 +101,7 @@ final class ElectionProcess {
                 Object unused = coordinator.handOver(ElectionWalk.GROUP, node);
                 walk.addTrace(self + " hands over to " + node);
                 walk.count("hand-overs");
-            } catch (NotLeaderException | IllegalArgumentException refused) {
+            } catch (NotLeaderException | IllegalArgumentException rejected) {
                 walk.count("hand-overs refused");
             }
         });
@@ -109,7 +109,7 @@ final class ElectionProcess {
 
     void leave() {
         time.execute(() -> {
-            Object unused = coordinator.shutDown().thenRun(() -> walk.end(this));
+            Object unused = coordinator.shutDown().thenRun(() -> walk.terminate(this));
         });
     }
 
@@ -120,7 +120,7 @@ final class ElectionProcess {
                     walk.count("work");
                     return null;
                 });
-            } catch (NotLeaderException refused) {
+            } catch (NotLeaderException rejected) {
                 walk.count("work refused");
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
@@ -159,7 +159,7 @@ final class ElectionProcess {
                 if (!isLeader()) {
                     walk.reportProblem(self + " reports that it leads, but has no lease");
                 }
-                walk.elected(self, term);
+                walk.onElected(self, term);
             }
             walk.checkReportedLeader(self, leader);
             if (term < lastTerm) {
@@ -175,7 +175,7 @@ final class ElectionProcess {
 
         @Override
         public void decided(String group, ElectionResult result) {
-            walk.decided(result);
+            walk.onDecided(result);
             if (result.decidedBy().equals(self)) {
                 checkWinner(result);
             }

@@ -26,20 +26,20 @@ final class ElectionWalk {
     static final int STEPS = 120;
     static final String GROUP = "expiry";
 
-    private static final long MILLIS = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     final Map<String, Long> counts = new TreeMap<>();
     final SplittableRandom random;
     final VirtualTime time = new VirtualTime();
     final LeaseStore store = new LocalLeaseStore(time);
     final SimulatedLinks links;
-    final Weakness weakness;
+    final InjectedDefect defect;
     final Duration lease;
     final Duration window;
     final Preference preference;
 
     /** The leader of each term. */
-    private final TreeMap<Long, ProcessId> terms = new TreeMap<>();
+    private final TreeMap<Long, ProcessId> leadersByTerm = new TreeMap<>();
 
     private final Map<Long, ProcessId> winners = new HashMap<>();
     private final long seed;
@@ -53,16 +53,16 @@ final class ElectionWalk {
     /**
      * A defect that applies to all processes of a walk.
      *
-     * @param unguarded the name of the lock that provides no mutual exclusion, or empty for none
+     * @param unguardedLockName the name of the lock that provides no mutual exclusion, or empty for none
      */
-    record Weakness(String unguarded, Duration stopWithin) {
+    record InjectedDefect(String unguardedLockName, Duration stopWithin) {
 
-        static final Weakness NONE = new Weakness("", GroupSettings.defaults().stopWithin());
+        static final InjectedDefect NONE = new InjectedDefect("", GroupSettings.defaults().stopWithin());
     }
 
-    ElectionWalk(long seed, Weakness weakness) {
+    ElectionWalk(long seed, InjectedDefect defect) {
         this.seed = seed;
-        this.weakness = weakness;
+        this.defect = defect;
         this.random = new SplittableRandom(seed);
         double faultRate = random.nextDouble() * random.nextInt(2);
         this.links = new SimulatedLinks(time, random.split(), 0.2 * faultRate, 0.2 * faultRate, 0.1 * faultRate);
@@ -76,19 +76,19 @@ final class ElectionWalk {
     }
 
     LeaseStore storeForProcess() {
-        return weakness.unguarded().isEmpty() ? store : new UnguardedStore(store, weakness.unguarded());
+        return defect.unguardedLockName().isEmpty() ? store : new UnguardedStore(store, defect.unguardedLockName());
     }
 
     void run() {
         nodes.forEach(this::start);
         for (int i = 0; i < STEPS; i++) {
-            step();
+            performRandomAction();
             advance(random.nextInt(8) == 0 ? random.nextInt(15_000) : random.nextInt(500));
         }
         heal();
     }
 
-    private void step() {
+    private void performRandomAction() {
         String node = nodes.get(random.nextInt(nodes.size()));
         String other = nodes.get(random.nextInt(nodes.size()));
         ElectionProcess process = running.get(node);
@@ -100,10 +100,10 @@ final class ElectionWalk {
         } else if (roll < 10) {
             addTrace(process.self + " is killed");
             count("kills");
-            end(process);
+            terminate(process);
         } else if (roll < 20) {
-            long nanos = random.nextInt(20_000) * MILLIS;
-            addTrace(process.self + " is paused for " + nanos / MILLIS + " ms");
+            long nanos = random.nextInt(20_000) * NANOS_PER_MILLI;
+            addTrace(process.self + " is paused for " + nanos / NANOS_PER_MILLI + " ms");
             count("pauses");
             process.time.pause(nanos);
         } else if (roll < 30) {
@@ -113,8 +113,8 @@ final class ElectionWalk {
         } else if (roll < 45) {
             links.restore(node, other);
         } else if (roll < 50) {
-            process.isCut = !process.isCut;
-            addTrace(process.self + (process.isCut ? " cannot reach the store" : " can reach the store again"));
+            process.isCutOffFromStore = !process.isCutOffFromStore;
+            addTrace(process.self + (process.isCutOffFromStore ? " cannot reach the store" : " can reach the store again"));
         } else if (roll < 55) {
             process.stepDown();
         } else if (roll < 60) {
@@ -141,7 +141,7 @@ final class ElectionWalk {
         return new SplittableRandom(seed + node.hashCode()).nextInt(3);
     }
 
-    void end(ElectionProcess process) {
+    void terminate(ElectionProcess process) {
         process.time.kill();
         links.leave(process.endpoint);
         running.remove(process.self.nodeId(), process);
@@ -154,34 +154,34 @@ final class ElectionWalk {
         addTrace("heals");
         isHealed = true;
         links.heal();
-        running.values().forEach(process -> process.isCut = false);
+        running.values().forEach(process -> process.isCutOffFromStore = false);
         nodes.stream().filter(node -> !running.containsKey(node)).forEach(this::start);
         // Allow time for paused processes to resume, the last leader's lease to expire, the backoff to end, and an
         // election
         advance(20_000 + 5 * lease.toMillis() + 4 * window.toMillis() + 5_000);
         ElectionProcess currentLeader = leader();
         if (currentLeader == null) {
-            throw violation("there is no leader although all faults have ended");
+            throw createViolation("there is no leader although all faults have ended");
         }
         advance(15_000);
-        Leader known = new Leader(currentLeader.self, currentLeader.term());
+        Leader expectedLeader = new Leader(currentLeader.self, currentLeader.term());
         for (ElectionProcess process : running.values()) {
-            if (!known.equals(process.reportedLeader())) {
-                throw violation(process.self + " shows " + process.reportedLeader() + " as leader instead of " + known);
+            if (!expectedLeader.equals(process.reportedLeader())) {
+                throw createViolation(process.self + " shows " + process.reportedLeader() + " as leader instead of " + expectedLeader);
             }
         }
-        int highest = running.values().stream()
+        int highestPriority = running.values().stream()
                 .mapToInt(instance -> instance.priority)
                 .max()
                 .orElseThrow();
-        if (preference == Preference.PRIORITY && currentLeader.priority < highest) {
-            throw violation(currentLeader.self + " leads with priority " + currentLeader.priority
-                    + " although the highest priority is " + highest);
+        if (preference == Preference.PRIORITY && currentLeader.priority < highestPriority) {
+            throw createViolation(currentLeader.self + " leads with priority " + currentLeader.priority
+                    + " although the highest priority is " + highestPriority);
         }
-        long before = links.messages;
+        long before = links.messageCount;
         advance(60_000);
-        if (links.messages - before > 90L * nodes.size() * nodes.size()) {
-            throw violation((links.messages - before) + " messages were sent during an idle minute");
+        if (links.messageCount - before > 90L * nodes.size() * nodes.size()) {
+            throw createViolation((links.messageCount - before) + " messages were sent during an idle minute");
         }
     }
 
@@ -190,7 +190,7 @@ final class ElectionWalk {
         for (ElectionProcess process : running.values()) {
             if (!process.time.isPaused() && process.isLeader()) {
                 if (currentLeader != null) {
-                    throw violation(currentLeader.self + " and " + process.self + " lead at the same time");
+                    throw createViolation(currentLeader.self + " and " + process.self + " lead at the same time");
                 }
                 currentLeader = process;
             }
@@ -203,7 +203,7 @@ final class ElectionWalk {
             time.advance(Duration.ofMillis(Math.min(remaining, 50)));
             count(leader() == null ? "checks without a leader" : "checks with a leader");
             if (!problems.isEmpty()) {
-                throw violation(problems.get(0));
+                throw createViolation(problems.get(0));
             }
         }
     }
@@ -218,12 +218,12 @@ final class ElectionWalk {
         return isHealed;
     }
 
-    void elected(ProcessId self, long term) {
+    void onElected(ProcessId self, long term) {
         count("terms");
-        if (!terms.isEmpty() && term <= terms.lastKey()) {
-            reportProblem(self + " leads with term " + term + " after " + terms.lastEntry());
+        if (!leadersByTerm.isEmpty() && term <= leadersByTerm.lastKey()) {
+            reportProblem(self + " leads with term " + term + " after " + leadersByTerm.lastEntry());
         }
-        terms.put(term, self);
+        leadersByTerm.put(term, self);
         for (ElectionProcess other : running.values()) {
             if (!other.self.equals(self) && other.isStopping()) {
                 reportProblem(self + " leads before the work of the previous leader " + other.self + " has ended");
@@ -233,12 +233,12 @@ final class ElectionWalk {
 
     /** Checks that a reported leader really led in that term. */
     void checkReportedLeader(ProcessId observer, Leader leader) {
-        if (!leader.process().equals(terms.get(leader.term().value()))) {
+        if (!leader.process().equals(leadersByTerm.get(leader.term().value()))) {
             reportProblem(observer + " shows " + leader + ", which never led in this term");
         }
     }
 
-    void decided(ElectionResult result) {
+    void onDecided(ElectionResult result) {
         ProcessId before = winners.putIfAbsent(result.number(), result.winner());
         if (before == null) {
             count("elections");
@@ -247,23 +247,23 @@ final class ElectionWalk {
         }
     }
 
-    void reportProblem(String text) {
-        addTrace(text);
-        problems.add(text);
+    void reportProblem(String message) {
+        addTrace(message);
+        problems.add(message);
     }
 
-    void count(String text) {
-        counts.merge(text, 1L, Long::sum);
+    void count(String message) {
+        counts.merge(message, 1L, Long::sum);
     }
 
-    void addTrace(String text) {
-        trace.add(time.now().nanos() / MILLIS + " ms: " + text);
+    void addTrace(String message) {
+        trace.add(time.now().nanos() / NANOS_PER_MILLI + " ms: " + message);
     }
 
-    private AssertionError violation(String text) {
-        addTrace(text);
+    private AssertionError createViolation(String message) {
+        addTrace(message);
         int from = Math.max(0, trace.size() - Integer.getInteger("walk.trace", 60));
         return new AssertionError(
-                "Seed " + seed + ": " + text + "\n" + String.join("\n", trace.subList(from, trace.size())));
+                "Seed " + seed + ": " + message + "\n" + String.join("\n", trace.subList(from, trace.size())));
     }
 }

@@ -21,11 +21,11 @@ class ElectionWalkTests {
 
     @Test
     void atMostOneLeaderUnderRandomFaults() {
-        long first = Long.getLong("walk.seed", 0);
+        long firstSeed = Long.getLong("walk.seed", 0);
         long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", 100);
         Map<String, Long> counts = new TreeMap<>();
-        for (long seed = first; seed < first + seeds; seed++) {
-            ElectionWalk walk = new ElectionWalk(seed, ElectionWalk.Weakness.NONE);
+        for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
+            ElectionWalk walk = new ElectionWalk(seed, ElectionWalk.InjectedDefect.NONE);
             walk.run();
             walk.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));
         }

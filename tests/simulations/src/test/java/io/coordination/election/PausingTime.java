@@ -16,7 +16,7 @@ public final class PausingTime implements TimeSource, Scheduler {
     private final VirtualTime time;
 
     /** The tasks that became due during a pause, in order. */
-    private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private final Queue<Runnable> deferredTasks = new ArrayDeque<>();
 
     private long pausedUntil;
     private boolean isKilled;
@@ -44,21 +44,21 @@ public final class PausingTime implements TimeSource, Scheduler {
     }
 
     @Override
-    public Scheduled at(long when, Runnable action) {
+    public Scheduled at(long dueAt, Runnable action) {
         boolean[] isCancelled = {false};
-        time.at(Math.max(when, time.now().nanos()), () -> run(action, isCancelled));
+        time.at(Math.max(dueAt, time.now().nanos()), () -> run(action, isCancelled));
         return () -> isCancelled[0] = true;
     }
 
     private void run(Runnable action, boolean[] isCancelled) {
-        if (!isPaused() && waiting.isEmpty()) {
+        if (!isPaused() && deferredTasks.isEmpty()) {
             runUnlessCancelled(action, isCancelled);
             return;
         }
-        if (waiting.isEmpty()) {
-            time.at(pausedUntil, this::wake);
+        if (deferredTasks.isEmpty()) {
+            time.at(pausedUntil, this::runDeferredTasks);
         }
-        waiting.add(() -> runUnlessCancelled(action, isCancelled));
+        deferredTasks.add(() -> runUnlessCancelled(action, isCancelled));
     }
 
     private void runUnlessCancelled(Runnable action, boolean[] isCancelled) {
@@ -67,12 +67,12 @@ public final class PausingTime implements TimeSource, Scheduler {
         }
     }
 
-    private void wake() {
-        while (!isPaused() && !waiting.isEmpty()) {
-            waiting.remove().run();
+    private void runDeferredTasks() {
+        while (!isPaused() && !deferredTasks.isEmpty()) {
+            deferredTasks.remove().run();
         }
-        if (!waiting.isEmpty()) {
-            time.at(pausedUntil, this::wake);
+        if (!deferredTasks.isEmpty()) {
+            time.at(pausedUntil, this::runDeferredTasks);
         }
     }
 

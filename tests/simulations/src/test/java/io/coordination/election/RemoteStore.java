@@ -15,63 +15,63 @@ import java.util.function.Consumer;
 /** One process's connection to the shared store, with latency and occasional outages. */
 final class RemoteStore implements LeaseStore {
 
-    private static final long MILLIS = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final LeaseStore store;
     private final VirtualTime time;
     private final PausingTime processTime;
     private final SplittableRandom random;
-    private final BooleanSupplier isCut;
+    private final BooleanSupplier isCutOff;
 
     RemoteStore(
             LeaseStore store,
             VirtualTime time,
             PausingTime processTime,
             SplittableRandom random,
-            BooleanSupplier isCut) {
+            BooleanSupplier isCutOff) {
         this.store = store;
         this.time = time;
         this.processTime = processTime;
         this.random = random;
-        this.isCut = isCut;
+        this.isCutOff = isCutOff;
     }
 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-        this.<AcquireAnswer>call(answer -> store.acquire(request, answer), reply, new AcquireAnswer.Unknown(timeout()));
+        this.<AcquireAnswer>call(answer -> store.acquire(request, answer), reply, new AcquireAnswer.Unknown(timeoutException()));
     }
 
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-        this.<RenewAnswer>call(answer -> store.renew(request, answer), reply, new RenewAnswer.Unknown(timeout()));
+        this.<RenewAnswer>call(answer -> store.renew(request, answer), reply, new RenewAnswer.Unknown(timeoutException()));
     }
 
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
         this.<ReleaseAnswer>call(
-                answer -> store.release(resource, ticket, answer), reply, new ReleaseAnswer.Unknown(timeout()));
+                answer -> store.release(resource, ticket, answer), reply, new ReleaseAnswer.Unknown(timeoutException()));
     }
 
-    private <A> void call(Consumer<Consumer<? super A>> request, Consumer<? super A> reply, A unknown) {
+    private <A> void call(Consumer<Consumer<? super A>> request, Consumer<? super A> reply, A timeoutAnswer) {
         boolean[] isAnswered = {false};
-        Consumer<A> once = answer -> {
+        Consumer<A> replyOnce = answer -> {
             if (!isAnswered[0]) {
                 isAnswered[0] = true;
                 reply.accept(answer);
             }
         };
-        processTime.at(time.now().nanos() + 500 * MILLIS, () -> once.accept(unknown));
-        after(() -> request.accept(answer -> after(() -> processTime.execute(() -> once.accept(answer)))));
+        processTime.at(time.now().nanos() + 500 * NANOS_PER_MILLI, () -> replyOnce.accept(timeoutAnswer));
+        runAfterNetworkDelay(() -> request.accept(answer -> runAfterNetworkDelay(() -> processTime.execute(() -> replyOnce.accept(answer)))));
     }
 
     /** Delays an action on the network, which keeps running while processes are paused. */
-    private void after(Runnable action) {
-        if (!isCut.getAsBoolean()) {
-            time.at(time.now().nanos() + (long) (MILLIS * (0.2 + 3 * random.nextDouble())), action);
+    private void runAfterNetworkDelay(Runnable action) {
+        if (!isCutOff.getAsBoolean()) {
+            time.at(time.now().nanos() + (long) (NANOS_PER_MILLI * (0.2 + 3 * random.nextDouble())), action);
         }
     }
 
-    private static Exception timeout() {
+    private static Exception timeoutException() {
         return new IllegalStateException("no response in time");
     }
 }

@@ -16,18 +16,18 @@ import java.util.function.Consumer;
 final class UnguardedStore implements LeaseStore {
 
     private final LeaseStore store;
-    private final String name;
-    private long base;
+    private final String unguardedLockName;
+    private long tokenBase;
 
-    UnguardedStore(LeaseStore store, String name) {
+    UnguardedStore(LeaseStore store, String unguardedLockName) {
         this.store = store;
-        this.name = name;
+        this.unguardedLockName = unguardedLockName;
     }
 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-        if (request.resource().name().equals(name)) {
-            reply.accept(new AcquireAnswer.Granted(++base, request.sentAt(), false));
+        if (request.resource().name().equals(unguardedLockName)) {
+            reply.accept(new AcquireAnswer.Granted(++tokenBase, request.sentAt(), false));
         } else {
             store.acquire(request, reply);
         }
@@ -35,7 +35,7 @@ final class UnguardedStore implements LeaseStore {
 
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-        if (request.resource().name().equals(name)) {
+        if (request.resource().name().equals(unguardedLockName)) {
             reply.accept(new RenewAnswer.Renewed(request.sentAt(), false));
         } else {
             store.renew(request, reply);

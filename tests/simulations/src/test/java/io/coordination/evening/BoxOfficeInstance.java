@@ -51,7 +51,7 @@ final class BoxOfficeInstance {
 
     final ProcessId self;
     final PausingTime time;
-    final SimulatedLinks.End endpoint;
+    final SimulatedLinks.Endpoint endpoint;
 
     /** The orders for which this process has received a sale message. */
     final Set<String> receivedSales = new HashSet<>();
@@ -63,7 +63,7 @@ final class BoxOfficeInstance {
     private final CrossInstanceSynchronizer messages;
     private final InstanceCoordinator coordinator;
     private final SharedStates states;
-    private int orders;
+    private int orderCount;
 
     BoxOfficeInstance(ProcessId self, BoxOfficeSimulation simulation) {
         this.self = self;
@@ -121,7 +121,7 @@ final class BoxOfficeInstance {
         leaseStore.start();
         messages.start();
         coordinator.start();
-        time.execute(this::expire);
+        time.execute(this::expireReservations);
     }
 
     // ---- buyers
@@ -129,10 +129,10 @@ final class BoxOfficeInstance {
     /** Simulates a buyer who requests a seat. */
     void buy(int seat) {
         time.execute(() -> {
-            String order = self + "#" + ++orders;
-            Object unused = locks.acquireAsync(seat(seat), SEAT_OPTIONS).whenComplete((lease, refused) -> {
+            String order = self + "#" + ++orderCount;
+            Object unused = locks.acquireAsync(seat(seat), SEAT_OPTIONS).whenComplete((lease, exception) -> {
                 if (lease == null) {
-                    simulation.recordOutcome(order, refused);
+                    simulation.recordOutcome(order, exception);
                 } else {
                     sell(seat, order, lease);
                 }
@@ -174,28 +174,28 @@ final class BoxOfficeInstance {
 
     // ---- the leader
 
-    private void expire() {
+    private void expireReservations() {
         if (coordinator.isLeader(EXPIRY)) {
             simulation
                     .theatre
-                    .expired(simulation.time.now().nanos())
+                    .expiredReservations(simulation.time.now().nanos())
                     .forEach((seat, reservation) -> locks.acquireAsync(
                                     seat(seat), SEAT_OPTIONS.withWaitAtMost(Duration.ZERO))
-                            .thenAccept(lease -> simulation.transaction(
+                            .thenAccept(lease -> simulation.runTransaction(
                                     this,
                                     () -> releaseReservation(seat, reservation, lease),
                                     failure -> lease.close())));
         }
-        time.at(time.now().nanos() + Duration.ofSeconds(1).toNanos(), this::expire);
+        time.at(time.now().nanos() + Duration.ofSeconds(1).toNanos(), this::expireReservations);
     }
 
     private void releaseReservation(int seat, Reservation expired, Lease lease) {
-        simulation.theatre.check(lease);
+        simulation.theatre.checkFencingToken(lease);
         String order = expired.order();
         if (simulation.theatre.isReservedFor(seat, order)) {
             transitionOrder(order, state(order) == OrderState.PAID ? OrderState.REFUNDED : OrderState.EXPIRED, lease);
             simulation.theatre.refund(order);
-            simulation.theatre.free(seat, order);
+            simulation.theatre.releaseSeat(seat, order);
             simulation.count("expired");
         }
     }
@@ -207,23 +207,23 @@ final class BoxOfficeInstance {
             Object unused = messages.publish(
                     "sold", seat + " " + order, PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
             simulation.published(order);
-        } catch (MessageRefusedException refused) {
+        } catch (MessageRefusedException exception) {
             simulation.count("messages refused");
         }
     }
 
     private void onSale(String sold) {
-        String[] words = sold.split(" ", 2);
-        if (!receivedSales.add(words[1])) {
-            simulation.reportProblem(self + " was notified twice that " + words[1] + " is sold");
+        String[] parts = sold.split(" ", 2);
+        if (!receivedSales.add(parts[1])) {
+            simulation.reportProblem(self + " was notified twice that " + parts[1] + " is sold");
         }
-        if (!simulation.theatre.tickets(Integer.parseInt(words[0])).contains(words[1])) {
-            simulation.reportProblem(self + " was notified that " + words[1] + " is sold, but it is not");
+        if (!simulation.theatre.tickets(Integer.parseInt(parts[0])).contains(parts[1])) {
+            simulation.reportProblem(self + " was notified that " + parts[1] + " is sold, but it is not");
         }
     }
 
     /** Returns a human-readable status of message delivery. */
-    String progress() {
+    String describeMessageStatus() {
         return messages.status().toString();
     }
 

@@ -32,7 +32,7 @@ final class BoxOfficeSimulation {
 
     private static final int STEPS = 80;
     private static final int SEATS = 12;
-    private static final long MILLIS = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int MAX_TRACE_LINES = 80;
 
     final Map<String, Long> counts = new TreeMap<>();
@@ -50,12 +50,12 @@ final class BoxOfficeSimulation {
     private final ArrayDeque<String> trace = new ArrayDeque<>();
     private final List<String> problems = new ArrayList<>();
 
-    BoxOfficeSimulation(long seed, boolean isGuarded) {
+    BoxOfficeSimulation(long seed, boolean isFencingEnabled) {
         this.seed = seed;
         this.random = new SplittableRandom(seed);
         double faultRate = random.nextDouble() * random.nextInt(2);
         this.links = new SimulatedLinks(time, random.split(), 0.1 * faultRate, 0.1 * faultRate, 0);
-        this.theatre = new Theatre(isGuarded);
+        this.theatre = new Theatre(isFencingEnabled);
     }
 
     void run() {
@@ -91,7 +91,7 @@ final class BoxOfficeSimulation {
             long millis = random.nextInt(10_000);
             count("pauses");
             log(boxOffice.self + " is paused for " + millis + " ms");
-            boxOffice.time.pause(millis * MILLIS);
+            boxOffice.time.pause(millis * NANOS_PER_MILLI);
         } else if (roll < 25) {
             count("cuts");
             links.cut(node, other);
@@ -139,26 +139,26 @@ final class BoxOfficeSimulation {
 
     /** Verifies that the sales, payments, reported outcomes and notifications are consistent at the end. */
     private void verifyConsistency() {
-        Map<String, Integer> sold = new HashMap<>();
+        Map<String, Integer> seatsByOrder = new HashMap<>();
         for (int seat = 0; seat < SEATS; seat++) {
             List<String> tickets = theatre.tickets(seat);
             if (tickets.size() != 1) {
                 reportProblem("seat " + seat + " is sold to " + tickets + ", although it was requested repeatedly");
             }
             for (String order : tickets) {
-                sold.put(order, seat);
+                seatsByOrder.put(order, seat);
             }
         }
         BoxOfficeInstance instance = randomInstance();
         theatre.payments().forEach((order, cents) -> {
             OrderState state = instance.state(order);
-            if (cents != (sold.containsKey(order) ? Theatre.PRICE : 0)
-                    || (state == OrderState.ISSUED) != sold.containsKey(order)) {
-                reportProblem(order + " has paid " + cents + ", is " + state + ", and has the seat " + sold.get(order));
+            if (cents != (seatsByOrder.containsKey(order) ? Theatre.PRICE : 0)
+                    || (state == OrderState.ISSUED) != seatsByOrder.containsKey(order)) {
+                reportProblem(order + " has paid " + cents + ", is " + state + ", and has the seat " + seatsByOrder.get(order));
             }
         });
         reportedOutcomes.forEach((order, isSold) -> {
-            if (isSold != sold.containsKey(order)) {
+            if (isSold != seatsByOrder.containsKey(order)) {
                 reportProblem(
                         "the buyer of " + order + " was wrongly notified of " + (isSold ? "a sale" : "a refusal"));
             }
@@ -166,14 +166,14 @@ final class BoxOfficeSimulation {
         for (BoxOfficeInstance boxOffice : running.values()) {
             if (!boxOffice.receivedSales.containsAll(published)) {
                 reportProblem(boxOffice.self + " received " + boxOffice.receivedSales
-                        + ", which does not include all of " + published + ": " + boxOffice.progress());
+                        + ", which does not include all of " + published + ": " + boxOffice.describeMessageStatus());
             }
             if (!boxOffice.isIdle()) {
                 reportProblem(boxOffice.self + " still holds a lock or runs an operation");
             }
         }
         if (!problems.isEmpty()) {
-            throw violation(problems.get(0));
+            throw createViolation(problems.get(0));
         }
     }
 
@@ -186,7 +186,7 @@ final class BoxOfficeSimulation {
                 }
             }
             if (!problems.isEmpty()) {
-                throw violation(problems.get(0));
+                throw createViolation(problems.get(0));
             }
         }
     }
@@ -197,14 +197,14 @@ final class BoxOfficeSimulation {
      * Sends work to the database, which runs it regardless of what happens to the process. The process receives the
      * result when it next runs.
      */
-    void transaction(BoxOfficeInstance boxOffice, Runnable work, Consumer<? super @Nullable RuntimeException> reply) {
-        long latency = MILLIS * (1 + random.nextInt(random.nextInt(10) == 0 ? 1_500 : 20));
+    void runTransaction(BoxOfficeInstance boxOffice, Runnable work, Consumer<? super @Nullable RuntimeException> reply) {
+        long latency = NANOS_PER_MILLI * (1 + random.nextInt(random.nextInt(10) == 0 ? 1_500 : 20));
         time.at(time.now().nanos() + latency, () -> {
             RuntimeException[] failure = {null};
             try {
                 work.run();
-            } catch (RuntimeException refused) {
-                failure[0] = refused;
+            } catch (RuntimeException exception) {
+                failure[0] = exception;
             }
             boxOffice.time.execute(() -> reply.accept(failure[0]));
         });
@@ -213,11 +213,11 @@ final class BoxOfficeSimulation {
     /** Records the outcome reported to the buyer: sold, refused or unknown. */
     void recordOutcome(String order, @Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        String text = cause == null ? "sold" : cause.getClass().getSimpleName();
+        String message = cause == null ? "sold" : cause.getClass().getSimpleName();
         if (!(cause instanceof RefusedException)) {
-            log(order + ": " + text);
+            log(order + ": " + message);
         }
-        count(text);
+        count(message);
         if (cause == null || cause instanceof RefusedException) {
             reportedOutcomes.put(order, cause == null);
         }
@@ -227,22 +227,22 @@ final class BoxOfficeSimulation {
         published.add(order);
     }
 
-    void reportProblem(String text) {
-        problems.add(text);
+    void reportProblem(String message) {
+        problems.add(message);
     }
 
-    void count(String text) {
-        counts.merge(text, 1L, Long::sum);
+    void count(String message) {
+        counts.merge(message, 1L, Long::sum);
     }
 
-    void log(String text) {
-        trace.add(time.now().nanos() / MILLIS + " ms: " + text);
+    void log(String message) {
+        trace.add(time.now().nanos() / NANOS_PER_MILLI + " ms: " + message);
         if (trace.size() > MAX_TRACE_LINES) {
             trace.remove();
         }
     }
 
-    private AssertionError violation(String text) {
-        return new AssertionError("Seed " + seed + ": " + text + "\n" + String.join("\n", trace));
+    private AssertionError createViolation(String message) {
+        return new AssertionError("Seed " + seed + ": " + message + "\n" + String.join("\n", trace));
     }
 }

@@ -18,10 +18,10 @@ class BoxOfficeSimulationTests {
 
     @Test
     void salesStayConsistentUnderFaults() {
-        long first = Long.getLong("walk.seed", 0);
+        long firstSeed = Long.getLong("walk.seed", 0);
         long seeds = Long.getLong("walk.seed") == null ? SEEDS : 1;
         Map<String, Long> counts = new TreeMap<>();
-        for (long seed = first; seed < first + seeds; seed++) {
+        for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
             BoxOfficeSimulation simulation = new BoxOfficeSimulation(seed, true);
             simulation.run();
             simulation.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));

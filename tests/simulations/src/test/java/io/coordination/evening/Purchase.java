@@ -26,9 +26,9 @@ final class Purchase {
     private final String order;
     private final Lease lease;
     private final boolean isDeclined;
-    private final CompletableFuture<String> done = new CompletableFuture<>();
+    private final CompletableFuture<String> result = new CompletableFuture<>();
     private final Queue<Runnable> steps = new ArrayDeque<>(
-            List.of(this::checkAvailability, this::reserve, this::pay, this::recordPayment, this::issue));
+            List.of(this::checkAvailability, this::reserve, this::pay, this::recordPayment, this::issueTicket));
 
     Purchase(BoxOfficeSimulation simulation, BoxOfficeInstance boxOffice, int seat, String order, Lease lease) {
         this.simulation = simulation;
@@ -41,22 +41,22 @@ final class Purchase {
 
     CompletionStage<String> begin(OperationContext context) {
         runNextStep(context);
-        return done;
+        return result;
     }
 
     private void runNextStep(OperationContext context) {
-        Throwable cancelled = context.cancellation();
+        Throwable cancellation = context.cancellation();
         Runnable next = steps.poll();
-        if (cancelled != null) {
-            done.completeExceptionally(cancelled);
+        if (cancellation != null) {
+            result.completeExceptionally(cancellation);
         } else if (next == null) {
-            done.complete(order);
+            result.complete(order);
         } else {
-            simulation.transaction(boxOffice, next, failure -> {
+            simulation.runTransaction(boxOffice, next, failure -> {
                 if (failure == null) {
                     runNextStep(context);
                 } else {
-                    done.completeExceptionally(failure);
+                    result.completeExceptionally(failure);
                 }
             });
         }
@@ -69,12 +69,12 @@ final class Purchase {
     }
 
     private void reserve() {
-        simulation.theatre.check(lease);
+        simulation.theatre.checkFencingToken(lease);
         simulation.theatre.reserve(seat, order, simulation.time.now().nanos() + RESERVATION_NANOS);
     }
 
     private void pay() {
-        simulation.theatre.check(lease);
+        simulation.theatre.checkFencingToken(lease);
         if (isDeclined) {
             throw new RefusedException("the card of " + order + " is declined");
         }
@@ -82,14 +82,14 @@ final class Purchase {
     }
 
     private void recordPayment() {
-        simulation.theatre.check(lease);
+        simulation.theatre.checkFencingToken(lease);
         boxOffice.transitionOrder(order, OrderState.PAID, lease);
     }
 
-    private void issue() {
-        simulation.theatre.check(lease);
+    private void issueTicket() {
+        simulation.theatre.checkFencingToken(lease);
         boxOffice.transitionOrder(order, OrderState.ISSUED, lease);
-        simulation.theatre.issue(seat, order);
+        simulation.theatre.issueTicket(seat, order);
     }
 
     /** Undoes the whole purchase. If the lock is lost, does nothing and leaves the cleanup to the leader. */
@@ -98,14 +98,14 @@ final class Purchase {
             simulation.count("left to the leader");
             return;
         }
-        simulation.theatre.check(lease);
+        simulation.theatre.checkFencingToken(lease);
         OrderState state = boxOffice.state(order);
         if (!OrderState.ORDER.ends().contains(state)) {
             boxOffice.transitionOrder(
                     order, state == OrderState.RESERVED ? OrderState.EXPIRED : OrderState.REFUNDED, lease);
         }
         simulation.theatre.refund(order);
-        simulation.theatre.free(seat, order);
+        simulation.theatre.releaseSeat(seat, order);
         simulation.count("undone");
     }
 

@@ -18,24 +18,24 @@ final class Theatre {
 
     static final int PRICE = 45;
 
-    private final boolean isGuarded;
-    private final Map<Resource, FencingToken> fence = new HashMap<>();
+    private final boolean isFencingEnabled;
+    private final Map<Resource, FencingToken> highestTokens = new HashMap<>();
     private final Map<Integer, Reservation> reservations = new LinkedHashMap<>();
     private final Map<Integer, List<String>> tickets = new LinkedHashMap<>();
     private final Map<String, Integer> payments = new LinkedHashMap<>();
 
     record Reservation(String order, long until) {}
 
-    Theatre(boolean isGuarded) {
-        this.isGuarded = isGuarded;
+    Theatre(boolean isFencingEnabled) {
+        this.isFencingEnabled = isFencingEnabled;
     }
 
-    void check(Lease lease) {
-        FencingToken largest = fence.getOrDefault(lease.resource(), lease.token());
-        if (isGuarded && largest.compareTo(lease.token()) > 0) {
+    void checkFencingToken(Lease lease) {
+        FencingToken highestToken = highestTokens.getOrDefault(lease.resource(), lease.token());
+        if (isFencingEnabled && highestToken.compareTo(lease.token()) > 0) {
             throw new StaleTokenException(lease.resource(), lease.token());
         }
-        fence.put(lease.resource(), lease.token());
+        highestTokens.put(lease.resource(), lease.token());
     }
 
     boolean isFree(int seat) {
@@ -47,10 +47,10 @@ final class Theatre {
     }
 
     /** Returns the reservations whose buyer did not finish in time. */
-    Map<Integer, Reservation> expired(long now) {
-        Map<Integer, Reservation> expired = new LinkedHashMap<>(reservations);
-        expired.values().removeIf(reservation -> reservation.until() > now);
-        return expired;
+    Map<Integer, Reservation> expiredReservations(long now) {
+        Map<Integer, Reservation> expiredReservations = new LinkedHashMap<>(reservations);
+        expiredReservations.values().removeIf(reservation -> reservation.until() > now);
+        return expiredReservations;
     }
 
     boolean isReservedFor(int seat, String order) {
@@ -58,14 +58,14 @@ final class Theatre {
         return reservation != null && reservation.order().equals(order);
     }
 
-    void free(int seat, String order) {
+    void releaseSeat(int seat, String order) {
         if (isReservedFor(seat, order)) {
             reservations.remove(seat);
         }
         tickets(seat).remove(order);
     }
 
-    void issue(int seat, String order) {
+    void issueTicket(int seat, String order) {
         reservations.remove(seat);
         tickets(seat).add(order);
     }

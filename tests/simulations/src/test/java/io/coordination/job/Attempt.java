@@ -26,7 +26,7 @@ final class Attempt {
 
     /** The outcome in the latest history entry for this attempt. */
     @Nullable
-    Outcome recorded;
+    Outcome recordedOutcome;
 
     Attempt(String job, Machine machine, Claim claim) {
         this.job = job;

@@ -15,13 +15,13 @@ sealed interface ExpectedTicks {
     long nextTick(long tick, long end);
 
     /** The ticks after {@code tick}, up to and including {@code until}. */
-    List<Long> between(long tick, long until);
+    List<Long> ticksBetween(long tick, long until);
 
     /** Ticks at fixed times, as defined by cron expressions. */
-    record Listed(NavigableSet<Long> times) implements ExpectedTicks {
+    record FixedTimes(NavigableSet<Long> times) implements ExpectedTicks {
 
-        static Listed of(LongStream times) {
-            return new Listed(new TreeSet<>(times.boxed().toList()));
+        static FixedTimes of(LongStream times) {
+            return new FixedTimes(new TreeSet<>(times.boxed().toList()));
         }
 
         @Override
@@ -30,18 +30,18 @@ sealed interface ExpectedTicks {
         }
 
         @Override
-        public List<Long> between(long tick, long until) {
+        public List<Long> ticksBetween(long tick, long until) {
             return until <= tick ? List.of() : List.copyOf(times.subSet(tick, false, until, true));
         }
     }
 
     /** Ticks that are defined by an interval rather than by fixed times. */
-    sealed interface Spaced extends ExpectedTicks {
+    sealed interface IntervalBased extends ExpectedTicks {
 
         long interval();
     }
 
-    record Rate(long interval) implements Spaced {
+    record FixedRate(long interval) implements IntervalBased {
 
         @Override
         public long nextTick(long tick, long end) {
@@ -49,14 +49,14 @@ sealed interface ExpectedTicks {
         }
 
         @Override
-        public List<Long> between(long tick, long until) {
+        public List<Long> ticksBetween(long tick, long until) {
             return LongStream.iterate(tick + interval, time -> time <= until, time -> time + interval)
                     .boxed()
                     .toList();
         }
     }
 
-    record Delay(long interval) implements Spaced {
+    record FixedDelay(long interval) implements IntervalBased {
 
         @Override
         public long nextTick(long tick, long end) {
@@ -65,7 +65,7 @@ sealed interface ExpectedTicks {
 
         /** Each tick depends on the end of a run, so no tick can be missed. */
         @Override
-        public List<Long> between(long tick, long until) {
+        public List<Long> ticksBetween(long tick, long until) {
             return List.of();
         }
     }

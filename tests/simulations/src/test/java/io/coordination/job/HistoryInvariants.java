@@ -1,6 +1,6 @@
 package io.coordination.job;
 
-import static io.coordination.job.TickInvariants.TOLERANCE;
+import static io.coordination.job.TickInvariants.TOLERANCE_MILLIS;
 
 import io.coordination.job.JobRun.Outcome;
 import java.util.ArrayList;
@@ -11,10 +11,10 @@ import java.util.Set;
 /** Checks that the history and status of one job match the actual runs. */
 final class HistoryInvariants {
 
-    private static final long OVERDUE_AFTER = 60_000;
-    private static final int LAST_RUNS = 20;
+    private static final long OVERDUE_AFTER_MILLIS = 60_000;
+    private static final int HISTORY_SIZE = 20;
 
-    private final World world;
+    private final SimulationContext world;
     private final WalkJob job;
     private final List<JobRun> lastRuns = new ArrayList<>();
     private final Set<Attempt> failuresSinceSuccess = new HashSet<>();
@@ -25,7 +25,7 @@ final class HistoryInvariants {
 
     private long latestTick;
 
-    HistoryInvariants(World world, WalkJob job) {
+    HistoryInvariants(SimulationContext world, WalkJob job) {
         this.world = world;
         this.job = job;
     }
@@ -35,9 +35,9 @@ final class HistoryInvariants {
     }
 
     /** Called when the instance that ran the job has recorded the end of its run. */
-    void reported(Attempt attempt, JobRun run) {
+    void recordedEnd(Attempt attempt, JobRun run) {
         world.require(
-                attempt.recorded == null || (attempt.recorded == Outcome.CRASHED && attempt.wasConsideredCrashed),
+                attempt.recordedOutcome == null || (attempt.recordedOutcome == Outcome.CRASHED && attempt.wasConsideredCrashed),
                 "a run is recorded twice",
                 attempt);
         world.require(run.outcome() == attempt.outcome, "the history has a wrong outcome", List.of(attempt, run));
@@ -46,7 +46,7 @@ final class HistoryInvariants {
                 "the history has a wrong exception",
                 run);
         world.require(
-                Math.abs(attempt.claimedAt() + run.duration().toMillis() - attempt.endedAt) <= TOLERANCE,
+                Math.abs(attempt.claimedAt() + run.duration().toMillis() - attempt.endedAt) <= TOLERANCE_MILLIS,
                 "the history has a wrong time",
                 List.of(attempt, run));
         add(attempt, run);
@@ -59,11 +59,11 @@ final class HistoryInvariants {
     }
 
     private void add(Attempt attempt, JobRun run) {
-        attempt.recorded = run.outcome();
+        attempt.recordedOutcome = run.outcome();
         attempt.wasConsideredCrashed |= run.outcome() == Outcome.CRASHED;
         lastRuns.add(0, run);
-        if (lastRuns.size() > LAST_RUNS) {
-            lastRuns.remove(LAST_RUNS);
+        if (lastRuns.size() > HISTORY_SIZE) {
+            lastRuns.remove(HISTORY_SIZE);
         }
         if (run.outcome() == Outcome.SUCCEEDED) {
             lastSuccess = attempt.endedAt;
@@ -88,17 +88,17 @@ final class HistoryInvariants {
         world.require((status.running() != null) == isClaimed, "the status has a wrong current run", status);
         world.require(
                 status.failures() == failuresSinceSuccess.size(), "the status has a wrong count of failures", status);
-        long reported = status.lastSuccess() == null ? 0 : status.lastSuccess().toEpochMilli();
-        world.require(Math.abs(reported - lastSuccess) <= TOLERANCE, "the status has a wrong last success", status);
-        if (status.keepsFailing()) {
+        long recordedEnd = status.lastSuccess() == null ? 0 : status.lastSuccess().toEpochMilli();
+        world.require(Math.abs(recordedEnd - lastSuccess) <= TOLERANCE_MILLIS, "the status has a wrong last success", status);
+        if (status.isFailingRepeatedly()) {
             world.count("jobs that keep failing");
         }
-        long limit = world.now() - OVERDUE_AFTER;
+        long overdueThreshold = world.now() - OVERDUE_AFTER_MILLIS;
         if (status.overdue()) {
             world.count("overdue jobs");
-            world.require(earliestTick < limit + TOLERANCE, "an on-time job is reported as overdue", status);
+            world.require(earliestTick < overdueThreshold + TOLERANCE_MILLIS, "an on-time job is reported as overdue", status);
         } else if (!isClaimed && earliestTick > 0) {
-            world.require(latestTick > limit - TOLERANCE, "a stopped job is not reported as overdue", status);
+            world.require(latestTick > overdueThreshold - TOLERANCE_MILLIS, "a stopped job is not reported as overdue", status);
         }
     }
 }

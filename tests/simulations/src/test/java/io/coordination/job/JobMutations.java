@@ -9,17 +9,17 @@ final class JobMutations {
 
     private static final String NO_CLAIM = "a run begins without a claim";
     private static final String SECOND_CLAIM = "a claim replaces another claim";
-    private static final String WRONG_CRASH = "a healthy instance is considered crashed";
+    private static final String FALSE_CRASH = "a healthy instance is considered crashed";
     private static final String EARLY_CRASH = "a crash is recorded within the lease";
-    private static final String TOO_SOON = "a tick follows the previous tick too soon";
-    private static final String LOST = "a tick is lost although retries and catch-up are enabled";
-    private static final String MISSED = "a tick is missed although an instance and the store are available";
+    private static final String TICK_TOO_SOON = "a tick follows the previous tick too soon";
+    private static final String TICK_LOST = "a tick is lost although retries and catch-up are enabled";
+    private static final String TICK_MISSED = "a tick is missed although an instance and the store are available";
 
     /**
      * The code that records the end of a run. The JVM cannot redefine the record {@link JobState}, because its
      * components have annotations, so this call to it is mutated instead.
      */
-    private static final String END = "state.after(claim, result, settings)";
+    private static final String END_OF_RUN_CODE = "state.after(claim, result, settings)";
 
     private JobMutations() {}
 
@@ -80,57 +80,57 @@ final class JobMutations {
                         "a run is missing from the history",
                         Mutant.of(
                                 JobWorker.class,
-                                ".filter(DueJob::isCurrent).forEach(dueJob -> dueJob.job.read(",
-                                ".forEach(dueJob -> dueJob.job.read(")));
+                                ".filter(DueJob::isCurrent).forEach(dueJob -> dueJob.job.onRead(",
+                                ".forEach(dueJob -> dueJob.job.onRead(")));
     }
 
     private static Stream<Mutation> crashMutations() {
         return Stream.of(
                 new Mutation(
                         "a run sends no heartbeats",
-                        WRONG_CRASH,
-                        Mutant.of(LocalRun.class, "boolean sendsHeartbeats(Now now) {", "$0 if (true) return false;")),
+                        FALSE_CRASH,
+                        Mutant.of(LocalRun.class, "boolean isSendingHeartbeats(ClockReading now) {", "$0 if (true) return false;")),
                 new Mutation(
                         "a heartbeat does not reset the crash timeout",
                         EARLY_CRASH,
-                        Mutant.of(JobView.class, "&& stored == version", "")),
+                        Mutant.of(JobView.class, "&& storedVersion == version", "")),
                 new Mutation(
                         "a crash is assumed after half a lease",
                         EARLY_CRASH,
-                        Mutant.of(JobView.class, "unchangedNanos >= lease", "unchangedNanos >= lease / 2")),
+                        Mutant.of(JobView.class, "unchangedNanos >= leaseNanos", "unchangedNanos >= leaseNanos / 2")),
                 new Mutation(
                         "an outage counts toward the crash timeout",
-                        WRONG_CRASH,
-                        Mutant.of(JobView.class, "isReachable && stored", "stored")
-                                .and(JobView.class, "lease / 2", "isReachable ? $0 : Long.MAX_VALUE")),
+                        FALSE_CRASH,
+                        Mutant.of(JobView.class, "isReachable && storedVersion", "storedVersion")
+                                .and(JobView.class, "leaseNanos / 2", "isReachable ? $0 : Long.MAX_VALUE")),
                 new Mutation(
                         "a pause of all instances counts toward the crash timeout",
-                        WRONG_CRASH,
-                        Mutant.of(JobView.class, "Math.min(now.nanos() - readAt, lease / 2)", "now.nanos() - readAt")),
+                        FALSE_CRASH,
+                        Mutant.of(JobView.class, "Math.min(now.nanos() - readAt, leaseNanos / 2)", "now.nanos() - readAt")),
                 new Mutation(
                         "a crash is never assumed",
                         "a claim stays in the store",
-                        Mutant.of(JobView.class, "unchangedNanos >= lease", "false")),
+                        Mutant.of(JobView.class, "unchangedNanos >= leaseNanos", "false")),
                 new Mutation(
                         "retries have no limit",
                         "a tick runs more often than retriesAfterCrash allows",
                         Mutant.of(
                                 JobStateMachine.class,
-                                "state.retry(settings)",
-                                "state.retry(settings.withRetriesAfterCrash(100))")),
+                                "state.tickToRetry(settings)",
+                                "state.tickToRetry(settings.withRetriesAfterCrash(100))")),
                 new Mutation(
                         "the last retry is skipped",
-                        LOST,
+                        TICK_LOST,
                         Mutant.of(
                                 JobStateMachine.class,
-                                "state.retry(settings)",
-                                "state.retry(settings.withRetriesAfterCrash(Math.max(0, settings.retriesAfterCrash() - 1)))")),
+                                "state.tickToRetry(settings)",
+                                "state.tickToRetry(settings.withRetriesAfterCrash(Math.max(0, settings.retriesAfterCrash() - 1)))")),
                 new Mutation(
                         "an exception is retried",
                         "a tick is repeated without a crash|a run is recorded twice",
                         Mutant.of(
                                 LocalRun.class,
-                                END,
+                                END_OF_RUN_CODE,
                                 "state.after(claim, result.outcome() == Outcome.FAILED ? claim.run(now.time(), Outcome.CRASHED, null) : result, settings)")),
                 new Mutation(
                         "a run claims the job again after its retry",
@@ -141,14 +141,14 @@ final class JobMutations {
                                 "state.running() == null ? run.claim :")),
                 new Mutation(
                         "a lingering lock cancels a retry or a missed tick",
-                        LOST,
+                        TICK_LOST,
                         Mutant.of(
                                 LocalRun.class,
                                 "JobTick.Cause.CATCH_UP) { return false;",
                                 "JobTick.Cause.CATCH_UP) { return true;")),
                 new Mutation(
                         "a lingering lock cancels the next tick",
-                        LOST,
+                        TICK_LOST,
                         Mutant.of(LocalRun.class, "&& !mayBeLeftOver", "")));
     }
 
@@ -156,31 +156,31 @@ final class JobMutations {
         return Stream.of(
                 new Mutation(
                         "ticks follow the wall clock of the instance",
-                        "a tick runs early|a tick is not in the schedule|a missed tick runs without catchUp|" + MISSED,
+                        "a tick runs early|a tick is not in the schedule|a missed tick runs without catchUp|" + TICK_MISSED,
                         Mutant.of(StoreClock.class, "long receivedAt) {", "$0 if (true) return;")),
                 new Mutation(
                         "the end of a run does not move the cursor",
-                        TOO_SOON,
-                        Mutant.of(LocalRun.class, END, "$0.withCursors(state.cursors(), state.lastCronTick())")),
+                        TICK_TOO_SOON,
+                        Mutant.of(LocalRun.class, END_OF_RUN_CODE, "$0.withCursors(state.cursors(), state.lastCronTick())")),
                 new Mutation(
                         "a time shared by two schedules runs for each of them",
-                        TOO_SOON,
+                        TICK_TOO_SOON,
                         Mutant.of(Timetable.class, "cursor, state.lastCronTick())", "cursor, Instant.EPOCH)")),
                 new Mutation(
                         "half a period or delay is enough",
-                        TOO_SOON,
+                        TICK_TOO_SOON,
                         Mutant.of(Timetable.class, "cursor.plus(interval)", "cursor.plus(interval.dividedBy(2))")),
                 new Mutation(
                         "a new instance runs the last cron time",
                         "a missed tick runs without catchUp",
-                        Mutant.of(Timetable.class, "last.isBefore(since) ||", "")),
+                        Mutant.of(Timetable.class, "last.isBefore(startTime) ||", "")),
                 new Mutation(
                         "the initial delay is ignored",
                         "a tick runs within the initial delay",
                         Mutant.of(JobRegistry.class, "initialDelay.toNanos()", "0 * $0")),
                 new Mutation(
                         "the latest missed tick is caught up first",
-                        LOST,
+                        TICK_LOST,
                         Mutant.of(Timetable.class, "isMissed && latest.size() > catchUp ? 1 : 0", "latest.size() - 1")),
                 new Mutation(
                         "catchUp runs one tick too many",
@@ -188,7 +188,7 @@ final class JobMutations {
                         Mutant.of(Timetable.class, "latest(catchUp + 1,", "latest(catchUp + 2,")),
                 new Mutation(
                         "a wall clock that is ahead causes ticks to be missed",
-                        MISSED,
+                        TICK_MISSED,
                         Mutant.of(JobStateMachine.class, "timetable.capMissedUntil(now.time());", "")));
     }
 
@@ -199,7 +199,7 @@ final class JobMutations {
                         "a run is recorded twice",
                         Mutant.of(
                                 LocalRun.class,
-                                "replacesCrash ? state.awaitsEndOf(claim) : claim.isSameAs(state.running())",
+                                "replacesCrash ? state.isAwaitingEndOf(claim) : claim.isSameAs(state.running())",
                                 "claim.isSameAs(state.running()) || (replacesCrash && state.running() == null)")),
                 new Mutation(
                         "a failure during shutdown is not treated as a crash",
@@ -210,7 +210,7 @@ final class JobMutations {
                         "the status has a wrong count of failures",
                         Mutant.of(
                                 LocalRun.class,
-                                END,
+                                END_OF_RUN_CODE,
                                 "state.after(claim, result.outcome() == Outcome.FAILED ? claim.run(now.time(), Outcome.SUCCEEDED, null) : result, settings)")));
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.job;
 
-import io.coordination.job.Traps.Point;
+import io.coordination.job.FaultTriggers.Point;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,18 +17,18 @@ import org.jspecify.annotations.Nullable;
 final class JobWalk {
 
     /** A healthy instance claims a tick within this time. */
-    private static final long MAX_CLAIM_DELAY = 300;
+    private static final long MAX_CLAIM_DELAY_MILLIS = 300;
 
     /**
      * An instance is healthy once this long has passed since its last fault. It retries a failed call within a second.
      */
-    private static final long RECOVERY = 1_200;
+    private static final long RECOVERY_MILLIS = 1_200;
 
     private enum Fault {
         KILL,
         STOP,
         PAUSE,
-        CUT,
+        DISCONNECT,
         FLAKY_NETWORK,
         OUTAGE,
         PAUSE_ALL,
@@ -46,8 +46,8 @@ final class JobWalk {
             Fault.STOP,
             Fault.PAUSE,
             Fault.PAUSE,
-            Fault.CUT,
-            Fault.CUT,
+            Fault.DISCONNECT,
+            Fault.DISCONNECT,
             Fault.FLAKY_NETWORK,
             Fault.OUTAGE,
             Fault.OUTAGE,
@@ -59,9 +59,9 @@ final class JobWalk {
             Fault.MANUAL_RUN);
 
     final Scenario scenario;
-    final World world;
+    final SimulationContext world;
     final SimulatedStore store;
-    final Traps traps = new Traps();
+    final FaultTriggers faultTriggers = new FaultTriggers();
 
     private final Map<String, TickInvariants> ticks = new LinkedHashMap<>();
     private final Map<String, LingeringLock> locks = new LinkedHashMap<>();
@@ -69,7 +69,7 @@ final class JobWalk {
     private final long lease;
     private final long faultsEndAt;
     private int nextInstanceNumber;
-    private long requestedAt;
+    private long lastManualRunAt;
 
     /** The end of the last outage or pause of all instances. */
     private long haltedUntil;
@@ -80,7 +80,7 @@ final class JobWalk {
         this.scenario = scenario;
         lease = scenario.lease();
         faultsEndAt = scenario.start() + scenario.length();
-        world = new World(seed, scenario.start(), counts, trace);
+        world = new SimulationContext(seed, scenario.start(), counts, trace);
         store = new SimulatedStore(
                 world, lease, (writer, change) -> ticks(change.job()).onWrite(writer, change));
         for (WalkJob job : scenario.jobs()) {
@@ -97,25 +97,25 @@ final class JobWalk {
         return Objects.requireNonNull(locks.get(job));
     }
 
-    boolean hasFaults() {
+    boolean isInjectingFaults() {
         return world.now() < faultsEndAt;
     }
 
     void run() {
         for (int i = 0; i < scenario.instances(); i++) {
-            world.after(world.between(0, lease), this::start);
+            world.scheduleAfter(world.randomBetween(0, lease), this::startInstance);
         }
-        world.after(0, this::planFault);
-        world.after(0, this::inspect);
+        world.scheduleAfter(0, this::scheduleNextFault);
+        world.scheduleAfter(0, this::checkStatuses);
         ticks.values().forEach(this::expectNextTick);
         world.advance(Duration.ofMillis(scenario.length() + scenario.quietPeriod()));
         ticks.values().forEach(job -> job.requireAllTicksUntil(faultsEndAt));
         instances.forEach(instance ->
-                world.require(!instance.hasOpenRequest(), "a manual run never starts", instance.machine.name));
-        world.throwViolation();
+                world.require(!instance.hasPendingManualRun(), "a manual run never starts", instance.machine.name));
+        world.throwIfViolated();
     }
 
-    private void start() {
+    private void startInstance() {
         SimulatedInstance instance = new SimulatedInstance(this, "i" + nextInstanceNumber++);
         instance.machine.pauseUntil(allPausedUntil);
         instances.add(instance);
@@ -124,9 +124,9 @@ final class JobWalk {
 
     // ---- checks
 
-    private Optional<SimulatedInstance> healthySince(long time) {
+    private Optional<SimulatedInstance> findInstanceHealthySince(long time) {
         return instances.stream()
-                .filter(instance -> haltedUntil < time - RECOVERY && instance.isHealthySince(time - RECOVERY))
+                .filter(instance -> haltedUntil < time - RECOVERY_MILLIS && instance.isHealthySince(time - RECOVERY_MILLIS))
                 .findFirst();
     }
 
@@ -134,89 +134,89 @@ final class JobWalk {
         ExpectedTicks expected = job.job.expected();
         long due = expected.nextTick(world.now(), world.now());
         // For a schedule without fixed times, each interval must contain a claim
-        long since = expected instanceof ExpectedTicks.Spaced ? world.now() : due;
-        world.at(due + MAX_CLAIM_DELAY + drift(due - world.now()), () -> {
-            healthySince(since - job.job.initialDelay())
+        long since = expected instanceof ExpectedTicks.IntervalBased ? world.now() : due;
+        world.scheduleAt(due + MAX_CLAIM_DELAY_MILLIS + maxTimerDrift(due - world.now()), () -> {
+            findInstanceHealthySince(since - job.job.initialDelay())
                     .ifPresent(instance -> job.requireClaimSince(since, instance.machine));
             expectNextTick(job);
         });
     }
 
     /** Returns how much a slow monotonic clock can delay a timer. */
-    private static long drift(long millis) {
+    private static long maxTimerDrift(long millis) {
         return millis / 20_000;
     }
 
-    private void inspect() {
-        healthySince(world.now()).ifPresent(instance -> {
+    private void checkStatuses() {
+        findInstanceHealthySince(world.now()).ifPresent(instance -> {
             Map<String, List<JobRun>> histories = instance.registry.histories();
             for (JobStatus status : instance.inspect(instance.registry::statuses)) {
                 TickInvariants job = ticks(status.name());
                 job.history.check(status, Objects.requireNonNull(histories.get(status.name())), job.isClaimed());
             }
         });
-        world.after(world.between(0, 6 * scenario.faultGap()), this::inspect);
+        world.scheduleAfter(world.randomBetween(0, 6 * scenario.meanFaultInterval()), this::checkStatuses);
     }
 
     // ---- faults
 
-    private void planFault() {
-        if (!hasFaults()) {
-            traps.clear();
+    private void scheduleNextFault() {
+        if (!isInjectingFaults()) {
+            faultTriggers.clear();
             return;
         }
-        Fault fault = world.oneOf(FAULTS);
-        if (world.oneIn(4) && !instances.isEmpty()) {
-            inject(fault, world.oneOf(instances));
+        Fault fault = world.pickRandom(FAULTS);
+        if (world.chanceOneIn(4) && !instances.isEmpty()) {
+            inject(fault, world.pickRandom(instances));
         } else {
-            Point point = world.oneOf(List.of(Point.values()));
-            traps.set(world.oneOf(scenario.jobs()).name(), point, instance -> {
+            Point point = world.pickRandom(List.of(Point.values()));
+            faultTriggers.register(world.pickRandom(scenario.jobs()).name(), point, instance -> {
                 world.count(fault == Fault.KILL ? "KILL " + point : "faults at a point");
                 inject(fault, instance);
             });
         }
-        world.at(Math.min(faultsEndAt, world.now() + world.between(0, 2 * scenario.faultGap())), this::planFault);
+        world.scheduleAt(Math.min(faultsEndAt, world.now() + world.randomBetween(0, 2 * scenario.meanFaultInterval())), this::scheduleNextFault);
     }
 
     private void inject(Fault fault, SimulatedInstance instance) {
         Machine machine = instance.machine;
-        long length = world.between(1, world.oneIn(2) ? lease : 3 * lease);
-        long until = world.now() + length;
-        world.log(() -> fault + " at " + machine.name + " for " + length + " ms");
+        long duration = world.randomBetween(1, world.chanceOneIn(2) ? lease : 3 * lease);
+        long until = world.now() + duration;
+        world.log(() -> fault + " at " + machine.name + " for " + duration + " ms");
         world.count(fault.name());
-        if (world.oneIn(4)) {
+        if (world.chanceOneIn(4)) {
             // A second fault hits the instance while it recovers
-            world.at(until + world.between(0, lease / 4), () -> {
-                if (hasFaults() && instances.contains(instance)) {
-                    inject(world.oneOf(FAULTS), instance);
+            world.scheduleAt(until + world.randomBetween(0, lease / 4), () -> {
+                if (isInjectingFaults() && instances.contains(instance)) {
+                    inject(world.pickRandom(FAULTS), instance);
                 }
             });
         }
         switch (fault) {
             case KILL -> {
-                replace(instance, length);
+                replace(instance, duration);
                 machine.kill();
             }
             case STOP -> {
-                replace(instance, world.between(0, lease));
-                machine.execute(() -> instance.stop(length));
+                replace(instance, world.randomBetween(0, lease));
+                machine.execute(() -> instance.stop(duration));
             }
             case PAUSE -> {
                 machine.pauseUntil(until);
                 machine.markIsolatedUntil(until);
             }
-            case CUT -> {
-                machine.cutUntil = Math.max(machine.cutUntil, until);
+            case DISCONNECT -> {
+                machine.disconnectedUntil = Math.max(machine.disconnectedUntil, until);
                 machine.markIsolatedUntil(until);
             }
             case FLAKY_NETWORK -> {
                 machine.flakyUntil = Math.max(machine.flakyUntil, until);
                 machine.markIsolatedUntil(until);
             }
-            case OUTAGE -> halt(until, () -> store.unavailableUntil = until);
-            case PAUSE_ALL -> halt(until, () -> pauseAll(until));
-            case KILL_ALL -> killAll(world.between(1, world.oneIn(4) ? scenario.downtime() : 3 * lease));
-            case BUSY_THREAD -> instance.occupyThread(length);
+            case OUTAGE -> injectGlobalFault(until, () -> store.unavailableUntil = until);
+            case PAUSE_ALL -> injectGlobalFault(until, () -> pauseAll(until));
+            case KILL_ALL -> killAll(world.randomBetween(1, world.chanceOneIn(4) ? scenario.downtime() : 3 * lease));
+            case BUSY_THREAD -> instance.occupyThread(duration);
             case DECLINING -> {
                 instance.declinesUntil = until;
                 machine.markFaultyUntil(until);
@@ -231,9 +231,9 @@ final class JobWalk {
      * request times.
      */
     private void runNow(SimulatedInstance instance) {
-        if (world.now() > requestedAt + 2 * TickInvariants.TOLERANCE) {
-            requestedAt = world.now();
-            instance.runNow(world.oneOf(scenario.jobs()).name());
+        if (world.now() > lastManualRunAt + 2 * TickInvariants.TOLERANCE_MILLIS) {
+            lastManualRunAt = world.now();
+            instance.runNow(world.pickRandom(scenario.jobs()).name());
         }
     }
 
@@ -241,7 +241,7 @@ final class JobWalk {
      * Injects an outage or a pause of all instances, unless the previous one ended recently. In quick succession, they
      * could hit only the calls of one instance, which would then be the only one disconnected from the store.
      */
-    private void halt(long until, Runnable fault) {
+    private void injectGlobalFault(long until, Runnable fault) {
         if (world.now() > haltedUntil + lease) {
             haltedUntil = until;
             fault.run();
@@ -257,14 +257,14 @@ final class JobWalk {
 
     private void killAll(long downtime) {
         for (SimulatedInstance instance : List.copyOf(instances)) {
-            replace(instance, downtime + world.between(0, lease));
+            replace(instance, downtime + world.randomBetween(0, lease));
             instance.machine.kill();
         }
     }
 
     private void replace(SimulatedInstance instance, long delay) {
         if (instances.remove(instance)) {
-            world.at(Math.min(faultsEndAt, world.now() + delay), this::start);
+            world.scheduleAt(Math.min(faultsEndAt, world.now() + delay), this::startInstance);
         }
     }
 }

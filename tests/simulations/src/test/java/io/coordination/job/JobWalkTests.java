@@ -28,7 +28,7 @@ class JobWalkTests {
      * Reading all jobs every five minutes would take minutes per simulated year, so instances read them once a day
      * unless {@code -Dwalk.refresh=true} is set.
      */
-    private static final Mutant RARE_REFRESH = Boolean.getBoolean("walk.refresh")
+    private static final Mutant DAILY_REFRESH = Boolean.getBoolean("walk.refresh")
             ? Mutant.NONE
             : Mutant.of(
                     JobWorker.class,
@@ -37,18 +37,18 @@ class JobWalkTests {
 
     @Test
     void ticksOfAYearRunOnceExceptForCrashRetries() {
-        Map<String, Integer> counts = RARE_REFRESH.run(() -> walk(seed -> Scenario.year(), YEARS));
+        Map<String, Integer> counts = DAILY_REFRESH.run(() -> runWalks(seed -> Scenario.year(), YEARS));
 
         assertThat(counts).doesNotContainKey("ticks that have used up their retries");
         assertOccurred(counts, 10_000, Stream.of("runs"));
         assertOccurred(counts, 20, Stream.of("KILL_ALL", "OUTAGE", "CLOCK_STEP", "repeats", "caught-up ticks"));
         assertOccurred(counts, 1, Stream.of("overdue jobs", "jobs that keep failing"));
-        assertOccurred(counts, 1, Stream.of(Traps.Point.values()).map(point -> "KILL " + point));
+        assertOccurred(counts, 1, Stream.of(FaultTriggers.Point.values()).map(point -> "KILL " + point));
     }
 
     @Test
     void frequentTicksRunOnceUnderManyFaults() {
-        Map<String, Integer> counts = walk(Scenario::dense, SEEDS);
+        Map<String, Integer> counts = runWalks(Scenario::dense, SEEDS);
 
         assertOccurred(counts, 50 * SEEDS, Stream.of("runs", "on-time ticks"));
         assertOccurred(
@@ -67,7 +67,7 @@ class JobWalkTests {
         assertOccurred(counts, SEEDS / 3, Stream.of("false suspicions", "manual runs", "STOP", "DECLINING"));
     }
 
-    private static Map<String, Integer> walk(LongFunction<Scenario> scenarios, int seeds) {
+    private static Map<String, Integer> runWalks(LongFunction<Scenario> scenarios, int seeds) {
         Long singleSeed = Long.getLong("walk.seed");
         Map<String, Integer> counts = new TreeMap<>();
         (singleSeed == null ? LongStream.range(0, seeds) : LongStream.of(singleSeed)).forEach(seed -> {
@@ -112,7 +112,7 @@ class JobWalkTests {
     @ParameterizedTest(name = "{0}")
     @MethodSource("io.coordination.job.JobMutations#overdueMutations")
     void incorrectOverdueReportIsDetected(Mutation mutation) {
-        Object unused = RARE_REFRESH.run(() -> {
+        Object unused = DAILY_REFRESH.run(() -> {
             mutation.assertDetectedWithin(50, seed -> run(Scenario.tenDays(), seed));
             return mutation;
         });

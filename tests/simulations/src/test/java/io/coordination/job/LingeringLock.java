@@ -1,19 +1,19 @@
 package io.coordination.job;
 
-import io.coordination.job.Ending.NotRun;
+import io.coordination.job.JobCallResult.NotRun;
 import org.jspecify.annotations.Nullable;
 
 /** A model of a job's lock. If its holder can neither renew nor release it, it stays held until its lease expires. */
 final class LingeringLock {
 
-    private final World world;
+    private final SimulationContext world;
     private final SimulatedStore store;
     private final long lease;
 
     private @Nullable Attempt holder;
     private long expiresAt;
 
-    LingeringLock(World world, SimulatedStore store, long lease) {
+    LingeringLock(SimulationContext world, SimulatedStore store, long lease) {
         this.world = world;
         this.store = store;
         this.lease = lease;
@@ -31,7 +31,7 @@ final class LingeringLock {
         }
         holder = attempt;
         expiresAt = world.now() + lease;
-        attempt.machine.after(lease / 3, () -> renew(attempt));
+        attempt.machine.schedule(lease / 3, () -> renew(attempt));
         return null;
     }
 
@@ -42,7 +42,7 @@ final class LingeringLock {
     private void renew(Attempt attempt) {
         if (isHeldBy(attempt) && attempt.isRunning()) {
             expiresAt = store.isReachable(attempt.machine) ? world.now() + lease : expiresAt;
-            attempt.machine.after(lease / 3, () -> renew(attempt));
+            attempt.machine.schedule(lease / 3, () -> renew(attempt));
         }
     }
 
@@ -53,7 +53,7 @@ final class LingeringLock {
         if (store.isReachable(attempt.machine)) {
             expiresAt = 0;
         } else {
-            attempt.machine.after(lease / 10, () -> release(attempt));
+            attempt.machine.schedule(lease / 10, () -> release(attempt));
         }
     }
 }

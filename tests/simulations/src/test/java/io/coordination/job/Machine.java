@@ -7,7 +7,7 @@ import io.coordination.time.TimeSource;
 /** The clocks and threads of one process, and the faults injected into it. */
 final class Machine implements TimeSource, Scheduler {
 
-    private static final long MAX_SKEW = 10 * 60_000;
+    private static final long MAX_SKEW_MILLIS = 10 * 60_000;
     private static final int MAX_READINGS_PER_INSTANT = 100_000;
 
     final String name;
@@ -20,11 +20,11 @@ final class Machine implements TimeSource, Scheduler {
     long isolatedUntil;
 
     long pausedUntil;
-    long cutUntil;
+    long disconnectedUntil;
     long flakyUntil;
     boolean isDead;
 
-    private final World world;
+    private final SimulationContext world;
     private final long origin;
 
     /**
@@ -34,24 +34,24 @@ final class Machine implements TimeSource, Scheduler {
 
     private long skew;
     private long lastReading;
-    private int readings;
+    private int readingCount;
 
-    Machine(World world, String name) {
+    Machine(SimulationContext world, String name) {
         this.world = world;
         this.name = name;
         startedAt = world.now();
         faultyUntil = startedAt;
-        drift = 1_000_000 / world.between(1, 50) * (world.oneIn(2) ? 1 : -1);
-        origin = world.between(0, 1_000_000_000_000L) - drifted(world.nanos());
+        drift = 1_000_000 / world.randomBetween(1, 50) * (world.chanceOneIn(2) ? 1 : -1);
+        origin = world.randomBetween(0, 1_000_000_000_000L) - applyDrift(world.nanos());
         stepWallClock();
     }
 
-    private long drifted(long nanos) {
+    private long applyDrift(long nanos) {
         return nanos + nanos / drift;
     }
 
     void stepWallClock() {
-        skew = world.between(-MAX_SKEW, MAX_SKEW);
+        skew = world.randomBetween(-MAX_SKEW_MILLIS, MAX_SKEW_MILLIS);
     }
 
     void markFaultyUntil(long time) {
@@ -81,29 +81,29 @@ final class Machine implements TimeSource, Scheduler {
     @Override
     public long nanos() {
         long nanos = world.nanos();
-        readings = nanos == lastReading ? readings + 1 : 0;
+        readingCount = nanos == lastReading ? readingCount + 1 : 0;
         lastReading = nanos;
-        if (readings > MAX_READINGS_PER_INSTANT) {
+        if (readingCount > MAX_READINGS_PER_INSTANT) {
             // Only an exception can end a loop in which no time passes
             world.require(false, "an instance is in a busy loop", name);
             throw new IllegalStateException(name + " is in a busy loop.");
         }
-        return origin + drifted(nanos);
+        return origin + applyDrift(nanos);
     }
 
     /** Runs the task on another thread, which takes a moment to wake up. */
     void execute(Runnable task) {
-        world.atNanos(world.nanos() + world.between(0, 500_000), () -> run(task));
+        world.scheduleAtNanos(world.nanos() + world.randomBetween(0, 500_000), () -> run(task));
     }
 
-    void after(long millis, Runnable task) {
-        world.after(millis, () -> run(task));
+    void schedule(long millis, Runnable task) {
+        world.scheduleAfter(millis, () -> run(task));
     }
 
     @Override
     public Scheduled at(long nanos, Runnable task) {
         long elapsed = nanos - origin;
-        world.atNanos(elapsed - elapsed / (drift + 1) + 2, () -> run(task));
+        world.scheduleAtNanos(elapsed - elapsed / (drift + 1) + 2, () -> run(task));
         return () -> {
             throw new UnsupportedOperationException("Job timers must not be canceled.");
         };
@@ -114,7 +114,7 @@ final class Machine implements TimeSource, Scheduler {
             return;
         }
         if (world.now() < pausedUntil) {
-            world.at(pausedUntil + world.between(0, 5), () -> run(task));
+            world.scheduleAt(pausedUntil + world.randomBetween(0, 5), () -> run(task));
         } else {
             task.run();
         }

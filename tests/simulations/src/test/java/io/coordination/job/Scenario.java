@@ -10,8 +10,8 @@ import java.util.stream.LongStream;
  *
  * @param length the duration of the phase with faults
  * @param quietPeriod the duration of the fault-free phase that follows
- * @param run the maximum duration of a normal run; one run in twelve takes up to two leases
- * @param faultGap the mean time between two faults
+ * @param maxRunDuration the maximum duration of a normal run; one run in twelve takes up to two leases
+ * @param meanFaultInterval the mean time between two faults
  * @param downtime the maximum time without any instance
  */
 record Scenario(
@@ -21,8 +21,8 @@ record Scenario(
         long length,
         long quietPeriod,
         long lease,
-        long run,
-        long faultGap,
+        long maxRunDuration,
+        long meanFaultInterval,
         long downtime) {
 
     private static final long SECOND = 1_000;
@@ -31,8 +31,8 @@ record Scenario(
     private static final long DAY = 24 * HOUR;
 
     private static final long NEW_YEAR = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
-    private static final long SPRING = Instant.parse("2026-03-29T01:00:00Z").toEpochMilli();
-    private static final long AUTUMN = Instant.parse("2026-10-25T01:00:00Z").toEpochMilli();
+    private static final long DST_START = Instant.parse("2026-03-29T01:00:00Z").toEpochMilli();
+    private static final long DST_END = Instant.parse("2026-10-25T01:00:00Z").toEpochMilli();
 
     static Scenario year() {
         return berlinScenario(365 * DAY, 8 * HOUR);
@@ -46,7 +46,7 @@ record Scenario(
     /**
      * Creates a scenario with jobs in the Berlin time zone that starts on January 1, 2026 and uses the default lease.
      */
-    private static Scenario berlinScenario(long length, long faultGap) {
+    private static Scenario berlinScenario(long length, long meanFaultInterval) {
         WalkJob daily = WalkJob.cron("daily", eachDayAt(2 * HOUR + 30 * MINUTE), "0 30 2 * * *");
         WalkJob hourly = WalkJob.cron("hourly", every(HOUR, 370 * DAY), "0 0 * * * *");
         // The two expressions share 14:00, and also 03:00 on the day when daylight saving time starts
@@ -64,7 +64,7 @@ record Scenario(
                 rate.withRetriesAndCatchUp(10),
                 delay,
                 delay.withRetriesAndCatchUp(10));
-        return new Scenario(jobs, 5, NEW_YEAR, length, DAY, 30 * SECOND, 5 * SECOND, faultGap, 3 * DAY);
+        return new Scenario(jobs, 5, NEW_YEAR, length, DAY, 30 * SECOND, 5 * SECOND, meanFaultInterval, 3 * DAY);
     }
 
     /** Three jobs that tick about once per second, run for a minute with a fault every two seconds. */
@@ -97,8 +97,8 @@ record Scenario(
     private static LongStream eachDayAt(long... timesOfDay) {
         return every(DAY, 370 * DAY)
                 .flatMap(day -> LongStream.of(timesOfDay).map(time -> day + time))
-                .map(local -> local - HOUR < SPRING || local - 2 * HOUR >= AUTUMN
+                .map(local -> local - HOUR < DST_START || local - 2 * HOUR >= DST_END
                         ? local - HOUR
-                        : Math.max(SPRING, local - 2 * HOUR));
+                        : Math.max(DST_START, local - 2 * HOUR));
     }
 }

@@ -1,8 +1,8 @@
 package io.coordination.job;
 
-import io.coordination.job.Ending.NotRun;
+import io.coordination.job.JobCallResult.NotRun;
 import io.coordination.job.JobRun.Outcome;
-import io.coordination.job.Traps.Point;
+import io.coordination.job.FaultTriggers.Point;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** An application built around the production {@link JobRegistry}. It calls each {@link Firing} as the starter does. */
 final class SimulatedInstance implements JobStore {
 
-    private static final Hold HOLD = new Hold(Duration.ZERO, Duration.ofMinutes(10), false);
+    private static final HoldLimits HOLD = new HoldLimits(Duration.ZERO, Duration.ofMinutes(10), false);
 
     final Machine machine;
     final JobRegistry registry;
@@ -24,12 +24,12 @@ final class SimulatedInstance implements JobStore {
     /** Until this time, the instance runs no job, like an instance that is not the leader. */
     long declinesUntil;
 
-    private final World world;
+    private final SimulationContext world;
     private final JobWalk walk;
     private final Queue<Runnable> waitingCalls = new ArrayDeque<>();
-    private final Set<String> requested = new HashSet<>();
+    private final Set<String> requestedManualRuns = new HashSet<>();
     private int freeThreads;
-    private int owners;
+    private int nextOwnerNumber;
     private boolean isStopping;
     private boolean isClaiming;
     private boolean isInspected;
@@ -38,8 +38,8 @@ final class SimulatedInstance implements JobStore {
         this.walk = walk;
         world = walk.world;
         machine = new Machine(world, name);
-        freeThreads = world.oneIn(3) ? 1 : walk.scenario.jobs().size();
-        registry = new JobRegistry(() -> this, name, () -> name + "-" + owners++, machine::execute, machine, machine);
+        freeThreads = world.chanceOneIn(3) ? 1 : walk.scenario.jobs().size();
+        registry = new JobRegistry(() -> this, name, () -> name + "-" + nextOwnerNumber++, machine::execute, machine, machine);
         for (WalkJob job : walk.scenario.jobs()) {
             for (Schedule schedule : job.schedules()) {
                 Object unused = registry.add(
@@ -69,7 +69,7 @@ final class SimulatedInstance implements JobStore {
         }
     }
 
-    private void freeThread() {
+    private void releaseThread() {
         Runnable next = waitingCalls.poll();
         if (next == null) {
             freeThreads++;
@@ -81,14 +81,14 @@ final class SimulatedInstance implements JobStore {
 
     /** Simulates another application task that occupies a thread. */
     void occupyThread(long millis) {
-        schedule(() -> machine.after(millis, this::freeThread));
+        schedule(() -> machine.schedule(millis, this::releaseThread));
     }
 
     // ---- job invocation
 
     private void call(String job, Firing firing) {
         if (firing.endIfAlreadyClaimed()) {
-            freeThread();
+            releaseThread();
         } else {
             // Outer advice runs here, while the worker continues
             machine.execute(() -> claim(job, firing));
@@ -97,8 +97,8 @@ final class SimulatedInstance implements JobStore {
 
     private void claim(String job, Firing firing) {
         if (world.now() < declinesUntil) {
-            requested.remove(job);
-            end(firing, world.oneIn(4) ? NotRun.NOT_REACHED : NotRun.DECLINED);
+            requestedManualRuns.remove(job);
+            end(firing, world.chanceOneIn(4) ? NotRun.NOT_REACHED : NotRun.DECLINED);
             return;
         }
         isClaiming = true;
@@ -107,14 +107,14 @@ final class SimulatedInstance implements JobStore {
         Attempt attempt =
                 tick == null || machine.isDead ? null : walk.ticks(job).onClaimConfirmed(machine, tick);
         if (attempt == null) {
-            end(firing, new Ending.Ran(null));
+            end(firing, new JobCallResult.Ran(null));
             return;
         }
         if (attempt.isManual() && !attempt.isRetry()) {
-            world.require(requested.remove(job), "a manual run has no request", attempt);
+            world.require(requestedManualRuns.remove(job), "a manual run has no request", attempt);
         }
-        walk.traps.reached(job, Point.BEFORE_LOCK, this);
-        machine.after(1, () -> run(attempt, firing));
+        walk.faultTriggers.onReached(job, Point.BEFORE_LOCK, this);
+        machine.schedule(1, () -> run(attempt, firing));
     }
 
     private void run(Attempt attempt, Firing firing) {
@@ -125,32 +125,32 @@ final class SimulatedInstance implements JobStore {
             return;
         }
         walk.ticks(attempt.job).onStart(attempt);
-        boolean isLong = walk.hasFaults() && world.oneIn(walk.traps.isSet(attempt.job, Point.DURING_RUN) ? 2 : 12);
-        long half = isLong ? walk.scenario.lease() : walk.scenario.run() / 2;
-        machine.after(world.between(0, half), () -> {
-            walk.traps.reached(attempt.job, Point.DURING_RUN, this);
+        boolean isLong = walk.isInjectingFaults() && world.chanceOneIn(walk.faultTriggers.isRegistered(attempt.job, Point.DURING_RUN) ? 2 : 12);
+        long maxHalfDuration = isLong ? walk.scenario.lease() : walk.scenario.maxRunDuration() / 2;
+        machine.schedule(world.randomBetween(0, maxHalfDuration), () -> {
+            walk.faultTriggers.onReached(attempt.job, Point.DURING_RUN, this);
             // The second half begins after a pause of the process
-            machine.execute(() -> machine.after(world.between(0, half), () -> finish(attempt, firing)));
+            machine.execute(() -> machine.schedule(world.randomBetween(0, maxHalfDuration), () -> finish(attempt, firing)));
         });
     }
 
     private void finish(Attempt attempt, Firing firing) {
         boolean hasLostLease = !walk.lock(attempt.job).isHeldBy(attempt);
-        if (walk.hasFaults() && world.oneIn(isStopping ? 2 : 40)) {
+        if (walk.isInjectingFaults() && world.chanceOneIn(isStopping ? 2 : 40)) {
             world.count("lost releases");
         } else {
             walk.lock(attempt.job).release(attempt);
         }
-        if (hasLostLease && world.oneIn(3)) {
+        if (hasLostLease && world.chanceOneIn(3)) {
             // The fencing guard rejected the commit
             recordEnd(attempt, Outcome.CRASHED);
-            end(firing, new Ending.Aborted(new ArithmeticException()));
-        } else if (world.oneIn(isStopping ? 2 : 6)) {
+            end(firing, new JobCallResult.Aborted(new ArithmeticException()));
+        } else if (world.chanceOneIn(isStopping ? 2 : 6)) {
             recordEnd(attempt, isStopping ? Outcome.CRASHED : Outcome.FAILED);
-            end(firing, new Ending.Ran(new ArithmeticException()));
+            end(firing, new JobCallResult.Ran(new ArithmeticException()));
         } else {
             recordEnd(attempt, Outcome.SUCCEEDED);
-            end(firing, new Ending.Ran(null));
+            end(firing, new JobCallResult.Ran(null));
         }
     }
 
@@ -160,30 +160,30 @@ final class SimulatedInstance implements JobStore {
         attempt.endedAt = world.now();
     }
 
-    private void end(Firing firing, Ending ending) {
-        Object unused = firing.end(ending).thenRun(this::freeThread);
+    private void end(Firing firing, JobCallResult ending) {
+        Object unused = firing.end(ending).thenRun(this::releaseThread);
     }
 
     // ---- operators
 
     void runNow(String job) {
-        requested.add(job);
+        requestedManualRuns.add(job);
         registry.runNow(job);
     }
 
-    boolean hasOpenRequest() {
-        return !requested.isEmpty();
+    boolean hasPendingManualRun() {
+        return !requestedManualRuns.isEmpty();
     }
 
     /**
      * Stops the instance gracefully. The process exits after the grace period, as soon as the outcomes of its runs are
      * stored.
      */
-    void stop(long grace) {
+    void stop(long gracePeriod) {
         isStopping = true;
         machine.markFaultyUntil(Long.MAX_VALUE);
         registry.stop();
-        machine.after(grace, () -> {
+        machine.schedule(gracePeriod, () -> {
             Object unused = registry.flush().thenRun(machine::kill);
         });
     }
@@ -200,7 +200,7 @@ final class SimulatedInstance implements JobStore {
 
     @Override
     public Rows read(List<String> jobs) {
-        return isInspected ? walk.store.rows.read(jobs) : walk.store.read(machine, jobs);
+        return isInspected ? walk.store.backingStore.read(jobs) : walk.store.read(machine, jobs);
     }
 
     @Override
@@ -218,12 +218,12 @@ final class SimulatedInstance implements JobStore {
         if (point == Point.BEFORE_CLAIM
                 || point == Point.AFTER_CLAIM
                 || !change.history().isEmpty()) {
-            walk.traps.reached(change.job(), point, this);
+            walk.faultTriggers.onReached(change.job(), point, this);
         }
     }
 
     @Override
     public Map<String, String> histories(List<String> jobs) {
-        return walk.store.rows.histories(jobs);
+        return walk.store.backingStore.histories(jobs);
     }
 }

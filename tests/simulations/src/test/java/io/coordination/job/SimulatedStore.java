@@ -19,30 +19,30 @@ import java.util.function.Supplier;
 final class SimulatedStore {
 
     /** Direct access that bypasses the network, for the checks. */
-    final JobStore rows;
+    final JobStore backingStore;
 
     long unavailableUntil;
 
-    private final World world;
+    private final SimulationContext world;
     private final long lease;
     private final BiConsumer<Machine, Change> onWrite;
 
     /** The machines with a call in flight, outermost call first. */
     private final List<Machine> callers = new ArrayList<>();
 
-    SimulatedStore(World world, long lease, BiConsumer<Machine, Change> onWrite) {
+    SimulatedStore(SimulationContext world, long lease, BiConsumer<Machine, Change> onWrite) {
         this.world = world;
         this.lease = lease;
         this.onWrite = onWrite;
-        rows = new LocalJobStore(() -> new Moment(0, world.now() * 1_000 + world.nanos() / 1_000 % 1_000));
+        backingStore = new LocalJobStore(() -> new Moment(0, world.now() * 1_000 + world.nanos() / 1_000 % 1_000));
     }
 
     boolean isReachable(Machine caller) {
-        return !caller.isDead && world.now() >= Math.max(unavailableUntil, caller.cutUntil);
+        return !caller.isDead && world.now() >= Math.max(unavailableUntil, caller.disconnectedUntil);
     }
 
     Rows read(Machine caller, List<String> jobs) {
-        return call(caller, () -> rows.read(jobs), () -> {});
+        return call(caller, () -> backingStore.read(jobs), () -> {});
     }
 
     /** Writes the changes. {@code afterWrite} receives each written change before the response is sent. */
@@ -60,7 +60,7 @@ final class SimulatedStore {
     }
 
     private Set<String> write(Machine caller, List<Change> changes) {
-        Set<String> written = rows.replace(changes);
+        Set<String> written = backingStore.replace(changes);
         changes.stream()
                 .filter(change -> written.contains(change.job()))
                 .forEach(change -> onWrite.accept(caller, change));
@@ -68,9 +68,9 @@ final class SimulatedStore {
     }
 
     private void writeLate(Machine caller, List<Change> changes) {
-        if (world.oneIn(2)) {
-            long availableAt = Math.max(world.now(), Math.max(unavailableUntil, caller.cutUntil));
-            world.at(availableAt + world.between(0, world.oneIn(2) ? 20 : lease), () -> {
+        if (world.chanceOneIn(2)) {
+            long availableAt = Math.max(world.now(), Math.max(unavailableUntil, caller.disconnectedUntil));
+            world.scheduleAt(availableAt + world.randomBetween(0, world.chanceOneIn(2) ? 20 : lease), () -> {
                 if (!write(caller, changes).isEmpty()) {
                     world.count("late writes");
                 }
@@ -78,7 +78,7 @@ final class SimulatedStore {
         }
     }
 
-    private <T> T call(Machine caller, Supplier<T> request, Runnable ifUndelivered) {
+    private <T> T call(Machine caller, Supplier<T> request, Runnable onUndelivered) {
         if (caller.isDead || world.hasViolation()) {
             throw new NoResponseException();
         }
@@ -88,7 +88,7 @@ final class SimulatedStore {
         callers.add(caller);
         try {
             if (!transmit(caller)) {
-                ifUndelivered.run();
+                onUndelivered.run();
                 throw timeOut(caller);
             }
             T response = request.get();
@@ -104,8 +104,8 @@ final class SimulatedStore {
 
     /** Simulates the transmission of one message, and returns whether it arrives. */
     private boolean transmit(Machine caller) {
-        block(caller, Duration.ofNanos(world.between(100_000, world.oneIn(10) ? 8_000_000 : 1_500_000)));
-        return isReachable(caller) && !(world.now() < caller.flakyUntil && world.oneIn(3));
+        block(caller, Duration.ofNanos(world.randomBetween(100_000, world.chanceOneIn(10) ? 8_000_000 : 1_500_000)));
+        return isReachable(caller) && !(world.now() < caller.flakyUntil && world.chanceOneIn(3));
     }
 
     /**
@@ -113,8 +113,8 @@ final class SimulatedStore {
      * call.
      */
     private NoResponseException timeOut(Machine caller) {
-        if (callers.size() == 1 && world.oneIn(3)) {
-            long timeout = world.between(0, lease / 4);
+        if (callers.size() == 1 && world.chanceOneIn(3)) {
+            long timeout = world.randomBetween(0, lease / 4);
             caller.markFaultyUntil(world.now() + timeout);
             block(caller, Duration.ofMillis(timeout));
         }
@@ -125,10 +125,10 @@ final class SimulatedStore {
         world.advance(duration);
         while (world.now() < caller.pausedUntil) {
             // The outer calls on the stack cannot return either
-            for (Machine below : callers) {
-                if (below.pausedUntil < caller.pausedUntil) {
-                    below.pauseUntil(caller.pausedUntil);
-                    below.markIsolatedUntil(caller.pausedUntil);
+            for (Machine outerCaller : callers) {
+                if (outerCaller.pausedUntil < caller.pausedUntil) {
+                    outerCaller.pauseUntil(caller.pausedUntil);
+                    outerCaller.markIsolatedUntil(caller.pausedUntil);
                 }
             }
             world.advance(Duration.ofMillis(caller.pausedUntil - world.now()));

@@ -24,8 +24,8 @@ class StoreCallsTests {
 
     private static final int INSTANCES = 20;
     private static final Duration PERIOD = Duration.ofMinutes(1);
-    private static final Hold HOLD = new Hold(Duration.ZERO, Duration.ofMinutes(10), false);
-    private static final Schedule EACH_MINUTE = new Schedule.Cron(
+    private static final HoldLimits HOLD = new HoldLimits(Duration.ZERO, Duration.ofMinutes(10), false);
+    private static final Schedule EVERY_MINUTE = new Schedule.Cron(
             "0 * * * * *", time -> time.truncatedTo(ChronoUnit.MINUTES).plus(PERIOD));
 
     private final VirtualTime time = new VirtualTime();
@@ -37,7 +37,7 @@ class StoreCallsTests {
     @ParameterizedTest(name = "{0} threads")
     @ValueSource(ints = {1, 8})
     void fiveHundredJobsNeedFewCallsPerRun(int threads) {
-        List<String> jobs = start(500, EACH_MINUTE, threads);
+        List<String> jobs = start(500, EVERY_MINUTE, threads);
 
         advance(PERIOD);
 
@@ -47,7 +47,7 @@ class StoreCallsTests {
 
     @Test
     void oneJobNeedsFewCallsPerInstance() {
-        start(1, EACH_MINUTE, 1);
+        start(1, EVERY_MINUTE, 1);
 
         advance(PERIOD);
 
@@ -73,7 +73,7 @@ class StoreCallsTests {
             instances.add(instance);
             jobs.forEach(job -> instance.add(job, schedule));
         }
-        settle();
+        runUntilIdle();
         store.calls = 0;
         return jobs;
     }
@@ -81,12 +81,12 @@ class StoreCallsTests {
     private void advance(Duration duration) {
         for (long second = 0; second < duration.toSeconds(); second++) {
             time.advance(Duration.ofSeconds(1));
-            settle();
+            runUntilIdle();
         }
     }
 
     /** Runs the instances round-robin, one step at a time, until none has work left. */
-    private void settle() {
+    private void runUntilIdle() {
         while (instances.stream().anyMatch(Instance::hasWork)) {
             instances.forEach(Instance::step);
         }
@@ -95,7 +95,7 @@ class StoreCallsTests {
     /** A simulated instance: a job registry with its worker, and the threads of its scheduler. */
     private final class Instance {
 
-        private final Queue<Runnable> rounds = new ArrayDeque<>();
+        private final Queue<Runnable> workerRounds = new ArrayDeque<>();
         private final Queue<Map.Entry<String, Firing>> waiting = new ArrayDeque<>();
         private final List<Firing> running = new ArrayList<>();
         private final JobRegistry registry;
@@ -103,7 +103,7 @@ class StoreCallsTests {
 
         Instance(String node, int threads) {
             this.registry = new JobRegistry(
-                    () -> store, node, () -> Long.toHexString(random.nextLong()), rounds::add, time, time);
+                    () -> store, node, () -> Long.toHexString(random.nextLong()), workerRounds::add, time, time);
             this.threads = threads;
         }
 
@@ -117,25 +117,25 @@ class StoreCallsTests {
         }
 
         boolean hasWork() {
-            return !rounds.isEmpty() || !waiting.isEmpty() || !running.isEmpty();
+            return !workerRounds.isEmpty() || !waiting.isEmpty() || !running.isEmpty();
         }
 
         /** Each thread finishes its run or claims a job. The worker then runs one round. */
         void step() {
-            int free = threads - running.size();
+            int freeThreads = threads - running.size();
             for (Firing firing : running) {
-                Object unused = firing.end(new Ending.Ran(null));
+                Object unused = firing.end(new JobCallResult.Ran(null));
             }
             running.clear();
-            while (free > 0 && !waiting.isEmpty()) {
+            while (freeThreads > 0 && !waiting.isEmpty()) {
                 Map.Entry<String, Firing> call = waiting.remove();
                 if (!call.getValue().endIfAlreadyClaimed()) {
-                    free--;
+                    freeThreads--;
                     claim(call.getKey(), call.getValue());
                 }
             }
-            if (!rounds.isEmpty()) {
-                rounds.remove().run();
+            if (!workerRounds.isEmpty()) {
+                workerRounds.remove().run();
             }
         }
 

@@ -18,27 +18,27 @@ import org.jspecify.annotations.Nullable;
 final class TickInvariants {
 
     /** An estimate of the store's clock may be off by the duration of a call plus the drift since then. */
-    static final long TOLERANCE = 100;
+    static final long TOLERANCE_MILLIS = 100;
 
     final WalkJob job;
     final HistoryInvariants history;
 
-    private final World world;
+    private final SimulationContext world;
     private final long lease;
-    private final NavigableMap<Long, List<Attempt>> scheduled = new TreeMap<>();
-    private final Map<Long, List<Attempt>> manual = new HashMap<>();
+    private final NavigableMap<Long, List<Attempt>> scheduledAttempts = new TreeMap<>();
+    private final Map<Long, List<Attempt>> manualAttempts = new HashMap<>();
     private final Map<Machine, Attempt> lastClaims = new HashMap<>();
-    private final List<Attempt> active = new ArrayList<>();
+    private final List<Attempt> activeAttempts = new ArrayList<>();
 
     /** The attempt whose claim is currently stored in the job's row. */
-    private @Nullable Attempt stored;
+    private @Nullable Attempt storedAttempt;
 
     private @Nullable Attempt lastRecorded;
     private long createdAt = Long.MAX_VALUE;
     private long writtenAt;
     private long occupiedUntil;
 
-    TickInvariants(World world, WalkJob job, long lease) {
+    TickInvariants(SimulationContext world, WalkJob job, long lease) {
         this.world = world;
         this.job = job;
         this.lease = lease;
@@ -46,7 +46,7 @@ final class TickInvariants {
     }
 
     private List<Attempt> attemptsOf(JobTick tick) {
-        return (tick.cause() == JobTick.Cause.MANUAL ? manual : scheduled)
+        return (tick.cause() == JobTick.Cause.MANUAL ? manualAttempts : scheduledAttempts)
                 .computeIfAbsent(tick.time().toEpochMilli(), time -> new ArrayList<>());
     }
 
@@ -55,24 +55,24 @@ final class TickInvariants {
     void onWrite(Machine writer, Change change) {
         world.log(() -> writer.name + " writes " + job.name() + ": "
                 + (change.history() + change.next().state()).replace("\n", " | "));
-        JobText.history(change.history()).forEach(run -> recorded(writer, run));
-        Claim running = JobText.state(job.name(), change.next()).running();
-        Attempt previous = stored;
+        JobFormat.parseHistory(change.history()).forEach(run -> onRunRecorded(writer, run));
+        Claim running = JobFormat.state(job.name(), change.next()).running();
+        Attempt previous = storedAttempt;
         if (previous != null && !previous.claim.isSameAs(running)) {
             world.require(running == null, "a claim replaces another claim", previous);
             world.require(
-                    !previous.hasStarted || previous.recorded != null, "a run is missing from the history", previous);
+                    !previous.hasStarted || previous.recordedOutcome != null, "a run is missing from the history", previous);
             history.onClaimRemoved();
             occupiedUntil = world.now();
         }
-        stored = running == null
+        storedAttempt = running == null
                 ? null
                 : attemptsOf(running.tick()).stream()
                         .filter(attempt -> attempt.claim.isSameAs(running))
                         .findAny()
                         .orElseGet(() -> onClaim(new Attempt(job.name(), writer, running)));
         world.require(
-                stored == null || stored.equals(previous) || stored.recorded == null || stored.equals(lastRecorded),
+                storedAttempt == null || storedAttempt.equals(previous) || storedAttempt.recordedOutcome == null || storedAttempt.equals(lastRecorded),
                 "a crashed run claims the job again after a later run",
                 job.name());
         writtenAt = world.now();
@@ -81,10 +81,10 @@ final class TickInvariants {
 
     private Attempt onClaim(Attempt attempt) {
         List<Attempt> earlier = attemptsOf(attempt.claim.tick());
-        world.require(attempt.tick() <= world.now() + TOLERANCE, "a tick runs early", attempt);
+        world.require(attempt.tick() <= world.now() + TOLERANCE_MILLIS, "a tick runs early", attempt);
         if (attempt.isRetry()) {
             world.require(
-                    earlier.stream().anyMatch(other -> other.recorded == Outcome.CRASHED),
+                    earlier.stream().anyMatch(other -> other.recordedOutcome == Outcome.CRASHED),
                     "a tick is repeated without a crash",
                     attempt);
         } else if (!attempt.isManual()) {
@@ -97,17 +97,17 @@ final class TickInvariants {
 
     private void checkTime(Attempt attempt) {
         long tick = attempt.tick();
-        long since = attempt.machine.startedAt + job.initialDelay() - TOLERANCE;
+        long since = attempt.machine.startedAt + job.initialDelay() - TOLERANCE_MILLIS;
         world.require(world.now() >= since, "a tick runs within the initial delay", attempt);
-        world.require(tick >= history.earliestTick() - TOLERANCE, "a tick follows the previous tick too soon", attempt);
-        if (job.expected() instanceof ExpectedTicks.Listed listed) {
-            world.require(listed.times().contains(tick), "a tick is not in the schedule", attempt);
+        world.require(tick >= history.earliestTick() - TOLERANCE_MILLIS, "a tick follows the previous tick too soon", attempt);
+        if (job.expected() instanceof ExpectedTicks.FixedTimes fixedTimes) {
+            world.require(fixedTimes.times().contains(tick), "a tick is not in the schedule", attempt);
             world.require(job.catchUp() > 0 || tick >= since, "a missed tick runs without catchUp", attempt);
         }
         // The limit applies to each schedule
         world.require(
                 job.schedules().size() > 1
-                        || job.expected().between(tick, attempt.claimedAt()).size() <= job.catchUp(),
+                        || job.expected().ticksBetween(tick, attempt.claimedAt()).size() <= job.catchUp(),
                 "more ticks are caught up than catchUp allows",
                 attempt);
         if (attempt.claim.tick().cause() == JobTick.Cause.CATCH_UP) {
@@ -115,7 +115,7 @@ final class TickInvariants {
         }
     }
 
-    private void recorded(Machine writer, JobRun run) {
+    private void onRunRecorded(Machine writer, JobRun run) {
         Attempt attempt = attemptsOf(run.tick()).stream()
                 .filter(candidate -> candidate.claim.startedAt().equals(run.startedAt())
                         && candidate.machine.name.equals(run.instance()))
@@ -125,10 +125,10 @@ final class TickInvariants {
         if (attempt == null) {
             world.require(false, "the history has a run without a claim", run);
         } else if (attempt.machine.equals(writer)) {
-            history.reported(attempt, run);
+            history.recordedEnd(attempt, run);
         } else {
             world.require(
-                    world.now() - writtenAt >= lease - TOLERANCE, "a crash is recorded within the lease", attempt);
+                    world.now() - writtenAt >= lease - TOLERANCE_MILLIS, "a crash is recorded within the lease", attempt);
             world.require(
                     !attempt.isConfirmed || attempt.machine.isolatedUntil >= writtenAt,
                     "a healthy instance is considered crashed",
@@ -147,10 +147,10 @@ final class TickInvariants {
             return null;
         }
         attempt.isConfirmed = true;
-        forgetEndedRuns();
-        active.forEach(other ->
+        removeEndedRuns();
+        activeAttempts.forEach(other ->
                 world.require(isExplainedByCrash(attempt, other), "two runs overlap", List.of(other, attempt)));
-        active.add(attempt);
+        activeAttempts.add(attempt);
         return attempt;
     }
 
@@ -173,46 +173,46 @@ final class TickInvariants {
 
     // ---- liveness
 
-    private void forgetEndedRuns() {
-        for (Attempt attempt : active) {
+    private void removeEndedRuns() {
+        for (Attempt attempt : activeAttempts) {
             occupiedUntil =
                     Math.max(occupiedUntil, attempt.machine.isDead ? 0 : Math.min(attempt.endedAt, world.now()));
         }
-        active.removeIf(attempt -> !attempt.isRunning());
+        activeAttempts.removeIf(attempt -> !attempt.isRunning());
     }
 
     boolean isClaimed() {
-        return stored != null;
+        return storedAttempt != null;
     }
 
     /**
      * Requires a claim, given that this instance and the store have been available since a tick was due at the given
      * time.
      */
-    void requireClaimSince(long time, Machine healthy) {
-        forgetEndedRuns();
+    void requireClaimSince(long time, Machine healthyMachine) {
+        removeEndedRuns();
         world.count("on-time ticks");
         world.require(
-                stored != null || occupiedUntil >= time - TOLERANCE,
+                storedAttempt != null || occupiedUntil >= time - TOLERANCE_MILLIS,
                 "a tick is missed although an instance and the store are available",
-                job.name() + " on " + healthy.name);
+                job.name() + " on " + healthyMachine.name);
     }
 
     /** Requires that no tick up to {@code time} was lost. Called long after the faults ended at that time. */
     void requireAllTicksUntil(long time) {
-        world.require(stored == null || stored.claimedAt() > time, "a claim stays in the store", job.name());
+        world.require(storedAttempt == null || storedAttempt.claimedAt() > time, "a claim stays in the store", job.name());
         if (!job.hasRetriesAndCatchUp()) {
             return;
         }
-        long first = job.expected() instanceof ExpectedTicks.Listed
+        long first = job.expected() instanceof ExpectedTicks.FixedTimes
                 ? createdAt
-                : scheduled.entrySet().stream()
-                        .filter(tick -> tick.getValue().stream().anyMatch(attempt -> attempt.recorded != null))
+                : scheduledAttempts.entrySet().stream()
+                        .filter(tick -> tick.getValue().stream().anyMatch(attempt -> attempt.recordedOutcome != null))
                         .mapToLong(Map.Entry::getKey)
                         .findFirst()
                         .orElseThrow();
-        for (long tick : job.expected().between(first, time)) {
-            List<Attempt> attempts = scheduled.getOrDefault(tick, List.of());
+        for (long tick : job.expected().ticksBetween(first, time)) {
+            List<Attempt> attempts = scheduledAttempts.getOrDefault(tick, List.of());
             if (attempts.stream().noneMatch(Attempt::isComplete)) {
                 world.count("ticks that have used up their retries");
                 world.require(

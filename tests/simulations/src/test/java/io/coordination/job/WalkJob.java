@@ -22,7 +22,7 @@ record WalkJob(
                 .<Schedule>map(
                         expression -> cached(CronTimes.of(expression, ZoneId.of("Europe/Berlin"), ZoneOffset.UTC)))
                 .toList();
-        return new WalkJob(name, schedules, ExpectedTicks.Listed.of(times), 0, 0, 0);
+        return new WalkJob(name, schedules, ExpectedTicks.FixedTimes.of(times), 0, 0, 0);
     }
 
     /**
@@ -44,27 +44,27 @@ record WalkJob(
 
     static WalkJob rate(Duration period) {
         return new WalkJob(
-                "rate", List.of(new Schedule.FixedRate(period)), new ExpectedTicks.Rate(period.toMillis()), 0, 0, 0);
+                "rate", List.of(new Schedule.FixedRate(period)), new ExpectedTicks.FixedRate(period.toMillis()), 0, 0, 0);
     }
 
     static WalkJob delay(Duration delay, Duration initialDelay) {
         return new WalkJob(
                 "delay",
                 List.of(new Schedule.FixedDelay(delay)),
-                new ExpectedTicks.Delay(delay.toMillis()),
+                new ExpectedTicks.FixedDelay(delay.toMillis()),
                 initialDelay.toMillis(),
                 0,
                 0);
     }
 
-    WalkJob with(int retriesAfterCrash, int ticks) {
+    WalkJob with(int retriesAfterCrash, int catchUpTicks) {
         return new WalkJob(
-                name + "/" + retriesAfterCrash + "/" + ticks,
+                name + "/" + retriesAfterCrash + "/" + catchUpTicks,
                 schedules,
                 expected,
                 initialDelay,
                 retriesAfterCrash,
-                ticks);
+                catchUpTicks);
     }
 
     /** Uses the maximum catchUp, which covers the longest outage of any walk. */

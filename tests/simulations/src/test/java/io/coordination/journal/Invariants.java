@@ -1,6 +1,6 @@
 package io.coordination.journal;
 
-import io.coordination.journal.WalkStep.Flaw;
+import io.coordination.journal.WalkStep.RollbackDefect;
 import io.coordination.journal.WalkStep.Kind;
 import io.coordination.operation.RollbackContext;
 import java.util.HashMap;
@@ -25,7 +25,7 @@ final class Invariants {
     private final Map<String, End> verdicts = new HashMap<>();
 
     /** The attempts whose steps were written again, so that two recoveries may undo them. */
-    private final Set<String> repeated = new HashSet<>();
+    private final Set<String> repeatedAttempts = new HashSet<>();
 
     private @Nullable String violation;
 
@@ -52,10 +52,10 @@ final class Invariants {
     }
 
     WalkStep find(String argumentOrResult) {
-        return steps.get(argumentOrResult.replace(StoredText.MARK, ""));
+        return steps.get(argumentOrResult.replace(MarkingValueCodec.READ_MARKER, ""));
     }
 
-    private List<WalkStep> begunIn(String attempt) {
+    private List<WalkStep> stepsBegunIn(String attempt) {
         return steps.values().stream()
                 .filter(step -> step.hasBegun() && step.attempt().equals(attempt))
                 .toList();
@@ -63,9 +63,9 @@ final class Invariants {
 
     void onInsert(Intent intent) {
         WalkStep step = find(intent.arguments());
-        String attempt = Intent.attemptOf(intent.attemptId());
+        String attempt = Intent.attemptIdOf(intent.attemptId());
         boolean isRewritten = !intent.id().equals(intent.attemptId());
-        if (isRewritten && repeated.add(attempt)) {
+        if (isRewritten && repeatedAttempts.add(attempt)) {
             walk.count("repeated attempts");
         }
         if (step == null) {
@@ -78,7 +78,7 @@ final class Invariants {
                     "a repeated rollback may undo a later call",
                     step);
             step.isLateEffectKept |=
-                    !intent.hasRollback() && begunIn(attempt).stream().anyMatch(this::isCalledAgain);
+                    !intent.hasRollback() && stepsBegunIn(attempt).stream().anyMatch(this::isCalledAgain);
         }
     }
 
@@ -90,7 +90,7 @@ final class Invariants {
 
     void onBegin(WalkStep step, String id) {
         walk.log(step.instance, step, "begins as", id, "within", step.outer, "with id", step.operationId);
-        require(step.rollbacks == step.recoveries, "a body runs after its own rollback", step);
+        require(step.rollbackCount == step.recoveryCount, "a body runs after its own rollback", step);
         step.id = id;
         End verdict = verdicts.get(step.attempt());
         require(verdict == null || !verdict.isSuccess(), "a body runs after the success", step);
@@ -105,22 +105,22 @@ final class Invariants {
     }
 
     void onVerdict(End verdict, String writer, String owner) {
-        String attempt = Intent.attemptOf(verdict.stepId());
+        String attempt = Intent.attemptIdOf(verdict.stepId());
         End earlier = verdicts.putIfAbsent(attempt, verdict);
         if (verdict.isSuccess()) {
             require(earlier == null, "a success is committed after an abort", attempt);
-            begunIn(attempt).stream().filter(step -> verdict.keeps(step.id)).forEach(this::keep);
-            walk.count(verdict.excluded().isEmpty() ? "successes" : "partial successes");
+            stepsBegunIn(attempt).stream().filter(step -> verdict.isStepKept(step.id)).forEach(this::markKept);
+            walk.count(verdict.excludedSteps().isEmpty() ? "successes" : "partial successes");
         } else if (!writer.equals(owner) && walk.isAlive(owner)) {
             walk.count("wrong suspicions");
             require(!walk.hasOnlyKillsAndOutages, "an owner is suspected because of an outage", attempt);
         }
     }
 
-    private void keep(WalkStep step) {
+    private void markKept(WalkStep step) {
         require(step.hasFullyReturned(), "a success keeps a step that has failed", step);
-        require(step.rollbacks == 0, "a kept step is undone", step);
-        long now = walk.actors.now();
+        require(step.rollbackCount == 0, "a kept step is undone", step);
+        long now = walk.scheduler.now();
         for (WalkStep other : steps.values()) {
             boolean isRetained = other.isKept && now - other.keptAt < JournalWalk.RETENTION;
             require(
@@ -134,10 +134,10 @@ final class Invariants {
 
     /** Called when the transaction that contains the work of a step has committed. */
     void onCommit(WalkStep step) {
-        step.effects++;
+        step.effectCount++;
         if (step.hasBegun()) {
             require(
-                    step.outer == null ? step.isKept : step.recoveries == 0,
+                    step.outer == null ? step.isKept : step.recoveryCount == 0,
                     "a transaction commits after an abort",
                     step);
         }
@@ -164,26 +164,26 @@ final class Invariants {
             onRecovery(step, context);
         }
         step.undoneBy = instance;
-        step.rollbacks++;
+        step.rollbackCount++;
     }
 
     private void onRecovery(WalkStep step, RollbackContext context) {
-        String attempt = Intent.attemptOf(context.attemptId());
-        step.recoveries++;
+        String attempt = Intent.attemptIdOf(context.attemptId());
+        step.recoveryCount++;
         require(verdicts.containsKey(attempt), "a recovery undoes a step before the verdict", step);
         require(
                 context.result() != null || step.outer == null || !step.hasReturned || !step.hasBegun(),
                 "a rollback lacks the result of its step",
                 step);
-        if (!repeated.contains(attempt)) {
+        if (!repeatedAttempts.contains(attempt)) {
             require(
-                    step.flaw != Flaw.KILLS || !walk.hasFlaws || step.recoveries <= StoredAttempt.MAXIMUM_CRASHES,
+                    step.rollbackDefect != RollbackDefect.KILLS || !walk.hasFaultyRollbacks || step.recoveryCount <= StoredAttempt.MAX_CRASHES,
                     "a rollback keeps killing instances",
                     step);
-            for (WalkStep other : begunIn(attempt)) {
+            for (WalkStep other : stepsBegunIn(attempt)) {
                 boolean isLater = other.id.compareTo(context.attemptId()) > 0;
                 require(
-                        !isLater || !needsRollback(other) || other.rollbacks > 0,
+                        !isLater || !needsRollback(other) || other.rollbackCount > 0,
                         "a step is undone out of order",
                         step);
             }
@@ -201,11 +201,11 @@ final class Invariants {
      * @param stuck the attempt ids of the steps that are reported as stuck
      */
     @Nullable
-    WalkStep unsettled(Set<String> stuck) {
+    WalkStep findUnsettledStep(Set<String> stuck) {
         return steps.values().stream()
                 .filter(step -> needsRollback(step) && !stuck.contains(step.id))
                 .filter(step ->
-                        step.undoneEffects < (step.instance.tasks.isDead || step.isLateEffectKept ? 0 : step.effects))
+                        step.undoneEffects < (step.instance.tasks.isDead || step.isLateEffectKept ? 0 : step.effectCount))
                 .findFirst()
                 .orElse(null);
     }

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 /** Mutations that each weaken one safety rule of durable operations. */
 final class JournalMutations {
 
-    private static final String KEPT_IS_UNDONE = "a kept step is undone";
-    private static final String LOST =
+    private static final String KEPT_STEP_UNDONE = "a kept step is undone";
+    private static final String STEP_LOST =
             "a step is neither kept, undone nor stuck|a holder of the lock builds on half-done work";
     private static final String LATE_COMMIT = "a transaction commits after an abort";
     private static final String FALSE_RESULT = "a caller gets the result of a step that is not kept";
@@ -24,73 +24,73 @@ final class JournalMutations {
         return Stream.of(
                 new Mutation(
                         "an owner undoes a step while its success may arrive",
-                        KEPT_IS_UNDONE + "|" + LATE_COMMIT,
+                        KEPT_STEP_UNDONE + "|" + LATE_COMMIT,
                         Mutant.of(Attempt.class, "(verdict == Verdict.OPEN || verdict == Verdict.SUCCESS)", "true")),
                 new Mutation(
                         "an owner does not wait for the end of its transaction",
-                        KEPT_IS_UNDONE + "|" + LATE_COMMIT,
+                        KEPT_STEP_UNDONE + "|" + LATE_COMMIT,
                         Mutant.of(RunningAttempt.class, "journal.isEnding(rootId())", "false")),
                 new Mutation(
                         "a success sent with its commit is assumed never to arrive late",
-                        KEPT_IS_UNDONE + "|" + LATE_COMMIT,
+                        KEPT_STEP_UNDONE + "|" + LATE_COMMIT,
                         Mutant.of(Attempt.class, "void markUnanswered() {", "$0 if (true) return;")),
                 new Mutation(
                         "a commit counts although the insert of the verdict has failed",
-                        LOST,
-                        Mutant.of(RunningAttempt.class, "isInserted && verdictTransaction", "verdictTransaction")),
+                        STEP_LOST,
+                        Mutant.of(RunningAttempt.class, "isVerdictInserted && verdictTransaction", "verdictTransaction")),
                 new Mutation(
                         "a transaction commits although another verdict exists",
                         LATE_COMMIT,
                         Mutant.of(
                                 RunningAttempt.class,
-                                "attempt.decided(false)); throw notCommittedError(null);",
-                                "attempt.decided(attempt != null));")),
+                                "attempt.recordVerdict(false)); throw notCommittedError(null);",
+                                "attempt.recordVerdict(attempt != null));")),
                 new Mutation(
                         "an abort counts as the owner's success",
-                        FALSE_RESULT + "|" + LOST,
+                        FALSE_RESULT + "|" + STEP_LOST,
                         Mutant.of(
                                         RunningAttempt.class,
-                                        "attempt.decided(verdict.isSuccess())",
-                                        "attempt.decided(verdict != null)")
+                                        "attempt.recordVerdict(verdict.isSuccess())",
+                                        "attempt.recordVerdict(verdict != null)")
                                 .and(
                                         RunningAttempt.class,
-                                        "verdict != null && owner.isLeaseHeldSince(leaseMark)",
+                                        "verdict != null && owner.isLeaseHeldSince(leaseMarker)",
                                         "verdict != null")),
                 new Mutation(
                         "a lease is never considered lost",
-                        LATE_COMMIT + "|" + FALSE_RESULT + "|" + LOST,
-                        Mutant.of(OwnerLease.class, "period == since && isHeld(now)", "true")),
+                        LATE_COMMIT + "|" + FALSE_RESULT + "|" + STEP_LOST,
+                        Mutant.of(OwnerLease.class, "generation == expectedGeneration && isHeld(now)", "true")),
                 new Mutation(
                         "a nested step begins without reading the root",
-                        LOST + "|" + OUT_OF_ORDER,
+                        STEP_LOST + "|" + OUT_OF_ORDER,
                         Mutant.of(RunningAttempt.class, "if (!intent.isRoot()) { //", "if (false) { //")),
                 new Mutation(
                         "a success keeps the steps that have failed",
                         "a success keeps a step that has failed",
-                        Mutant.of(End.class, "isSuccess && !excluded.contains(step)", "isSuccess")),
+                        Mutant.of(End.class, "isSuccess && !excludedSteps.contains(step)", "isSuccess")),
                 new Mutation(
                         "a nested step is undone while its commit is in flight",
-                        LOST,
+                        STEP_LOST,
                         Mutant.of(DurableCall.class, "mayStillCommit && components", "false && components")),
                 new Mutation(
                         "an owner deletes a step whose rollback has failed",
-                        LOST,
+                        STEP_LOST,
                         Mutant.of(
                                 Attempt.class, "!pendingRollbacks.isEmpty() && verdict != Verdict.FORGOTTEN", "false")),
                 new Mutation(
                         "an owner deletes an attempt that is in doubt",
-                        LOST + "|an id has succeeded twice",
+                        STEP_LOST + "|an id has succeeded twice",
                         Mutant.of(
                                 Attempt.class,
                                 "if (isInDoubt || !pendingRollbacks",
                                 "if (!isInDoubt && !pendingRollbacks")),
                 new Mutation(
                         "an owner does not retry closing an attempt",
-                        LOST + "|an attempt stays open",
+                        STEP_LOST + "|an attempt stays open",
                         Mutant.of(AttemptCloser.class, "pendingRetries.add(closeAction); retryTask", "retryTask")),
                 new Mutation(
                         "a late effect is not undone again",
-                        LOST,
+                        STEP_LOST,
                         Mutant.of(
                                 Attempt.class,
                                 "new CloseAction.Repeat(lateSteps())",
@@ -98,7 +98,7 @@ final class JournalMutations {
                 new Mutation(
                         "a repeated rollback ignores a later call",
                         "a repeated rollback may undo a later call",
-                        Mutant.of(LateSteps.class, "step.needsRollback() && !isSkipped", "step.needsRollback()")),
+                        Mutant.of(LateStepRecorder.class, "step.needsRollback() && !isSkipped", "step.needsRollback()")),
                 new Mutation(
                         "a success releases its id",
                         "an id has succeeded twice",
@@ -117,11 +117,11 @@ final class JournalMutations {
                         Mutant.of(StoredAttempt.class, "return verdict() == null ?", "return false ?")),
                 new Mutation(
                         "a recovery does not abort nested steps",
-                        LATE_COMMIT + "|" + LOST,
+                        LATE_COMMIT + "|" + STEP_LOST,
                         Mutant.of(StoredAttempt.class, "step -> step.end() == null", "step -> false")),
                 new Mutation(
                         "a recovery ignores a success",
-                        KEPT_IS_UNDONE,
+                        KEPT_STEP_UNDONE,
                         Mutant.of(StoredAttempt.class, "hasRollback() || isKept(step)", "$0 && step == null")),
                 new Mutation(
                         "a recovery undoes the first step first",
@@ -129,11 +129,11 @@ final class JournalMutations {
                         Mutant.of(StoredAttempt.class, "Collections.reverse(stepsToUndo);", "")),
                 new Mutation(
                         "a recovery closes an attempt whose rollback has failed",
-                        LOST,
+                        STEP_LOST,
                         Mutant.of(
                                 Takeover.class,
-                                "if (!problem.isEmpty()) { return report(",
-                                "if (false) { return report(")),
+                                "if (!problem.isEmpty()) { return reportStuck(",
+                                "if (false) { return reportStuck(")),
                 new Mutation(
                         "a recovery continues without its claim",
                         "two instances undo a step without a suspicion",
@@ -149,6 +149,6 @@ final class JournalMutations {
                 new Mutation(
                         "owners are suspected right after an outage",
                         "an owner is suspected because of an outage",
-                        Mutant.of(OwnerLease.class, "now.nanos() - steadySince.nanos() >= length / 2", "true")));
+                        Mutant.of(OwnerLease.class, "now.nanos() - stableSince.nanos() >= durationNanos / 2", "true")));
     }
 }

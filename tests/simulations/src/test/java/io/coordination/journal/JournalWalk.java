@@ -27,12 +27,12 @@ final class JournalWalk {
 
     private static final int CALLS = 24;
     private static final int INSTANCES = 3;
-    private static final Pattern OWNER = Pattern.compile("([0-9a-f]{20})(?:0{10}([0-9a-f]{2})(?:0000(\\d\\d))?)?");
+    private static final Pattern OWNER_ID_PATTERN = Pattern.compile("([0-9a-f]{20})(?:0{10}([0-9a-f]{2})(?:0000(\\d\\d))?)?");
 
     final Random random;
-    final Actors actors = new Actors();
+    final VirtualTimeScheduler scheduler = new VirtualTimeScheduler();
     final Invariants invariants = new Invariants(this);
-    final SimulatedTables tables = new SimulatedTables(actors, invariants);
+    final SimulatedTables tables = new SimulatedTables(scheduler, invariants);
 
     /**
      * Whether the only faults are kills and database outages that affect all instances. In that case, no live instance
@@ -46,21 +46,21 @@ final class JournalWalk {
      */
     final boolean hasLongRetention;
 
-    final LocalLeaseStore lockStore = new LocalLeaseStore(() -> new Moment(actors.now(), actors.now() / 1_000));
+    final LocalLeaseStore lockStore = new LocalLeaseStore(() -> new Moment(scheduler.now(), scheduler.now() / 1_000));
 
     /** Whether some rollbacks always fail or kill their instance. */
-    boolean hasFlaws = true;
+    boolean hasFaultyRollbacks = true;
 
     long outageUntil;
 
     private final List<SimulatedInstance> instances = new ArrayList<>();
     private final Map<String, Integer> counts;
     private final @Nullable StringBuilder trace;
-    private boolean hasFaults = true;
-    private int started;
+    private boolean isInjectingFaults = true;
+    private int startedInstances;
 
     /** The number of unfinished calls and late statements. */
-    private int pending;
+    private int pendingCalls;
 
     JournalWalk(long seed, Map<String, Integer> counts, @Nullable StringBuilder trace) {
         this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
@@ -76,16 +76,16 @@ final class JournalWalk {
      * @throws IllegalStateException if a rule is violated; the first line of the message names the rule
      */
     void run() {
-        actors.start(actors.global, 0, () -> {
+        scheduler.start(scheduler.globalGroup, 0, () -> {
             try {
                 callWithFaults();
-                heal();
+                recoverAndVerify();
             } finally {
                 instances.forEach(SimulatedInstance::close);
-                actors.global.isDead = invariants.violation() != null;
+                scheduler.globalGroup.isDead = invariants.violation() != null;
             }
         });
-        actors.run();
+        scheduler.run();
         if (invariants.violation() != null) {
             throw new IllegalStateException(invariants.violation());
         }
@@ -93,39 +93,39 @@ final class JournalWalk {
 
     private void callWithFaults() {
         while (instances.size() < INSTANCES) {
-            instances.add(new SimulatedInstance(this, started++));
+            instances.add(new SimulatedInstance(this, startedInstances++));
         }
         for (int call = 0; call < CALLS && invariants.violation() == null; call++) {
-            actors.sleep(actors.global, randomUpTo(random.nextInt(3) == 0 ? LEASE : LEASE / 20));
+            scheduler.sleep(scheduler.globalGroup, randomUpTo(random.nextInt(3) == 0 ? LEASE : LEASE / 20));
             SimulatedInstance instance = instances.get(random.nextInt(INSTANCES));
-            actors.start(instance.tasks, 0, () -> {
-                pending++;
+            scheduler.start(instance.tasks, 0, () -> {
+                pendingCalls++;
                 try {
-                    instance.sagas.call();
+                    instance.application.call();
                 } finally {
-                    pending--;
+                    pendingCalls--;
                 }
             });
             if (hasOnlyKillsAndOutages && random.nextInt(5) == 0) {
-                actors.start(actors.global, randomUpTo(LEASE / 20), this::injectKillOrOutage);
+                scheduler.start(scheduler.globalGroup, randomUpTo(LEASE / 20), this::injectKillOrOutage);
             }
         }
-        actors.sleep(actors.global, LEASE);
-        hasFaults = false;
+        scheduler.sleep(scheduler.globalGroup, LEASE);
+        isInjectingFaults = false;
     }
 
-    private void heal() {
+    private void recoverAndVerify() {
         log("faults stop");
-        await(() -> pending == 0 && instances.stream().allMatch(this::isHealthy), "a call never ends");
+        await(() -> pendingCalls == 0 && instances.stream().allMatch(this::isHealthy), "a call never ends");
         awaitSettled();
         log("an operator fixes the rollbacks");
-        hasFlaws = false;
+        hasFaultyRollbacks = false;
         await(
                 () -> {
-                    DurableOperations operator = instances.get(0).durable;
-                    operator.stuck(1_000).forEach(stuck -> {
+                    DurableOperations operations = instances.get(0).durableOperations;
+                    operations.stuck(1_000).forEach(stuck -> {
                         count(stuck.nextTryIn() == null ? "stuck after crashes" : "stuck");
-                        boolean unused = operator.retry(stuck.id());
+                        boolean unused = operations.retry(stuck.id());
                     });
                     return !tables.hasOpenAttempts();
                 },
@@ -137,34 +137,34 @@ final class JournalWalk {
     }
 
     private boolean isHealthy(SimulatedInstance instance) {
-        return !instance.isDisconnected() && instance.tasks.pausedUntil < actors.now();
+        return !instance.isDisconnected() && instance.tasks.pausedUntil < scheduler.now();
     }
 
     private void awaitSettled() {
-        await(() -> invariants.unsettled(stuckSteps()) == null, "a step is neither kept, undone nor stuck");
+        await(() -> invariants.findUnsettledStep(stuckSteps()) == null, "a step is neither kept, undone nor stuck");
     }
 
     private Set<String> stuckSteps() {
-        return tables.stuck().stream()
-                .flatMap(root -> tables.steps(Intent.attemptOf(root)).stream())
+        return tables.findStuck().stream()
+                .flatMap(root -> tables.steps(Intent.attemptIdOf(root)).stream())
                 .map(step -> step.intent().attemptId())
                 .collect(Collectors.toSet());
     }
 
     private void await(BooleanSupplier condition, String violation) {
         for (int remaining = 40; invariants.violation() == null && !condition.getAsBoolean(); remaining--) {
-            invariants.require(remaining > 0, violation, String.valueOf(invariants.unsettled(stuckSteps())));
-            actors.sleep(actors.global, LEASE);
+            invariants.require(remaining > 0, violation, String.valueOf(invariants.findUnsettledStep(stuckSteps())));
+            scheduler.sleep(scheduler.globalGroup, LEASE);
         }
     }
 
     /** Returns whether to inject a fault now, with a probability of one in the given number. */
     boolean shouldInjectFault(int oneIn) {
-        return hasFaults && !hasOnlyKillsAndOutages && random.nextInt(oneIn) == 0;
+        return isInjectingFaults && !hasOnlyKillsAndOutages && random.nextInt(oneIn) == 0;
     }
 
     void injectFault(SimulatedInstance instance) {
-        long until = actors.now() + (random.nextInt(4) == 0 ? RETENTION + LEASE : 0) + randomUpTo(3 * LEASE);
+        long until = scheduler.now() + (random.nextInt(4) == 0 ? RETENTION + LEASE : 0) + randomUpTo(3 * LEASE);
         int kind = random.nextInt(5);
         if (kind == 0) {
             kill(instance);
@@ -182,8 +182,8 @@ final class JournalWalk {
     private void injectKillOrOutage() {
         if (random.nextBoolean()) {
             kill(instances.get(random.nextInt(INSTANCES)));
-        } else if (actors.now() > outageUntil + LEASE) {
-            outageUntil = actors.now() + randomUpTo(2 * LEASE);
+        } else if (scheduler.now() > outageUntil + LEASE) {
+            outageUntil = scheduler.now() + randomUpTo(2 * LEASE);
             log("the database is down until", outageUntil / 1_000_000);
             count("outages");
         }
@@ -194,7 +194,7 @@ final class JournalWalk {
         log(instance, "is killed");
         count("kills");
         instance.close();
-        instances.set(instances.indexOf(instance), new SimulatedInstance(this, started++));
+        instances.set(instances.indexOf(instance), new SimulatedInstance(this, startedInstances++));
     }
 
     boolean isAlive(String owner) {
@@ -206,12 +206,12 @@ final class JournalWalk {
      * retention.
      */
     void runLate(Runnable action) {
-        pending++;
-        actors.start(actors.global, randomUpTo(random.nextBoolean() ? LEASE / 10 : 2 * LEASE), () -> {
-            pending--;
+        pendingCalls++;
+        scheduler.start(scheduler.globalGroup, randomUpTo(random.nextBoolean() ? LEASE / 10 : 2 * LEASE), () -> {
+            pendingCalls--;
             try {
                 action.run();
-            } catch (SimulatedJournal.NoResponseException blocked) {
+            } catch (SimulatedJournal.NoResponseException noResponse) {
                 log("a late statement fails");
             }
         });
@@ -227,8 +227,8 @@ final class JournalWalk {
 
     void log(@Nullable Object... parts) {
         if (trace != null) {
-            trace.append(actors.now() / 1_000_000);
-            Arrays.stream(parts).forEach(word -> trace.append(' ').append(abbreviate(word)));
+            trace.append(scheduler.now() / 1_000_000);
+            Arrays.stream(parts).forEach(part -> trace.append(' ').append(abbreviate(part)));
             trace.append('\n');
         }
     }
@@ -241,7 +241,7 @@ final class JournalWalk {
             return change.kind() + " " + change.step().id();
         }
         if (value instanceof End end) {
-            return (end.isSuccess() ? "success " : "abort ") + end.stepId() + end.excluded();
+            return (end.isSuccess() ? "success " : "abort ") + end.stepId() + end.excludedSteps();
         }
         if (value instanceof StoredStep step) {
             return step.id() + " " + step.progress().state() + " " + abbreviate(step.end());
@@ -255,7 +255,7 @@ final class JournalWalk {
      */
     static String withShortIds(CharSequence trace) {
         Map<String, Integer> owners = new HashMap<>();
-        return OWNER.matcher(trace).replaceAll(id -> {
+        return OWNER_ID_PATTERN.matcher(trace).replaceAll(id -> {
             owners.putIfAbsent(id.group(1), owners.size());
             return "o" + owners.get(id.group(1))
                     + (id.group(2) == null ? "" : "/" + id.group(2))

@@ -43,7 +43,7 @@ class JournalWalkTests {
     void everyStepEndsUpKeptUndoneOrStuck() {
         Long selectedSeed = Long.getLong("walk.seed");
         Map<String, Integer> counts =
-                walk(selectedSeed == null ? LongStream.range(0, SEEDS) : LongStream.of(selectedSeed));
+                runWalks(selectedSeed == null ? LongStream.range(0, SEEDS) : LongStream.of(selectedSeed));
         if (selectedSeed != null) {
             System.out.println(trace(selectedSeed));
             return;
@@ -64,7 +64,7 @@ class JournalWalkTests {
                 .allSatisfy(event -> assertThat(counts.get(event)).as(event).isPositive());
     }
 
-    private static Map<String, Integer> walk(LongStream seeds) {
+    private static Map<String, Integer> runWalks(LongStream seeds) {
         Map<String, Integer> counts = new TreeMap<>();
         seeds.forEach(seed -> {
             Throwable violation = catchThrowable(new JournalWalk(seed, counts, null)::run);

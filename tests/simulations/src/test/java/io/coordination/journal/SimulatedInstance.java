@@ -16,7 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** A process that runs the production executor and durable operations, with {@link Actors} as its threads. */
+/** A process that runs the production executor and durable operations, with {@link VirtualTimeScheduler} as its threads. */
 final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroundings.Surrounding {
 
     /** Makes the production code wait in virtual time. Must be installed while a walk runs. */
@@ -39,12 +39,12 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
         }
     }
 
-    final Actors.Group tasks = new Actors.Group();
+    final VirtualTimeScheduler.Group tasks = new VirtualTimeScheduler.Group();
     final ThreadLocal<SimulatedTransaction> transaction = new ThreadLocal<>();
     final SimulatedJournal journal;
     final AtomicOperationExecutor executor;
-    final DurableOperations durable;
-    final Sagas sagas;
+    final DurableOperations durableOperations;
+    final SimulatedApplication application;
 
     /** The instance's id in the journal, known after its first renewal. */
     String owner = "";
@@ -66,8 +66,8 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
                 1_000,
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(8));
-        StoredText codec = new StoredText(() -> walk.shouldInjectFault(30));
-        durable = new DurableOperations(new JournalContext(
+        MarkingValueCodec codec = new MarkingValueCodec(() -> walk.shouldInjectFault(30));
+        durableOperations = new DurableOperations(new JournalContext(
                 settings,
                 () -> journal,
                 () -> codec,
@@ -80,7 +80,7 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
         locks = new LockManagerBuilder()
                 .nodeId("i" + number)
                 .store(walk.lockStore)
-                .guard(durable.leaseGuard())
+                .guard(durableOperations.leaseGuard())
                 .timeSource(this)
                 .scheduler(this)
                 .executor(this::execute)
@@ -94,8 +94,8 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
                 .callbacks(Runnable::run)
                 .surroundings((id, operation) -> this)
                 .build();
-        sagas = new Sagas(walk, this);
-        durable.startRecovery();
+        application = new SimulatedApplication(walk, this);
+        durableOperations.startRecovery();
     }
 
     private AtomicOperationExecutor executor() {
@@ -114,7 +114,7 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
         Class<?> origin = task.getClass().getNestHost();
         if (origin != Recovery.class && origin != LockGuard.class
                 || executor.current().isEmpty()) {
-            walk.actors.start(tasks, 0, task);
+            walk.scheduler.start(tasks, 0, task);
             return;
         }
         walk.count(origin == Recovery.class ? "recoveries for a duplicate" : "checks of a lock");
@@ -136,7 +136,7 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
             return () -> {};
         }
         AtomicBoolean isCancelled = new AtomicBoolean();
-        walk.actors.start(tasks, nanos - nanos(), () -> {
+        walk.scheduler.start(tasks, nanos - nanos(), () -> {
             if (!isCancelled.get()) {
                 task.run();
             }
@@ -145,7 +145,7 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
     }
 
     void sleep(long nanos) {
-        walk.actors.sleep(tasks, nanos);
+        walk.scheduler.sleep(tasks, nanos);
     }
 
     boolean await(@Nullable Future<?> future, Duration timeout) {
@@ -157,7 +157,7 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
     }
 
     /** Marks a point between two actions of a task, at which time passes and the process may be paused or killed. */
-    void proceed() {
+    void yieldToScheduler() {
         ensureAlive();
         if (walk.shouldInjectFault(100)) {
             walk.injectFault(this);
@@ -180,7 +180,7 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
 
     @Override
     public Moment now() {
-        return new Moment(walk.actors.now(), walk.actors.now() / 1_000);
+        return new Moment(walk.scheduler.now(), walk.scheduler.now() / 1_000);
     }
 
     @Override

@@ -34,7 +34,7 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
      * Runs a statement that may commit a success verdict. Most rules matter only for such calls, so more faults are
      * injected.
      */
-    <T> T decide(String name, Object subject, Supplier<T> statement) {
+    <T> T callWithMoreFaults(String name, Object subject, Supplier<T> statement) {
         instance.ensureAlive();
         if (walk.shouldInjectFault(20)) {
             walk.injectFault(instance);
@@ -44,7 +44,7 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
     }
 
     private <T> T call(String name, Object subject, int failureOneIn, Supplier<T> statement) {
-        instance.proceed();
+        instance.yieldToScheduler();
         if (instance.isDisconnected()) {
             throw new NoResponseException();
         }
@@ -54,19 +54,19 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
             return result;
         };
         if (walk.shouldInjectFault(failureOneIn)) {
-            leaveUnanswered(() -> {
+            simulateLostResponse(() -> {
                 Object unused = traced.get();
             });
             walk.log(instance, "gets no response to", name, subject);
-            instance.proceed();
+            instance.yieldToScheduler();
             throw new NoResponseException();
         }
         T result = traced.get();
-        instance.proceed();
+        instance.yieldToScheduler();
         return result;
     }
 
-    private void leaveUnanswered(Runnable statement) {
+    private void simulateLostResponse(Runnable statement) {
         switch (walk.random.nextInt(4)) {
             case 0 -> walk.count("lost calls");
             case 1 -> {
@@ -105,20 +105,20 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
     }
 
     @Override
-    public @Nullable String stepWithId(String name, String operationId) {
-        return call("find", operationId, () -> walk.tables.stepWithId(name, operationId));
+    public @Nullable String findStepId(String name, String operationId) {
+        return call("find", operationId, () -> walk.tables.findStepWithId(name, operationId));
     }
 
     @Override
     public @Nullable End end(End end) {
         Supplier<End> insert = () -> walk.tables.end(end, instance.owner);
-        boolean isVerdict = end.stepId().equals(Intent.idOf(Intent.attemptOf(end.stepId()), 0));
-        return isVerdict && end.isSuccess() ? decide("end", end, insert) : call("end", end, insert);
+        boolean isVerdict = end.stepId().equals(Intent.stepIdOf(Intent.attemptIdOf(end.stepId()), 0));
+        return isVerdict && end.isSuccess() ? callWithMoreFaults("end", end, insert) : call("end", end, insert);
     }
 
     @Override
     public boolean isEnding(String stepId) {
-        return call("probe", stepId, () -> walk.tables.isEnding(stepId));
+        return call("probe", stepId, () -> walk.tables.hasUncommittedEnd(stepId));
     }
 
     @Override
@@ -147,29 +147,29 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
     }
 
     @Override
-    public List<String> attemptsUnder(Collection<Resource> locks) {
-        return call("find under locks", locks, () -> walk.tables.attemptsUnder(locks));
+    public List<String> attemptsHoldingLocks(Collection<Resource> locks) {
+        return call("find under locks", locks, () -> walk.tables.attemptsHoldingLocks(locks));
     }
 
     /** Returns all due attempts at once, because a random walk never needs more than one page. */
     @Override
     public Map<String, String> due(Progress.State state, String owner, String after, int maximum) {
-        return poll(() -> walk.tables.due(state, owner));
+        return poll(() -> walk.tables.findDue(state, owner));
     }
 
     @Override
-    public Survey survey() {
-        return poll(() -> new Survey(Set.of(), 0, 0, 0));
+    public Statistics survey() {
+        return poll(() -> new Statistics(Set.of(), 0, 0, 0));
     }
 
     @Override
     public List<String> stuck(int maximum) {
-        return poll(walk.tables::stuck);
+        return poll(walk.tables::findStuck);
     }
 
     @Override
     public boolean cleanUp() {
         boolean unused = poll(walk.tables::deleteStepsWithoutRoot);
-        return !(walk.hasLongRetention && walk.hasFlaws) && poll(walk.tables::deleteExpiredSteps);
+        return !(walk.hasLongRetention && walk.hasFaultyRollbacks) && poll(walk.tables::deleteExpiredSteps);
     }
 }

@@ -35,17 +35,17 @@ final class SimulatedTables {
         }
     }
 
-    private record Uncommitted(End end, Object transaction) {}
+    private record UncommittedEnd(End end, Object transaction) {}
 
-    private final Actors time;
+    private final VirtualTimeScheduler scheduler;
     private final Invariants invariants;
     private final Map<String, Row> rows = new LinkedHashMap<>();
     private final Map<String, End> ends = new LinkedHashMap<>();
-    private final Map<String, Uncommitted> uncommitted = new LinkedHashMap<>();
+    private final Map<String, UncommittedEnd> uncommitted = new LinkedHashMap<>();
     private final Map<String, Long> leases = new HashMap<>();
 
-    SimulatedTables(Actors time, Invariants invariants) {
-        this.time = time;
+    SimulatedTables(VirtualTimeScheduler scheduler, Invariants invariants) {
+        this.scheduler = scheduler;
         this.invariants = invariants;
     }
 
@@ -54,22 +54,22 @@ final class SimulatedTables {
     }
 
     boolean renew(String owner, Duration lease) {
-        leases.put(owner, time.now() + lease.toNanos());
+        leases.put(owner, scheduler.now() + lease.toNanos());
         return true;
     }
 
     String begin(Intent intent, String owner) {
-        String holder = intent.hasId() ? stepWithId(intent.name(), intent.operationId()) : null;
-        if (holder == null) {
+        String existingStepId = intent.hasId() ? findStepWithId(intent.name(), intent.operationId()) : null;
+        if (existingStepId == null) {
             rows.putIfAbsent(intent.id(), new Row(intent, owner));
             invariants.onInsert(intent);
         }
-        return holder == null ? intent.id() : holder;
+        return existingStepId == null ? intent.id() : existingStepId;
     }
 
     @Nullable
-    String stepWithId(String name, String operationId) {
-        return ids(row -> row.intent.hasId()
+    String findStepWithId(String name, String operationId) {
+        return findIds(row -> row.intent.hasId()
                         && row.intent.name().equals(name)
                         && row.intent.operationId().equals(operationId))
                 .findFirst()
@@ -78,7 +78,7 @@ final class SimulatedTables {
 
     @Nullable
     End end(End end, String writer) {
-        if (!isEnding(end.stepId()) && !ends.containsKey(end.stepId())) {
+        if (!hasUncommittedEnd(end.stepId()) && !ends.containsKey(end.stepId())) {
             commit(end, writer);
         }
         return ends.get(end.stepId());
@@ -92,12 +92,12 @@ final class SimulatedTables {
         }
     }
 
-    boolean endIn(Object transaction, End end) {
-        if (isEnding(end.stepId())) {
+    boolean endInTransaction(Object transaction, End end) {
+        if (hasUncommittedEnd(end.stepId())) {
             throw new SimulatedJournal.NoResponseException();
         }
         return !ends.containsKey(end.stepId())
-                && uncommitted.put(end.stepId(), new Uncommitted(end, transaction)) == null;
+                && uncommitted.put(end.stepId(), new UncommittedEnd(end, transaction)) == null;
     }
 
     void commit(Object transaction, String writer) {
@@ -111,7 +111,7 @@ final class SimulatedTables {
         uncommitted.values().removeIf(pending -> pending.transaction().equals(transaction));
     }
 
-    boolean isEnding(String stepId) {
+    boolean hasUncommittedEnd(String stepId) {
         return uncommitted.containsKey(stepId);
     }
 
@@ -121,17 +121,17 @@ final class SimulatedTables {
         if (row == null) {
             return null;
         }
-        Duration dueIn = Duration.ofNanos(Math.max(0, row.dueAt - time.now()));
+        Duration dueIn = Duration.ofNanos(Math.max(0, row.dueAt - scheduler.now()));
         Progress progress = row.progress.delayed(row.progress.problem(), dueIn);
         return new StoredStep(row.intent, ends.get(id), progress, isAlive(progress.owner()), "node", Instant.EPOCH);
     }
 
     private boolean isAlive(String owner) {
-        return leases.getOrDefault(owner, 0L) > time.now();
+        return leases.getOrDefault(owner, 0L) > scheduler.now();
     }
 
     List<StoredStep> steps(String attempt) {
-        return ids(row -> row.intent.id().startsWith(attempt))
+        return findIds(row -> row.intent.id().startsWith(attempt))
                 .sorted()
                 .map(this::step)
                 .toList();
@@ -145,7 +145,7 @@ final class SimulatedTables {
                 && row.progress.tries() == expected.tries();
         if (isExpected) {
             row.progress = next;
-            row.dueAt = time.now() + next.dueIn().toNanos();
+            row.dueAt = scheduler.now() + next.dueIn().toNanos();
         }
         return isExpected;
     }
@@ -162,7 +162,7 @@ final class SimulatedTables {
                 boolean keepsId = row.intent.hasId() && change.kind() == Change.Kind.KEEP;
                 row.intent = row.intent.copy(id, keepsId, row.intent.hasRollback());
                 row.progress = progress(Progress.State.CLOSED, "");
-                row.dueAt = time.now() + JournalWalk.RETENTION;
+                row.dueAt = scheduler.now() + JournalWalk.RETENTION;
             }
         }
         return true;
@@ -173,12 +173,12 @@ final class SimulatedTables {
         ends.remove(id);
     }
 
-    Map<String, String> due(Progress.State state, String owner) {
+    Map<String, String> findDue(Progress.State state, String owner) {
         Map<String, String> owners = new LinkedHashMap<>();
         rows.forEach((id, row) -> {
             String rowOwner = row.progress.owner();
             if (row.progress.state() == state
-                    && row.dueAt <= time.now()
+                    && row.dueAt <= scheduler.now()
                     && (rowOwner.equals(owner) || !isAlive(rowOwner))) {
                 owners.put(id, rowOwner);
             }
@@ -186,20 +186,20 @@ final class SimulatedTables {
         return owners;
     }
 
-    List<String> stuck() {
-        return ids(row -> row.isOpenRoot() && !row.progress.problem().isEmpty()).toList();
+    List<String> findStuck() {
+        return findIds(row -> row.isOpenRoot() && !row.progress.problem().isEmpty()).toList();
     }
 
-    List<String> attemptsUnder(Collection<Resource> locks) {
+    List<String> attemptsHoldingLocks(Collection<Resource> locks) {
         List<String> attempts = new ArrayList<>();
-        ids(row -> row.progress.state() != Progress.State.CLOSED && !Collections.disjoint(row.intent.locks(), locks))
-                .map(Intent::attemptOf)
+        findIds(row -> row.progress.state() != Progress.State.CLOSED && !Collections.disjoint(row.intent.locks(), locks))
+                .map(Intent::attemptIdOf)
                 .distinct()
                 .forEach(attempt -> {
-                    End verdict = ends.get(Intent.idOf(attempt, 0));
+                    End verdict = ends.get(Intent.stepIdOf(attempt, 0));
                     if (verdict == null
                             || !verdict.isSuccess()
-                            || !verdict.excluded().isEmpty()) {
+                            || !verdict.excludedSteps().isEmpty()) {
                         attempts.add(0, attempt);
                     }
                 });
@@ -211,17 +211,17 @@ final class SimulatedTables {
     }
 
     boolean deleteExpiredSteps() {
-        return deleteAll(row -> row.progress.state() == Progress.State.CLOSED && row.dueAt < time.now());
+        return deleteAll(row -> row.progress.state() == Progress.State.CLOSED && row.dueAt < scheduler.now());
     }
 
     /** Deletes the matching rows and returns whether any are left. */
     private boolean deleteAll(Predicate<Row> filter) {
-        ids(filter).toList().forEach(this::delete);
+        findIds(filter).toList().forEach(this::delete);
         return false;
     }
 
     private boolean hasOpenRoot(Row step) {
-        Row root = rows.get(Intent.idOf(Intent.attemptOf(step.intent.id()), 0));
+        Row root = rows.get(Intent.stepIdOf(Intent.attemptIdOf(step.intent.id()), 0));
         return root != null && root.isOpenRoot();
     }
 
@@ -237,7 +237,7 @@ final class SimulatedTables {
         return !ends.isEmpty();
     }
 
-    private Stream<String> ids(Predicate<Row> filter) {
+    private Stream<String> findIds(Predicate<Row> filter) {
         return rows.values().stream().filter(filter).map(row -> row.intent.id());
     }
 }

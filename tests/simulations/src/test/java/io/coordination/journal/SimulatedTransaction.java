@@ -14,7 +14,7 @@ final class SimulatedTransaction implements Journal.Transaction {
     private final JournalWalk walk;
     private final SimulatedInstance instance;
     private final boolean canWrite;
-    private final List<Runnable> checks = new ArrayList<>();
+    private final List<Runnable> beforeCommitChecks = new ArrayList<>();
     private final Deque<Consumer<Boolean>> listeners = new ArrayDeque<>();
     private @Nullable End endWithCommit;
     private Consumer<Commit> commitListener = outcome -> {};
@@ -31,18 +31,18 @@ final class SimulatedTransaction implements Journal.Transaction {
     /**
      * Runs the work in this transaction.
      *
-     * @param committed runs when the database commits, which may be after this method has thrown
+     * @param onCommit runs when the database commits, which may be after this method has thrown
      */
-    <T> T run(Callable<T> work, Runnable committed) throws Exception {
+    <T> T run(Callable<T> work, Runnable onCommit) throws Exception {
         instance.transaction.set(this);
         Commit outcome = null;
         try {
             T result = work.call();
-            checks.forEach(Runnable::run);
+            beforeCommitChecks.forEach(Runnable::run);
             hasEnded = true;
-            instance.durable.ensureNotAborted();
+            instance.durableOperations.ensureNotAborted();
             outcome = Commit.UNANSWERED;
-            isCommitted = instance.journal.decide("commit", String.valueOf(endWithCommit), () -> commit(committed));
+            isCommitted = instance.journal.callWithMoreFaults("commit", String.valueOf(endWithCommit), () -> commit(onCommit));
             outcome = isCommitted ? Commit.CONFIRMED : Commit.REFUSED;
             if (!isCommitted) {
                 throw new IllegalStateException("duplicate key");
@@ -69,13 +69,13 @@ final class SimulatedTransaction implements Journal.Transaction {
         }
     }
 
-    private boolean commit(Runnable committed) {
-        if (!isOpenInDatabase || endWithCommit != null && !walk.tables.endIn(this, endWithCommit)) {
+    private boolean commit(Runnable onCommit) {
+        if (!isOpenInDatabase || endWithCommit != null && !walk.tables.endInTransaction(this, endWithCommit)) {
             return false;
         }
         isOpenInDatabase = false;
         walk.tables.commit(this, instance.owner);
-        committed.run();
+        onCommit.run();
         return true;
     }
 
@@ -97,7 +97,7 @@ final class SimulatedTransaction implements Journal.Transaction {
     /** As on MariaDB, a failure aborts only the statement. */
     @Override
     public boolean end(End end) {
-        return instance.journal.decide("end in transaction", end, () -> !hasEnded && walk.tables.endIn(this, end));
+        return instance.journal.callWithMoreFaults("end in transaction", end, () -> !hasEnded && walk.tables.endInTransaction(this, end));
     }
 
     @Override
@@ -109,7 +109,7 @@ final class SimulatedTransaction implements Journal.Transaction {
 
     @Override
     public void beforeCommit(Runnable check) {
-        checks.add(check);
+        beforeCommitChecks.add(check);
     }
 
     @Override

@@ -13,7 +13,7 @@ final class WalkStep {
     }
 
     /** A defect in the rollback, which persists until an operator fixes it. */
-    enum Flaw {
+    enum RollbackDefect {
         NONE,
         FAILS,
         KILLS
@@ -24,7 +24,7 @@ final class WalkStep {
     final @Nullable WalkStep outer;
     final Kind kind;
     final @Nullable String operationId;
-    final Flaw flaw;
+    final RollbackDefect rollbackDefect;
 
     /** The step's id in the journal, or empty until its body has started. */
     String id = "";
@@ -42,13 +42,13 @@ final class WalkStep {
     boolean isLocked;
     boolean isKept;
     long keptAt;
-    int effects;
+    int effectCount;
 
     /** The number of effects when the last successful rollback started, or -1 if there was none. */
     int undoneEffects = -1;
 
-    int rollbacks;
-    int recoveries;
+    int rollbackCount;
+    int recoveryCount;
 
     /** The instance that is currently running the step's rollback. */
     @Nullable
@@ -60,13 +60,13 @@ final class WalkStep {
             @Nullable WalkStep outer,
             Kind kind,
             @Nullable String operationId,
-            Flaw flaw) {
+            RollbackDefect rollbackDefect) {
         this.name = name;
         this.instance = instance;
         this.outer = outer;
         this.kind = kind;
         this.operationId = operationId;
-        this.flaw = flaw;
+        this.rollbackDefect = rollbackDefect;
     }
 
     boolean hasBegun() {
@@ -74,7 +74,7 @@ final class WalkStep {
     }
 
     String attempt() {
-        return Intent.attemptOf(id);
+        return Intent.attemptIdOf(id);
     }
 
     /** Whether this step and all enclosing nested steps have returned. */

@@ -42,7 +42,7 @@ final class BatchWalk {
 
     private final Exception failure = new Exception("injected");
     private final Random random;
-    private final Map<String, Integer> counts;
+    private final Map<String, Integer> eventCounts;
     private final HybridClock tokenClock = new HybridClock();
     private final Map<Resource, LocalRecord> records = new HashMap<>();
     private final Map<Resource, Long> lastTokens = new HashMap<>();
@@ -52,11 +52,11 @@ final class BatchWalk {
     private final List<Runnable> pendingActions = new ArrayList<>();
 
     private long tick = 1_000;
-    private boolean isHealed;
+    private boolean areFaultsDisabled;
 
-    BatchWalk(long seed, Map<String, Integer> counts) {
+    BatchWalk(long seed, Map<String, Integer> eventCounts) {
         this.random = new Random(seed);
-        this.counts = counts;
+        this.eventCounts = eventCounts;
         SEATS.forEach(seat -> records.put(seat, new LocalRecord()));
     }
 
@@ -77,11 +77,11 @@ final class BatchWalk {
                 advance(1 + random.nextInt(4));
             }
         }
-        heal();
+        runWithoutFaults();
     }
 
-    private void heal() {
-        isHealed = true;
+    private void runWithoutFaults() {
+        areFaultsDisabled = true;
         for (int round = 0; round < 400 && !instances.stream().allMatch(Instance::isIdle); round++) {
             instances.forEach(Instance::send);
             while (!pendingActions.isEmpty()) {
@@ -107,8 +107,8 @@ final class BatchWalk {
         }
     }
 
-    private boolean fails(int oneIn) {
-        return !isHealed && random.nextInt(oneIn) == 0;
+    private boolean shouldFail(int oneIn) {
+        return !areFaultsDisabled && random.nextInt(oneIn) == 0;
     }
 
     private Moment now() {
@@ -116,7 +116,7 @@ final class BatchWalk {
     }
 
     private void count(String event) {
-        counts.merge(event, 1, Integer::sum);
+        eventCounts.merge(event, 1, Integer::sum);
     }
 
     private static void require(boolean condition, String violation) {
@@ -142,7 +142,7 @@ final class BatchWalk {
         private final Map<Ticket, Long> unsentRenewals = new HashMap<>();
 
         /** The deadline of each caller that has not received an answer. */
-        private final Map<Object, Long> unanswered = new HashMap<>();
+        private final Map<Object, Long> pendingCallerDeadlines = new HashMap<>();
 
         Instance(String name) {
             holder = new Holder(new ProcessId(name, 1), "main");
@@ -152,22 +152,22 @@ final class BatchWalk {
 
         boolean isIdle() {
             return queue.isIdle()
-                    && unanswered.isEmpty()
+                    && pendingCallerDeadlines.isEmpty()
                     && locks.values().stream().allMatch(ResourceLock::isIdle);
         }
 
         void requestLock(Resource seat) {
             if (locks.get(seat).waiters.queue.size() < 2) {
-                locks.get(seat).acquire(fails(4) ? OPTIONS.withWaitAtMost(Duration.ZERO) : OPTIONS, holder, now());
-                drain();
+                locks.get(seat).acquire(shouldFail(4) ? OPTIONS.withWaitAtMost(Duration.ZERO) : OPTIONS, holder, now());
+                processEffects();
             }
         }
 
         void close(Resource seat) {
             Grant grant = held.remove(seat);
             if (grant != null) {
-                locks.get(seat).released(grant, now());
-                drain();
+                locks.get(seat).onReleased(grant, now());
+                processEffects();
             }
         }
 
@@ -177,14 +177,14 @@ final class BatchWalk {
             replies.forEach(reply -> count("timeouts"));
             sendReplies(replies);
             require(
-                    unanswered.values().stream().allMatch(deadline -> deadline > now().nanos()),
+                    pendingCallerDeadlines.values().stream().allMatch(deadline -> deadline > now().nanos()),
                     "a caller waits beyond its deadline");
             for (ResourceLock lock : locks.values()) {
                 if (lock.due() <= now().nanos()) {
                     lock.tick(now());
                 }
             }
-            drain();
+            processEffects();
         }
 
         void send() {
@@ -220,22 +220,22 @@ final class BatchWalk {
         }
 
         private void execute(Batch batch) {
-            boolean isLost = fails(15);
+            boolean isLost = shouldFail(15);
             Map<StoreCall, Object> answers = new LinkedHashMap<>();
             for (StoreCall call : batch.calls()) {
-                boolean failsAlone = fails(12);
+                boolean failsAlone = shouldFail(12);
                 Object answer = (isLost || failsAlone) && random.nextBoolean() ? failure : executeInStore(call);
-                answers.put(call, isLost || failsAlone ? StoreCall.unknown(call.kind, failure) : answer);
+                answers.put(call, isLost || failsAlone ? StoreCall.createUnknownAnswer(call.kind, failure) : answer);
                 count(isLost ? "failed with their batch" : failsAlone ? "failed alone" : "succeeded");
             }
             pendingActions.add(() -> {
                 batches.remove(batch);
                 queue.onBatchReturned(batch);
                 answers.forEach((call, answer) -> {
-                    if (fails(8)) {
-                        pendingActions.add(() -> answered(call, answer));
+                    if (shouldFail(8)) {
+                        pendingActions.add(() -> onAnswer(call, answer));
                     } else {
-                        answered(call, answer);
+                        onAnswer(call, answer);
                     }
                 });
             });
@@ -253,7 +253,7 @@ final class BatchWalk {
             };
         }
 
-        private void answered(StoreCall call, Object answer) {
+        private void onAnswer(StoreCall call, Object answer) {
             if (call.kind != Kind.RENEW) {
                 inFlight.remove(call.resource);
             } else if (!(answer instanceof RenewAnswer.Unknown)) {
@@ -282,17 +282,17 @@ final class BatchWalk {
         }
 
         private void sendReplies(List<Reply> replies) {
-            replies.forEach(reply -> reply.caller().reply.accept(reply.answer()));
-            drain();
+            replies.forEach(reply -> reply.caller().responseHandler.accept(reply.response()));
+            processEffects();
         }
 
-        private void drain() {
+        private void processEffects() {
             for (Effect effect = effects.poll(); effect != null; effect = effects.poll()) {
                 if (effect instanceof Effect.Acquire acquire) {
                     LeaseRequest request = acquire.request();
                     submit(StoreCall.acquire(
                             request,
-                            once(answer -> locks.get(request.resource()).onAcquireResponse(request, answer, now()))));
+                            expectSingleReply(answer -> locks.get(request.resource()).onAcquireResponse(request, answer, now()))));
                 } else if (effect instanceof Effect.Renew renew) {
                     LeaseRequest request = renew.request();
                     count(
@@ -301,17 +301,17 @@ final class BatchWalk {
                                     : "repeated renewals");
                     submit(StoreCall.renew(
                             request,
-                            once(answer -> locks.get(request.resource()).onRenewResponse(request, answer, now()))));
+                            expectSingleReply(answer -> locks.get(request.resource()).onRenewResponse(request, answer, now()))));
                 } else if (effect instanceof Effect.Release release) {
                     submit(StoreCall.release(
-                            release.resource(), release.ticket(), once(answer -> released(release, answer))));
+                            release.resource(), release.ticket(), expectSingleReply(answer -> onReleaseAnswer(release, answer))));
                 } else if (effect instanceof Effect.DeliverGrant delivery) {
                     onGranted(delivery.grant());
                 }
             }
         }
 
-        private void released(Effect.Release release, ReleaseAnswer answer) {
+        private void onReleaseAnswer(Effect.Release release, ReleaseAnswer answer) {
             ResourceLock lock = locks.get(release.resource());
             Set<Effect> before = Set.copyOf(effects);
             lock.onReleaseResponse(release.ticket(), answer, now());
@@ -326,14 +326,14 @@ final class BatchWalk {
             }
         }
 
-        private <A> Consumer<A> once(Consumer<A> reply) {
+        private <A> Consumer<A> expectSingleReply(Consumer<A> reply) {
             Object caller = new Object();
-            unanswered.put(caller, now().nanos() + LIMITS.timeout().toNanos());
+            pendingCallerDeadlines.put(caller, now().nanos() + LIMITS.timeout().toNanos());
             return answer -> {
                 boolean mayBeLate = answer instanceof AcquireAnswer.Granted
                         || answer instanceof RenewAnswer.Renewed
                         || answer instanceof RenewAnswer.NotHeld;
-                require(unanswered.remove(caller) != null || mayBeLate, "a caller is answered twice");
+                require(pendingCallerDeadlines.remove(caller) != null || mayBeLate, "a caller is answered twice");
                 reply.accept(answer);
             };
         }
@@ -341,7 +341,7 @@ final class BatchWalk {
         private void submit(StoreCall call) {
             if (!queue.add(call, now().nanos())) {
                 count("rejections");
-                call.latestCaller().reply.accept(StoreCall.unknown(call.kind, failure));
+                call.latestCaller().responseHandler.accept(StoreCall.createUnknownAnswer(call.kind, failure));
             }
             require(queue.size() - unsentRenewals.size() <= LIMITS.waiting(), "the queue exceeds its limit");
         }

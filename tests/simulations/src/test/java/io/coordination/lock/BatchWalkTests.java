@@ -61,11 +61,11 @@ class BatchWalkTests {
                 new Mutation(
                         "a late renewal is dropped",
                         "a successful renewal does not count",
-                        Mutant.of(CallQueue.class, "Granted || isOutcomeOfRenewal(answer)", "Granted")),
+                        Mutant.of(CallQueue.class, "Granted || isRenewalOutcome(response)", "Granted")),
                 new Mutation(
                         "a late grant is dropped",
                         "a grant is withheld.*",
-                        Mutant.of(CallQueue.class, "answer instanceof AcquireAnswer.Granted ||", "")),
+                        Mutant.of(CallQueue.class, "response instanceof AcquireAnswer.Granted ||", "")),
                 new Mutation(
                         "a late failure is reported",
                         "a caller is answered twice",
@@ -84,7 +84,7 @@ class BatchWalkTests {
                 new Mutation(
                         "new locks are sent before overdue renewals",
                         "a new lock is sent before.*",
-                        Mutant.of(CallQueue.class, "renewals.areBehind(now) ||", "")),
+                        Mutant.of(CallQueue.class, "renewals.isBehindSchedule(now) ||", "")),
                 new Mutation(
                         "other calls displace renewals",
                         "renewals wait for other calls",
@@ -103,6 +103,6 @@ class BatchWalkTests {
                 new Mutation(
                         "the queue has no limit",
                         "the queue exceeds.*",
-                        Mutant.of(CallQueue.class, "unfinished >= limits.waiting()", "false")));
+                        Mutant.of(CallQueue.class, "unfinishedCalls >= limits.waiting()", "false")));
     }
 }

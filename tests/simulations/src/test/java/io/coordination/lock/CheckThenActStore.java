@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 final class CheckThenActStore implements LeaseStore, WakeUps {
 
     private final Map<Resource, Ticket> owners = new ConcurrentHashMap<>();
-    private final AtomicLong bases = new AtomicLong();
+    private final AtomicLong lastTokenBase = new AtomicLong();
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
 
     @Override
@@ -23,7 +23,7 @@ final class CheckThenActStore implements LeaseStore, WakeUps {
         Thread.yield();
         if (owner == null || owner.equals(request.ticket())) {
             owners.put(request.resource(), request.ticket());
-            reply.accept(new AcquireAnswer.Granted(bases.incrementAndGet(), request.sentAt(), true));
+            reply.accept(new AcquireAnswer.Granted(lastTokenBase.incrementAndGet(), request.sentAt(), true));
         } else {
             reply.accept(new AcquireAnswer.Busy(request.lease(), null));
         }

@@ -23,21 +23,21 @@ public final class ConcurrencyCheck {
      * switch between two accesses to an immutable object cannot reveal anything, and omitting these switches makes the
      * check affordable.
      */
-    private static final Set<Class<?>> VALUES = Set.of(
+    private static final Set<Class<?>> IGNORED_CLASSES = Set.of(
             Resource.class,
             FencingToken.class,
             LockOptions.class,
             LeaseRequest.class,
             Ticket.class,
             Holder.class,
-            ManualWorld.class);
+            DeterministicEnvironment.class);
 
-    private static final Map<String, Boolean> IGNORED = new ConcurrentHashMap<>();
+    private static final Map<String, Boolean> IS_IGNORED_BY_CLASS_NAME = new ConcurrentHashMap<>();
 
     private ConcurrencyCheck() {}
 
     /** Uses real threads, which produce the interleavings that the memory model and this machine's scheduler allow. */
-    public static void stress(Class<?> subject, Class<?> specification, int iterations) {
+    public static void runStressTest(Class<?> subject, Class<?> specification, int iterations) {
         check(new StressOptions(), subject, specification, iterations, 60);
     }
 
@@ -68,11 +68,11 @@ public final class ConcurrencyCheck {
     }
 
     private static boolean isIgnored(String className) {
-        return IGNORED.computeIfAbsent(
+        return IS_IGNORED_BY_CLASS_NAME.computeIfAbsent(
                 className,
                 name -> name.startsWith("org.slf4j.")
                         || name.startsWith("ch.qos.logback.")
                         || name.startsWith("java.time.")
-                        || VALUES.stream().anyMatch(value -> value.getName().equals(name)));
+                        || IGNORED_CLASSES.stream().anyMatch(value -> value.getName().equals(name)));
     }
 }

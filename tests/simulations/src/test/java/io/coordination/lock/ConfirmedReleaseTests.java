@@ -65,7 +65,7 @@ class ConfirmedReleaseTests {
     }
 
     @Test
-    void closeDoesNotWaitWhileLockStaysInInstance() throws InterruptedException {
+    void closeDoesNotWaitWhileInstanceKeepsLock() throws InterruptedException {
         store.onRelease(Fault.SILENT);
         Lease first = locks.acquire(SEAT);
         CompletableFuture<Lease> waiter =

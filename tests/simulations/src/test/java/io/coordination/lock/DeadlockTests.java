@@ -47,8 +47,8 @@ class DeadlockTests {
     void cycleOfAnyLengthHasOneVictim(int length) throws Exception {
         for (int round = 0; round < 400 / length; round++) {
             CyclicBarrier barrier = new CyclicBarrier(length);
-            List<Caller> callers = IntStream.range(0, length)
-                    .mapToObj(i -> new Caller(
+            List<CallerThread> callers = IntStream.range(0, length)
+                    .mapToObj(i -> new CallerThread(
                             "t" + i,
                             () -> locks.call(account(i), OPTIONS, first -> {
                                 barrier.await();
@@ -56,7 +56,7 @@ class DeadlockTests {
                             })))
                     .toList();
 
-            assertThat(callers.stream().map(Caller::outcome).filter(outcome -> !outcome.equals("done")))
+            assertThat(callers.stream().map(CallerThread::outcome).filter(outcome -> !outcome.equals("done")))
                     .singleElement()
                     .isInstanceOf(LockDeadlockException.class);
         }
@@ -66,7 +66,7 @@ class DeadlockTests {
     @Test
     void exceptionShowsCycleAndRemedy() throws Exception {
         Object outcome = locks.call(B, OPTIONS, held -> {
-            Caller other = blocked("other", () -> locks.call(A, OPTIONS, first -> acquireAndRelease(B)));
+            CallerThread other = startBlockedCaller("other", () -> locks.call(A, OPTIONS, first -> acquireAndRelease(B)));
             acquireAndRelease(A);
             return other.outcome();
         });
@@ -84,10 +84,10 @@ class DeadlockTests {
     @Test
     void callerWithEarliestTimeoutIsVictim() throws Exception {
         LockOptions shortWait = OPTIONS.withWaitAtMost(Duration.ofMillis(100));
-        Caller longWaiter;
+        CallerThread longWaiter;
         try (Lease lease = locks.acquire(B);
                 LeaseFrame frame = lease.enter()) {
-            longWaiter = blocked("patient", () -> locks.call(A, OPTIONS, first -> acquireAndRelease(B)));
+            longWaiter = startBlockedCaller("patient", () -> locks.call(A, OPTIONS, first -> acquireAndRelease(B)));
 
             assertThat(locks.tryAcquire(A, shortWait)).isEmpty();
         }
@@ -98,10 +98,10 @@ class DeadlockTests {
     @Test
     void callerQueuedBehindCycleIsNotRefused() throws Exception {
         LockOptions shortWait = OPTIONS.withWaitAtMost(Duration.ofSeconds(1));
-        List<Caller> callers = new ArrayList<>();
+        List<CallerThread> callers = new ArrayList<>();
         locks.run(B, held -> {
-            callers.add(blocked("victim", () -> locks.call(A, OPTIONS, first -> acquireAndRelease(B))));
-            callers.add(blocked(
+            callers.add(startBlockedCaller("victim", () -> locks.call(A, OPTIONS, first -> acquireAndRelease(B))));
+            callers.add(startBlockedCaller(
                     "behind",
                     () -> locks.call(account(2), OPTIONS, first -> locks.call(A, shortWait, second -> "done"))));
             acquireAndRelease(A);
@@ -113,8 +113,8 @@ class DeadlockTests {
 
     @Test
     void callersWithConsistentOrderAreNeverRefused() {
-        List<Caller> callers = IntStream.range(0, 8)
-                .mapToObj(i -> new Caller("t" + i, () -> {
+        List<CallerThread> callers = IntStream.range(0, 8)
+                .mapToObj(i -> new CallerThread("t" + i, () -> {
                     for (int n = 0; n < 500; n++) {
                         int low = (i + n) % 3;
                         locks.run(account(low), first -> acquireAndRelease(account(low + 1)));
@@ -123,16 +123,16 @@ class DeadlockTests {
                 }))
                 .toList();
 
-        assertThat(callers).extracting(Caller::outcome).containsOnly("done");
+        assertThat(callers).extracting(CallerThread::outcome).containsOnly("done");
     }
 
     @Test
     void frameOnAnotherThreadMakesThatThreadHolder() throws Exception {
-        Lease passed = locks.acquireAsync(A, OPTIONS).join();
+        Lease sharedLease = locks.acquireAsync(A, OPTIONS).join();
         Object outcome = locks.call(B, OPTIONS, held -> {
-            Caller other = blocked("other", () -> {
-                try (passed;
-                        LeaseFrame frame = passed.enter()) {
+            CallerThread other = startBlockedCaller("other", () -> {
+                try (sharedLease;
+                        LeaseFrame frame = sharedLease.enter()) {
                     return acquireAndRelease(B);
                 }
             });
@@ -146,8 +146,8 @@ class DeadlockTests {
     @Test
     void cycleWithoutFramesIsBrokenAfterLongWait() throws Exception {
         CompletableFuture<Void> bothAcquired = new CompletableFuture<>();
-        Caller first = blocked("first", () -> acquireBothWithoutFrame(A, bothAcquired, B));
-        Caller second = blocked("second", () -> acquireBothWithoutFrame(B, bothAcquired, A));
+        CallerThread first = startBlockedCaller("first", () -> acquireBothWithoutFrame(A, bothAcquired, B));
+        CallerThread second = startBlockedCaller("second", () -> acquireBothWithoutFrame(B, bothAcquired, A));
         bothAcquired.complete(null);
         awaitWaiter(A, second);
         awaitWaiter(B, first);
@@ -164,14 +164,14 @@ class DeadlockTests {
 
     @Test
     void threadMayWaitForOwnHandleClosedByAnotherThread() throws Exception {
-        CompletableFuture<Lease> passed = new CompletableFuture<>();
-        Caller caller = blocked("caller", () -> {
-            passed.complete(locks.acquire(A));
+        CompletableFuture<Lease> sharedLease = new CompletableFuture<>();
+        CallerThread caller = startBlockedCaller("caller", () -> {
+            sharedLease.complete(locks.acquire(A));
             return acquireAndRelease(A);
         });
 
         time.advance(LONG_WAIT.multipliedBy(2));
-        passed.join().close();
+        sharedLease.join().close();
 
         assertThat(caller.outcome()).isEqualTo("done");
     }
@@ -184,7 +184,7 @@ class DeadlockTests {
             try (LeaseFrame frame = lease.enter()) {
                 // Waiting for the blocking lease publishes the frame
                 Thread waiting = Thread.currentThread();
-                new Caller("remover", () -> {
+                new CallerThread("remover", () -> {
                     while (waiting.getState() != Thread.State.WAITING) {
                         Thread.yield();
                     }
@@ -209,31 +209,31 @@ class DeadlockTests {
 
     /** One thread acquires a handle on A, which the test closes, and then waits for B. The holder of B waits for A. */
     private void assertNoDeadlock(LockedBody<String, Exception> acquireB) {
-        CompletableFuture<Lease> passed = new CompletableFuture<>();
+        CompletableFuture<Lease> sharedLease = new CompletableFuture<>();
         CompletableFuture<Void> proceed = new CompletableFuture<>();
-        Caller first = blocked("first", () -> {
-            passed.complete(locks.acquire(A));
+        CallerThread first = startBlockedCaller("first", () -> {
+            sharedLease.complete(locks.acquire(A));
             proceed.join();
-            return acquireB.run(passed.join());
+            return acquireB.run(sharedLease.join());
         });
-        Caller second = blocked("second", () -> locks.call(B, OPTIONS, held -> acquireAndRelease(A)));
+        CallerThread second = startBlockedCaller("second", () -> locks.call(B, OPTIONS, held -> acquireAndRelease(A)));
         proceed.complete(null);
         awaitWaiter(B, first);
 
         time.advance(LONG_WAIT);
-        passed.join().close();
+        sharedLease.join().close();
 
         assertThat(List.of(first.outcome(), second.outcome())).containsOnly("done");
     }
 
     @Test
     void threadWithoutLeasesIsNotTracked() throws Exception {
-        Caller caller;
+        CallerThread caller;
         try (Lease held = locks.acquire(A)) {
-            caller = blocked("caller", () -> acquireAndRelease(B) + acquireAndRelease(A));
+            caller = startBlockedCaller("caller", () -> acquireAndRelease(B) + acquireAndRelease(A));
             time.advance(LONG_WAIT);
 
-            assertThat(LockManagerBuilder.longWaitsOf(locks).orElseThrow().all())
+            assertThat(LockManagerBuilder.findLongWaits(locks).orElseThrow().list())
                     .isEmpty();
         }
         assertThat(caller.outcome()).isEqualTo("donedone");
@@ -251,7 +251,7 @@ class DeadlockTests {
         }
     }
 
-    private void awaitWaiter(Resource resource, Caller caller) {
+    private void awaitWaiter(Resource resource, CallerThread caller) {
         while (locks.status(resource).map(LockStatus::waiting).orElse(0) == 0 && !caller.task.isDone()) {
             Thread.yield();
         }
@@ -262,17 +262,17 @@ class DeadlockTests {
         return Resource.of("account", Integer.toString(number));
     }
 
-    private static Caller blocked(String name, Callable<Object> work) {
-        Caller caller = new Caller(name, work);
+    private static CallerThread startBlockedCaller(String name, Callable<Object> work) {
+        CallerThread caller = new CallerThread(name, work);
         caller.awaitBlocked();
         return caller;
     }
 
-    private static final class Caller {
+    private static final class CallerThread {
         private final FutureTask<Object> task;
         private final Thread thread;
 
-        Caller(String name, Callable<Object> work) {
+        CallerThread(String name, Callable<Object> work) {
             task = new FutureTask<>(work);
             thread = new Thread(task, name);
             thread.setDaemon(true);

@@ -28,7 +28,7 @@ class FastPathTests {
     @Test
     void freeLockNeedsNoStoreRequest() {
         requestLock();
-        lock.released(lock.held(), time.now());
+        lock.onReleased(lock.held(), time.now());
 
         assertThat(effects).hasExactlyElementsOfTypes(Effect.DeliverGrant.class, Effect.Ended.class);
         assertThat(lock.isIdle()).isTrue();
@@ -42,7 +42,7 @@ class FastPathTests {
                 new LeaseRequest(
                         SEAT, new Ticket(1, other), Duration.ofSeconds(1), new Holder(other, "main"), time.now()),
                 answer -> {});
-        lock.released(lock.held(), time.now());
+        lock.onReleased(lock.held(), time.now());
         store.release(SEAT, first.ticket, answer -> lock.onReleaseResponse(first.ticket, answer, time.now()));
         requestLock();
 

@@ -4,6 +4,6 @@ package io.coordination.lock;
 public class FaultyWaitingSubject extends WaitingSubject {
 
     public FaultyWaitingSubject() {
-        super(new ManualWorld(), new CheckThenActStore());
+        super(new DeterministicEnvironment(), new CheckThenActStore());
     }
 }

@@ -19,24 +19,24 @@ public class HandlesSubject {
 
     private static final Resource SEAT = Resource.named("seat");
 
-    private final ManualWorld world = new ManualWorld();
-    private final AtomicInteger ends = new AtomicInteger();
+    private final DeterministicEnvironment environment = new DeterministicEnvironment();
+    private final AtomicInteger endCount = new AtomicInteger();
     private final DistributedLockManager locks = new LockManagerBuilder()
-            .store(new LocalLeaseStore(world))
-            .timeSource(world)
-            .scheduler(world)
+            .store(new LocalLeaseStore(environment))
+            .timeSource(environment)
+            .scheduler(environment)
             .executor(Runnable::run)
             .observer(new LockObserver() {
                 @Override
                 public void ended(EndedLease lease) {
-                    ends.incrementAndGet();
+                    endCount.incrementAndGet();
                 }
             })
             .build();
     private final List<Lease> handles;
 
     public HandlesSubject() throws InterruptedException {
-        Lease first = locks.acquire(SEAT, ManualWorld.ONCE);
+        Lease first = locks.acquire(SEAT, DeterministicEnvironment.NO_WAIT);
         handles = IntStream.range(0, 3)
                 .mapToObj(i -> i == 0 ? first : first.reenter())
                 .toList();
@@ -63,13 +63,13 @@ public class HandlesSubject {
     }
 
     @Validate
-    public void grantEndsOnceWithItsLastHandle() {
+    public void validateGrantEndsOnceWithLastHandle() {
         boolean open = handles.stream().anyMatch(handle -> handle.state() == LeaseState.HELD);
-        if (open != !locks.locks().isEmpty() || open != (ends.get() == 0)) {
-            throw new IllegalStateException("open: " + open + ", locks: " + locks.locks() + ", ends: " + ends);
+        if (open != !locks.locks().isEmpty() || open != (endCount.get() == 0)) {
+            throw new IllegalStateException("open: " + open + ", locks: " + locks.locks() + ", ends: " + endCount);
         }
-        if (ends.get() > 1) {
-            throw new IllegalStateException("ended " + ends + " times");
+        if (endCount.get() > 1) {
+            throw new IllegalStateException("ended " + endCount + " times");
         }
     }
 }

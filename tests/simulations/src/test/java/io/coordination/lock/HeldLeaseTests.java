@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Scripted tests for a held lease: its deadline, renewal and maximum hold. */
-class HeldLeaseTests extends LockScript {
+class HeldLeaseTests extends ScriptedLockTestSupport {
 
     private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
     private static final Ticket UNKNOWN_TICKET = new Ticket(1, new ProcessId("other", 1));
@@ -23,8 +23,8 @@ class HeldLeaseTests extends LockScript {
     @ParameterizedTest
     @MethodSource("steps")
     void anyStepAfterDeadlineLosesTheLease(Step step) {
-        Grant grant = hold(OPTIONS.withRenew(false), false);
-        millis += LEASE.toMillis();
+        Grant grant = acquireGrant(OPTIONS.withRenew(false), false);
+        nowMillis += LEASE.toMillis();
 
         step.apply(lock, grant, now());
 
@@ -49,7 +49,7 @@ class HeldLeaseTests extends LockScript {
                 Named.of(
                         "releaseAnswered", (lock, grant, now) -> lock.onReleaseResponse(UNKNOWN_TICKET, RELEASED, now)),
                 Named.of("storeHold", (lock, grant, now) -> lock.storeHold(grant, LEASE, now)),
-                Named.of("released", (lock, grant, now) -> lock.released(grant, now)),
+                Named.of("released", (lock, grant, now) -> lock.onReleased(grant, now)),
                 Named.of("onWakeUp", (lock, grant, now) -> lock.onWakeUp(now)),
                 Named.of("revoke", (lock, grant, now) -> lock.revoke(now)),
                 Named.of("expireIfDue", (lock, grant, now) -> lock.expireIfDue(now)),
@@ -59,30 +59,30 @@ class HeldLeaseTests extends LockScript {
 
     @Test
     void minimumHoldIsRenewedAndExcludesWaiters() {
-        Grant grant = hold(OPTIONS.withMinimumHold(LEASE.multipliedBy(3)), false);
+        Grant grant = acquireGrant(OPTIONS.withMinimumHold(LEASE.multipliedBy(3)), false);
         Waiter next = lock.acquire(OPTIONS.withWaitAtMost(Duration.ofMinutes(5)), HOLDER, now());
 
-        lock.released(grant, now());
+        lock.onReleased(grant, now());
 
         assertThat(grant.state()).isEqualTo(LeaseState.RELEASED);
         assertThat(effectsOfType(Effect.Release.class)).isEmpty();
         for (int i = 0; i < 8; i++) {
             effects.clear();
-            millis += LEASE.toMillis() * 10 / 29;
+            nowMillis += LEASE.toMillis() * 10 / 29;
             lock.tick(now());
             Effect.Renew renewal = takeSingle(Effect.Renew.class);
             lock.onRenewResponse(renewal.request(), new RenewAnswer.Renewed(now(), false), now());
         }
         assertThat(effectsOfType(Effect.DeliverGrant.class)).isEmpty();
 
-        millis += 8_000;
+        nowMillis += 8_000;
         lock.tick(now());
         assertThat(takeSingle(Effect.DeliverGrant.class).grant().waiter).isSameAs(next);
     }
 
     @Test
     void revokedLeaseIsLostAndNextWaiterQueriesStore() {
-        Grant grant = hold(OPTIONS, false);
+        Grant grant = acquireGrant(OPTIONS, false);
         Waiter next = lock.acquire(OPTIONS, HOLDER, now());
 
         LeaseLoss loss = lock.revoke(now());
@@ -96,8 +96,8 @@ class HeldLeaseTests extends LockScript {
 
     @Test
     void minimumHoldCanBeRevoked() {
-        Grant grant = hold(OPTIONS.withMinimumHold(LEASE.multipliedBy(3)), false);
-        lock.released(grant, now());
+        Grant grant = acquireGrant(OPTIONS.withMinimumHold(LEASE.multipliedBy(3)), false);
+        lock.onReleased(grant, now());
 
         assertThat(lock.revoke(now())).extracting(LeaseLoss::token).isEqualTo(grant.token());
 
@@ -107,7 +107,7 @@ class HeldLeaseTests extends LockScript {
 
     @Test
     void unusedGrantHasNoMinimumHold() {
-        Grant grant = hold(OPTIONS.withMinimumHold(LEASE), false);
+        Grant grant = acquireGrant(OPTIONS.withMinimumHold(LEASE), false);
 
         lock.giveUp(grant.waiter, now());
 
@@ -120,21 +120,21 @@ class HeldLeaseTests extends LockScript {
         LockOptions options = OPTIONS.withMinimumHold(Duration.ofSeconds(minimum))
                 .withMaximumHold(Duration.ofSeconds(maximum))
                 .withRenew(false);
-        Grant grant = hold(options, false);
+        Grant grant = acquireGrant(options, false);
         long start = now().nanos();
         assertThat(lock.due()).isEqualTo(start + Duration.ofSeconds(5).toNanos());
-        millis += 4_999;
+        nowMillis += 4_999;
         lock.tick(now());
         assertThat(effects).isEmpty();
-        millis += 1;
+        nowMillis += 1;
         lock.tick(now());
-        assertThat(takeSingle(Effect.HeldLong.class).grant()).isSameAs(grant);
+        assertThat(takeSingle(Effect.LongHoldWarning.class).grant()).isSameAs(grant);
         assertThat(lock.due()).isEqualTo(start + Duration.ofSeconds(10).toNanos());
-        millis += 4_999;
+        nowMillis += 4_999;
         lock.tick(now());
         assertThat(effects).isEmpty();
 
-        millis += 1;
+        nowMillis += 1;
         lock.tick(now());
 
         assertThat(grant.loss()).satisfies(loss -> assertThat(loss.reason()).isEqualTo(LeaseLoss.Reason.MAXIMUM_HOLD));
@@ -143,8 +143,8 @@ class HeldLeaseTests extends LockScript {
 
     @Test
     void eachFailedRenewalIsReportedWithItsCause() {
-        Grant grant = hold(OPTIONS, false);
-        millis = Duration.ofNanos(lock.due()).toMillis() + 1;
+        Grant grant = acquireGrant(OPTIONS, false);
+        nowMillis = Duration.ofNanos(lock.due()).toMillis() + 1;
         lock.tick(now());
         LeaseRequest renewal = takeSingle(Effect.Renew.class).request();
         assertThat(effects).as("the first renewal is not reported").isEmpty();
@@ -154,11 +154,11 @@ class HeldLeaseTests extends LockScript {
         assertThat(takeSingle(Effect.AtRisk.class).cause()).isSameAs(cause);
         assertThat(grant.state()).isEqualTo(LeaseState.AT_RISK);
 
-        millis += LEASE.toMillis() / 12;
+        nowMillis += LEASE.toMillis() / 12;
         lock.tick(now());
         renewal = takeSingle(Effect.Renew.class).request();
         assertThat(effects).as("no further failure has occurred").isEmpty();
-        millis += LEASE.toMillis() / 12;
+        nowMillis += LEASE.toMillis() / 12;
         lock.tick(now());
         assertThat(takeSingle(Effect.AtRisk.class).cause())
                 .as("a missing response has no cause")
@@ -170,22 +170,22 @@ class HeldLeaseTests extends LockScript {
 
     @Test
     void leaseUnknownToStoreIsLostImmediately() {
-        Grant grant = hold(OPTIONS, false);
+        Grant grant = acquireGrant(OPTIONS, false);
         lock.onRenewResponse(request(grant, now()), new RenewAnswer.NotHeld(), now());
         assertThat(grant.loss()).satisfies(loss -> assertThat(loss.reason()).isEqualTo(LeaseLoss.Reason.TAKEN));
         assertThat(lock.held()).isNull();
     }
 
     @Test
-    void takenAwayAffectsOnlyItsOwnGrant() {
-        Grant first = hold(OPTIONS.withRenew(false), false);
-        LeaseRequest former = request(first, now());
-        lock.onAcquireResponse(former, new AcquireAnswer.TakenAway(), now());
+    void takenAwayResponseAffectsOnlyItsOwnGrant() {
+        Grant first = acquireGrant(OPTIONS.withRenew(false), false);
+        LeaseRequest earlierRequest = request(first, now());
+        lock.onAcquireResponse(earlierRequest, new AcquireAnswer.TakenAway(), now());
         assertThat(first.loss()).satisfies(loss -> assertThat(loss.reason()).isEqualTo(LeaseLoss.Reason.TAKEN));
         effects.clear();
 
-        Grant second = hold(OPTIONS, false);
-        lock.onAcquireResponse(former, new AcquireAnswer.TakenAway(), now());
+        Grant second = acquireGrant(OPTIONS, false);
+        lock.onAcquireResponse(earlierRequest, new AcquireAnswer.TakenAway(), now());
 
         assertThat(second.state()).isEqualTo(LeaseState.HELD);
     }
@@ -197,7 +197,7 @@ class HeldLeaseTests extends LockScript {
             Tenure tenure = tenure(1_700_000_000_000_000L + i, false);
             delays.add(tenure.renewalDue() - now().nanos());
             Moment later = later(Duration.ofSeconds(10));
-            tenure.renewed(new RenewAnswer.Renewed(later, false), later);
+            tenure.onRenewed(new RenewAnswer.Renewed(later, false), later);
             delays.add(tenure.renewalDue() - later.nanos());
         }
         assertThat(delays)
@@ -210,13 +210,13 @@ class HeldLeaseTests extends LockScript {
     void handoverStopsAfterOthersHaveWaited20Millis() {
         Tenure tenure = tenure(1, true);
         Waiter next = lock.acquire(OPTIONS, HOLDER, now());
-        assertThat(tenure.mayHandOverTo(next, later(Duration.ofMillis(19)))).isTrue();
-        assertThat(tenure.mayHandOverTo(next, later(Duration.ofMillis(20)))).isFalse();
+        assertThat(tenure.canHandOverTo(next, later(Duration.ofMillis(19)))).isTrue();
+        assertThat(tenure.canHandOverTo(next, later(Duration.ofMillis(20)))).isFalse();
     }
 
     @Test
     void closedGrantOpensNoNewHandle() {
-        Grant grant = hold(OPTIONS, false);
+        Grant grant = acquireGrant(OPTIONS, false);
         assertThat(grant.openHandle()).isTrue();
         assertThat(grant.closeHandle()).isFalse();
         assertThat(grant.closeHandle()).isTrue();

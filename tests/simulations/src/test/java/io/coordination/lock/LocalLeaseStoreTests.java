@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class LocalLeaseStoreTests {
 
     private static final Duration LEASE = Duration.ofSeconds(2);
-    private static final Duration RESERVATION = Duration.ofNanos(LocalRecord.RESERVATION);
+    private static final Duration RESERVATION = Duration.ofNanos(LocalRecord.RESERVATION_TIMEOUT);
     private static final Resource SEAT = Resource.named("seat");
 
     private static final Ticket HOLDER = new Ticket(1, new ProcessId("a", 1));
@@ -93,7 +93,7 @@ class LocalLeaseStoreTests {
     }
 
     @Test
-    void onlyWaitersOfOtherProcessesCountAsOthers() {
+    void othersMayWaitIgnoresWaitersOfSameProcess() {
         assertThat(othersMayWait(acquire(HOLDER))).isFalse();
         acquire(new Ticket(7, HOLDER.owner()));
         assertThat(othersMayWait(acquire(HOLDER))).isFalse();

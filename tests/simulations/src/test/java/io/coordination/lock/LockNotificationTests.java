@@ -32,20 +32,20 @@ class LockNotificationTests {
     private final List<String> events = new ArrayList<>();
     private final List<EndedLease> ended = new ArrayList<>();
     private final Logger log = (Logger) LoggerFactory.getLogger("io.coordination.lock");
-    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    private final ListAppender<ILoggingEvent> logAppender = new ListAppender<>();
 
     private final DistributedLockManager locks = new LockManagerBuilder()
             .timeSource(time)
             .scheduler(time)
             .executor(Runnable::run)
             .store(store)
-            .observer(new Recorder())
+            .observer(new RecordingObserver())
             .build();
 
     @BeforeEach
     void attachAppender() {
-        logged.start();
-        log.addAppender(logged);
+        logAppender.start();
+        log.addAppender(logAppender);
         log.setAdditive(false);
         log.setLevel(Level.WARN);
     }
@@ -54,7 +54,7 @@ class LockNotificationTests {
     void detachAppender() {
         log.setLevel(Level.OFF);
         log.setAdditive(true);
-        log.detachAppender(logged);
+        log.detachAppender(logAppender);
     }
 
     @Test
@@ -83,7 +83,7 @@ class LockNotificationTests {
                         "ended");
         assertThat(ended.get(0))
                 .isEqualTo(new EndedLease(SEAT, first.holder(), first.token(), since, Duration.ofMillis(500), null));
-        assertThat(logged.list).isEmpty();
+        assertThat(logAppender.list).isEmpty();
     }
 
     @Test
@@ -98,7 +98,7 @@ class LockNotificationTests {
 
         assertThat(events).containsSubsequence("acquired after PT0S", "at risk", "lost: EXPIRED", "ended");
         assertThat(ended).extracting(EndedLease::loss).containsOnly(LeaseLoss.Reason.EXPIRED);
-        assertThat(messages())
+        assertThat(logMessages())
                 .anyMatch(line -> line.contains("\"seat\"") && line.contains("at risk: its renewal failed"))
                 .anyMatch(line -> line.contains("\"other\"") && line.contains("at risk: its renewal got no response"))
                 .anyMatch(line -> line.contains("\"seat\"") && line.endsWith("Its holder was " + lease.holder() + "."));
@@ -108,17 +108,17 @@ class LockNotificationTests {
     void longHoldIsLoggedWithRemedy() throws InterruptedException {
         Lease lease = locks.acquire(SEAT, OPTIONS.withMaximumHold(Duration.ofSeconds(10)));
         time.advance(Duration.ofSeconds(6));
-        assertThat(messages())
+        assertThat(logMessages())
                 .singleElement()
                 .satisfies(line -> assertThat(line)
                         .contains("\"seat\"", lease.holder().toString(), "PT10S", "raise maximum-hold"));
     }
 
-    private List<String> messages() {
-        return logged.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+    private List<String> logMessages() {
+        return logAppender.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
     }
 
-    private final class Recorder implements LockObserver {
+    private final class RecordingObserver implements LockObserver {
 
         @Override
         public void waiting(Resource resource) {

@@ -24,7 +24,7 @@ class LockWalkTests {
     private static final int SEEDS = Integer.getInteger("walk.seeds", 500);
 
     /** Two overlapping leases are detected either directly or through their tokens. */
-    private static final String OVERLAP = "two holders.*|.*does not rise";
+    private static final String OVERLAP_VIOLATION = "two holders.*|.*does not rise";
 
     @Test
     void noInterleavingBreaksTheRules() {
@@ -86,7 +86,7 @@ class LockWalkTests {
         return Stream.of(
                 new Mutation(
                         "the lease is measured from the receipt of the grant",
-                        OVERLAP,
+                        OVERLAP_VIOLATION,
                         Mutant.of(Tenure.class, "granted.countsFrom()", "now")),
                 new Mutation(
                         "a renewal that arrives after the deadline revives the lease",
@@ -94,7 +94,7 @@ class LockWalkTests {
                         Mutant.of(ResourceLock.class, "grant.tenure.isExpired(now)", "false")),
                 new Mutation(
                         "the holder uses the lock beyond its lease duration",
-                        OVERLAP,
+                        OVERLAP_VIOLATION,
                         Mutant.of(
                                 Tenure.class,
                                 "now.nanosSince(leaseStart) >= usableNanos()",
@@ -102,11 +102,11 @@ class LockWalkTests {
                 new Mutation(
                         "a hand-over keeps the token",
                         ".*does not rise",
-                        Mutant.of(Tenure.class, "(base, handOver)", "(base, 0)")),
+                        Mutant.of(Tenure.class, "(tokenBase, handOver)", "(tokenBase, 0)")),
                 new Mutation(
                         "the last waiter is served first",
                         ".*serves a later waiter.*",
-                        Mutant.of(ResourceLock.class, "remove(), current", "removeLast(), current")),
+                        Mutant.of(ResourceLock.class, "remove(), tenure", "removeLast(), tenure")),
                 new Mutation(
                         "a wait may exceed its timeout",
                         ".*beyond the end.*",
@@ -117,23 +117,23 @@ class LockWalkTests {
                         Mutant.of(ResourceLock.class, "grant.waiter == waiter", "false")),
                 new Mutation(
                         "the store grants a lease that is already held",
-                        OVERLAP,
+                        OVERLAP_VIOLATION,
                         Mutant.of(LocalRecord.class, "return owner == null", "return true")),
                 new Mutation(
                         "the fast path takes a held lease",
-                        OVERLAP,
+                        OVERLAP_VIOLATION,
                         Mutant.of(LocalRecord.class, "isEvicted || !isFree()", "isEvicted")),
                 new Mutation(
                         "a release matches any holder",
-                        OVERLAP,
+                        OVERLAP_VIOLATION,
                         Mutant.of(LocalRecord.class, "ticket.equals(owner)", "owner != null")),
                 new Mutation(
                         "the store drops a lease before it expires",
-                        OVERLAP,
+                        OVERLAP_VIOLATION,
                         Mutant.of(LocalRecord.class, "lease.toNanos()", "$0 / 2")),
                 new Mutation(
                         "a fencing token base is reused",
                         ".*does not rise",
-                        Mutant.of(LocalRecord.class, "bases.next(now.micros())", "1_700_000_000_000_000L")));
+                        Mutant.of(LocalRecord.class, "tokenClock.next(now.micros())", "1_700_000_000_000_000L")));
     }
 }

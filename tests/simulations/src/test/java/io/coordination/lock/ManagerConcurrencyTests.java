@@ -12,28 +12,28 @@ class ManagerConcurrencyTests {
 
     @Test
     void tryAcquireIsLinearizable() {
-        ConcurrencyCheck.stress(TryAcquireSubject.class, TryAcquireSpecification.class, 10);
+        ConcurrencyCheck.runStressTest(TryAcquireSubject.class, TryAcquireSpecification.class, 10);
     }
 
     @Test
     void waitersOfTwoManagersAreServedExclusively() {
-        ConcurrencyCheck.stress(WaitingSubject.class, WaitingSpecification.class, 10);
+        ConcurrencyCheck.runStressTest(WaitingSubject.class, WaitingSpecification.class, 10);
     }
 
     @Test
-    void grantEndsOnceWithItsLastHandle() {
-        ConcurrencyCheck.stress(HandlesSubject.class, HandlesSpecification.class, 10);
+    void grantIsReleasedOnceWhenLastHandleCloses() {
+        ConcurrencyCheck.runStressTest(HandlesSubject.class, HandlesSpecification.class, 10);
     }
 
     @Test
     void shutdownRejectsNewCallersAndAwaitsHolders() {
-        ConcurrencyCheck.stress(ShutDownSubject.class, ShutDownSpecification.class, 10);
+        ConcurrencyCheck.runStressTest(ShutDownSubject.class, ShutDownSpecification.class, 10);
     }
 
     /** Uses a store that may grant a lease twice, to show that these checks detect the fault. */
     @Test
     void twoHoldersAreDetected() {
-        assertThatThrownBy(() -> ConcurrencyCheck.stress(FaultyWaitingSubject.class, WaitingSpecification.class, 200))
+        assertThatThrownBy(() -> ConcurrencyCheck.runStressTest(FaultyWaitingSubject.class, WaitingSpecification.class, 200))
                 .isInstanceOf(LincheckAssertionError.class)
                 .hasMessageContaining("Invalid execution results");
     }

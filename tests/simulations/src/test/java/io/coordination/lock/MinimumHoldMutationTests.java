@@ -41,7 +41,7 @@ class MinimumHoldMutationTests {
                         "kept after a crash"),
                 mutation(
                         "the hold is written before the call has all locks",
-                        Mutant.of(StripedLockManager.class, "lease -> {}", "lease -> lease.storeHold()"),
+                        Mutant.of(StripedLockManager.class, "lease -> {}", "lease -> lease.storeMinimumHold()"),
                         MinimumHoldTests::noHoldIsWrittenWhileWaitingForSecondLock,
                         "no work was done"),
                 mutation(
@@ -64,12 +64,12 @@ class MinimumHoldMutationTests {
                         "unconfirmed"),
                 mutation(
                         "an expired lease is released",
-                        Mutant.of(MinimumHolds.class, "!hold.fitsInStore(now)", "true"),
+                        Mutant.of(MinimumHolds.class, "!hold.canStoreKeepRemainder(now)", "true"),
                         MinimumHoldTests::expiredLeaseIsNotReleased,
                         "kept after the loss"),
                 mutation(
                         "a hold renews the lease of its holder",
-                        Mutant.of(Renewals.class, "held.waiter.options.renew() && request", "request"),
+                        Mutant.of(Renewals.class, "grant.waiter.options.renew() && request", "request"),
                         MinimumHoldTests::holdDoesNotRenewNonRenewableLease,
                         "not renewed"),
                 mutation(
@@ -99,12 +99,12 @@ class MinimumHoldMutationTests {
                         "released"),
                 mutation(
                         "a shutdown drops an unconfirmed hold",
-                        Mutant.of(MinimumHolds.class, "!hold.needsRenewals()", "true"),
+                        Mutant.of(MinimumHolds.class, "!hold.isRenewalNeeded()", "true"),
                         MinimumHoldTests::shutdownWaitsOnlyForUnconfirmedHold,
                         "waits for the hold"),
                 mutation(
                         "the wall clock ends a hold",
-                        Mutant.of(MinimumHolds.class, "!hold.fitsInStore(now)", "$0 || hold.hasElapsedByAnyClock(now)"),
+                        Mutant.of(MinimumHolds.class, "!hold.canStoreKeepRemainder(now)", "$0 || hold.hasElapsedByAnyClock(now)"),
                         MinimumHoldTests::wallClockJumpDoesNotEndHold,
                         "the store decides"),
                 mutation(

@@ -13,26 +13,26 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests minimum hold times. {@link MinimumHoldMutationTests} depends on the descriptions of these assertions. */
 @Timeout(60)
-class MinimumHoldTests extends HoldScript {
+class MinimumHoldTests extends MinimumHoldFixture {
 
     @Test
     void holdOutlivesHolderThatCrashesDuringWork() {
-        acquire(HOLDING);
-        CompletableFuture<Lease> waiter = remote.acquireAsync(JOB, WAITING);
-        setConnection(Fault.SILENT);
+        acquire(WITH_MINIMUM_HOLD);
+        CompletableFuture<Lease> waiter = remote.acquireAsync(JOB, LONG_WAIT);
+        setConnectionFault(Fault.SILENT);
 
-        time.advance(HOLD.minusMillis(1));
+        time.advance(MINIMUM_HOLD.minusMillis(1));
         assertThat(waiter).as("kept after a crash").isNotDone();
         time.advance(Duration.ofMillis(1));
         assertThat(waiter).isCompleted();
     }
 
     @Test
-    void longHoldCostsOneCall() {
-        assertThat(acquire(HOLDING).closeAndWait()).isTrue();
-        CompletableFuture<Lease> next = local.acquireAsync(JOB, WAITING);
+    void longHoldNeedsOneStoreCall() {
+        assertThat(acquire(WITH_MINIMUM_HOLD).closeAndWait()).isTrue();
+        CompletableFuture<Lease> next = local.acquireAsync(JOB, LONG_WAIT);
 
-        time.advance(HOLD.minusMinutes(10));
+        time.advance(MINIMUM_HOLD.minusMinutes(10));
 
         assertThat(connection.renewals()).isOne();
         assertThat(next).isNotDone();
@@ -45,7 +45,7 @@ class MinimumHoldTests extends HoldScript {
     }
 
     @Test
-    void holdWithinLeaseCostsNoCall() {
+    void holdWithinLeaseNeedsNoStoreCall() {
         assertThat(acquire(NO_WAIT.withMinimumHold(Duration.ofSeconds(25))).closeAndWait())
                 .isTrue();
 
@@ -59,7 +59,7 @@ class MinimumHoldTests extends HoldScript {
 
     @Test
     void reentryCostsNoCall() throws InterruptedException {
-        local.run(JOB, HOLDING, outer -> local.run(JOB, HOLDING, inner -> {}));
+        local.run(JOB, WITH_MINIMUM_HOLD, outer -> local.run(JOB, WITH_MINIMUM_HOLD, inner -> {}));
 
         assertThat(connection.renewals()).isOne();
     }
@@ -67,7 +67,7 @@ class MinimumHoldTests extends HoldScript {
     @Test
     void failedWriteIsReportedAndRetried() {
         connection.onRenew(Fault.REQUEST_LOST);
-        Lease lease = acquire(HOLDING);
+        Lease lease = acquire(WITH_MINIMUM_HOLD);
         assertThat(lease.state()).isEqualTo(LeaseState.HELD);
         assertThat(lease.closeAndWait()).as("unconfirmed").isFalse();
 
@@ -80,10 +80,10 @@ class MinimumHoldTests extends HoldScript {
     }
 
     @Test
-    void unresponsiveStoreConfirmsNoHold() {
+    void holdIsUnconfirmedIfStoreDoesNotRespond() {
         connection.onRenew(Fault.SILENT);
 
-        assertThat(acquire(HOLDING).closeAndWait()).as("unconfirmed").isFalse();
+        assertThat(acquire(WITH_MINIMUM_HOLD).closeAndWait()).as("unconfirmed").isFalse();
     }
 
     @Test
@@ -91,15 +91,15 @@ class MinimumHoldTests extends HoldScript {
         DistributedLockManager guarded =
                 builder("guarded", connection).guard(new RejectingGuard()).build();
 
-        assertThat(guarded.acquireAsync(JOB, HOLDING)).isCompletedExceptionally();
+        assertThat(guarded.acquireAsync(JOB, WITH_MINIMUM_HOLD)).isCompletedExceptionally();
         assertThat(isFree()).as("no work was done").isTrue();
-        assertThatIllegalStateException().isThrownBy(() -> guarded.acquire(JOB, HOLDING));
+        assertThatIllegalStateException().isThrownBy(() -> guarded.acquire(JOB, WITH_MINIMUM_HOLD));
         assertThat(isFree()).isTrue();
     }
 
     @Test
     void expiredLeaseIsNotReleased() {
-        Lease lease = acquire(HOLDING);
+        Lease lease = acquire(WITH_MINIMUM_HOLD);
         connection.onRenew(Fault.REQUEST_LOST);
 
         time.advance(LEASE);
@@ -110,7 +110,7 @@ class MinimumHoldTests extends HoldScript {
         assertThat(isFree()).as("kept after the loss").isFalse();
         assertThat(local.status(JOB).map(LockStatus::held).map(LockStatus.Held::state))
                 .contains(LeaseState.RELEASED);
-        time.advance(HOLD.minus(LEASE));
+        time.advance(MINIMUM_HOLD.minus(LEASE));
         assertThat(isFree()).isTrue();
         assertThat(local.whenIdle()).isDone();
     }
@@ -119,7 +119,7 @@ class MinimumHoldTests extends HoldScript {
     void holdDoesNotRenewNonRenewableLease() {
         Lease lease = acquire(NO_WAIT.withRenew(false));
         time.advance(Duration.ofSeconds(10));
-        lease.holdFor(LEASE, HOLD);
+        lease.holdFor(LEASE, MINIMUM_HOLD);
 
         time.advance(Duration.ofSeconds(20));
 
@@ -129,20 +129,20 @@ class MinimumHoldTests extends HoldScript {
 
     @Test
     void holdForExtendsStoredHold() {
-        Lease lease = acquire(HOLDING);
-        lease.holdFor(HOLD.multipliedBy(2), HOLD);
+        Lease lease = acquire(WITH_MINIMUM_HOLD);
+        lease.holdFor(MINIMUM_HOLD.multipliedBy(2), MINIMUM_HOLD);
         crash();
 
-        time.advance(HOLD);
+        time.advance(MINIMUM_HOLD);
 
         assertThat(isFree()).as("extended").isFalse();
     }
 
     @Test
     void shortenedHoldIsNotInheritedByNextHolder() {
-        Lease lease = acquire(HOLDING);
-        CompletableFuture<Lease> next = local.acquireAsync(JOB, WAITING);
-        lease.holdFor(Duration.ZERO, HOLD);
+        Lease lease = acquire(WITH_MINIMUM_HOLD);
+        CompletableFuture<Lease> next = local.acquireAsync(JOB, LONG_WAIT);
+        lease.holdFor(Duration.ZERO, MINIMUM_HOLD);
 
         lease.close();
         assertThat(next).isCompleted();
@@ -154,7 +154,7 @@ class MinimumHoldTests extends HoldScript {
     @Test
     void handoverWritesHoldOfNextHolder() {
         Lease first = acquire(NO_WAIT);
-        CompletableFuture<Lease> next = local.acquireAsync(JOB, WAITING.withMinimumHold(HOLD));
+        CompletableFuture<Lease> next = local.acquireAsync(JOB, LONG_WAIT.withMinimumHold(MINIMUM_HOLD));
 
         first.close();
         assertThat(next).isCompleted();
@@ -166,9 +166,9 @@ class MinimumHoldTests extends HoldScript {
 
     @Test
     void revokedHoldIsReleasedAfterLongOutage() {
-        acquire(HOLDING).close();
-        CompletableFuture<Lease> waiter = remote.acquireAsync(JOB, WAITING);
-        setConnection(Fault.REQUEST_LOST);
+        acquire(WITH_MINIMUM_HOLD).close();
+        CompletableFuture<Lease> waiter = remote.acquireAsync(JOB, LONG_WAIT);
+        setConnectionFault(Fault.REQUEST_LOST);
         assertThat(local.revoke(JOB)).isPresent();
         // Each failed attempt adds another release to retry
         for (int i = 0; i < 20; i++) {
@@ -176,7 +176,7 @@ class MinimumHoldTests extends HoldScript {
         }
         time.advance(LEASE.multipliedBy(10));
 
-        setConnection(Fault.NONE);
+        setConnectionFault(Fault.NONE);
         time.advance(Duration.ofSeconds(3));
 
         assertThat(waiter).as("released").isCompleted();
@@ -186,7 +186,7 @@ class MinimumHoldTests extends HoldScript {
     void noHoldIsWrittenWhileWaitingForSecondLock() {
         remote.acquireAsync(REPORT, NO_WAIT).join();
         CompletableFuture<Lease> group =
-                local.acquireAllAsync(LockSet.of(List.of(JOB, REPORT), WAITING.withMinimumHold(HOLD)));
+                local.acquireAllAsync(LockSet.of(List.of(JOB, REPORT), LONG_WAIT.withMinimumHold(MINIMUM_HOLD)));
         assertThat(group).isNotDone();
         assertThat(isFree()).isFalse();
 
@@ -197,8 +197,8 @@ class MinimumHoldTests extends HoldScript {
 
     @Test
     void asyncCallWritesHoldsBeforeBodyRuns() {
-        CompletableFuture<Boolean> unused = local.callAllAsync(LockSet.of(List.of(JOB, REPORT), HOLDING), lease -> {
-            setConnection(Fault.SILENT);
+        CompletableFuture<Boolean> unused = local.callAllAsync(LockSet.of(List.of(JOB, REPORT), WITH_MINIMUM_HOLD), lease -> {
+            setConnectionFault(Fault.SILENT);
             return new CompletableFuture<>();
         });
 
@@ -210,7 +210,7 @@ class MinimumHoldTests extends HoldScript {
 
     @Test
     void permitReleasedInStoreCanBeAcquiredAgain() {
-        LockOptions twoPermits = HOLDING.withPermits(2);
+        LockOptions twoPermits = WITH_MINIMUM_HOLD.withPermits(2);
         for (Lease lease : List.of(acquire(twoPermits), acquire(twoPermits))) {
             lease.close();
             store.release(lease.resource(), ((LeaseHandle) lease).grant().tenure.ticket, answer -> {});
@@ -221,9 +221,9 @@ class MinimumHoldTests extends HoldScript {
 
     @Test
     void shutdownWaitsOnlyForUnconfirmedHold() {
-        acquire(HOLDING).close();
+        acquire(WITH_MINIMUM_HOLD).close();
         connection.onRenew(Fault.REQUEST_LOST);
-        local.acquireAsync(REPORT, HOLDING).join().close();
+        local.acquireAsync(REPORT, WITH_MINIMUM_HOLD).join().close();
 
         CompletableFuture<?> idle = local.shutDown();
         assertThat(idle).as("waits for the hold").isNotDone();
@@ -238,9 +238,9 @@ class MinimumHoldTests extends HoldScript {
 
     @Test
     void wallClockJumpDoesNotEndHold() {
-        acquire(HOLDING).close();
+        acquire(WITH_MINIMUM_HOLD).close();
 
-        time.stepWallClock(HOLD.multipliedBy(2));
+        time.stepWallClock(MINIMUM_HOLD.multipliedBy(2));
 
         assertThat(isFree(local, JOB, NO_WAIT)).as("the store decides").isFalse();
         assertThat(connection.acquisitions()).as("the store is queried").isEqualTo(2);
@@ -248,20 +248,20 @@ class MinimumHoldTests extends HoldScript {
 
     @Test
     void holdIsRewrittenIfRenewalsShortenLease() {
-        RenewalRecordingStore shortening = new RenewalRecordingStore();
+        RenewalRecordingStore recordingStore = new RenewalRecordingStore();
         Lease lease =
-                builder("old", shortening).build().acquireAsync(JOB, HOLDING).join();
+                builder("old", recordingStore).build().acquireAsync(JOB, WITH_MINIMUM_HOLD).join();
         time.advance(Duration.ofMinutes(1));
 
         lease.close();
 
-        assertThat(shortening.length).as("written again").isEqualTo(HOLD.minusMinutes(1));
+        assertThat(recordingStore.lastRenewalDuration).as("written again").isEqualTo(MINIMUM_HOLD.minusMinutes(1));
     }
 
     private static final class RejectingGuard implements LeaseGuard {
 
         @Override
-        public boolean guards(String name) {
+        public boolean isGuarded(String name) {
             return true;
         }
 
@@ -271,14 +271,14 @@ class MinimumHoldTests extends HoldScript {
         }
 
         @Override
-        public Runnable waits(Consumer<String> refuse) {
+        public Runnable onWaitStarted(Consumer<String> refuse) {
             return () -> {};
         }
     }
 
     private final class RenewalRecordingStore implements LeaseStore {
 
-        Duration length = Duration.ZERO;
+        Duration lastRenewalDuration = Duration.ZERO;
 
         @Override
         public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
@@ -287,7 +287,7 @@ class MinimumHoldTests extends HoldScript {
 
         @Override
         public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-            length = request.lease();
+            lastRenewalDuration = request.lease();
             store.renew(request, reply);
         }
 

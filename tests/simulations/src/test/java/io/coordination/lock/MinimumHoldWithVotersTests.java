@@ -55,14 +55,14 @@ class MinimumHoldWithVotersTests {
 
     @ParameterizedTest(name = "lease {0} s, hold {1} s: {2} s")
     @CsvSource({"30, 8, 10", "30, 300, 10", "4, 8, 4"})
-    void lockIsKeptForOneLeaseAfterCrash(int lease, int hold, int kept) {
-        LockOptions options = DEFAULTS.withLease(Duration.ofSeconds(lease)).withMinimumHold(Duration.ofSeconds(hold));
+    void lockIsKeptForOneLeaseAfterCrash(int lease, int holdSeconds, int expectedSeconds) {
+        LockOptions options = DEFAULTS.withLease(Duration.ofSeconds(lease)).withMinimumHold(Duration.ofSeconds(holdSeconds));
         local.acquireAsync(JOB, options).join().close();
 
         connection.onRenew(Fault.SILENT);
         connection.onRelease(Fault.SILENT);
 
-        assertThat(secondsUntilFree()).isEqualTo(kept);
+        assertThat(secondsUntilFree()).isEqualTo(expectedSeconds);
     }
 
     @Test
@@ -78,11 +78,11 @@ class MinimumHoldWithVotersTests {
     @Test
     void unsupportedHoldLogsOneWarningPerName() {
         Logger logger = (Logger) LoggerFactory.getLogger("io.coordination.lock");
-        Level before = logger.getLevel();
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.start();
+        Level originalLevel = logger.getLevel();
+        ListAppender<ILoggingEvent> appender = new ListAppender<>();
+        appender.start();
         logger.setLevel(Level.WARN);
-        logger.addAppender(lines);
+        logger.addAppender(appender);
         try {
             local.acquireAsync(Resource.of("billing", "1"), LONG_HOLD).join();
             local.acquireAsync(Resource.of("billing", "2"), LONG_HOLD).join();
@@ -90,11 +90,11 @@ class MinimumHoldWithVotersTests {
                     .join();
             local.acquireAsync(JOB, DEFAULTS).join().holdFor(Duration.ofMinutes(1), Duration.ofMinutes(1));
         } finally {
-            logger.detachAppender(lines);
-            logger.setLevel(before);
+            logger.detachAppender(appender);
+            logger.setLevel(originalLevel);
         }
 
-        assertThat(lines.list)
+        assertThat(appender.list)
                 .map(ILoggingEvent::getFormattedMessage)
                 .filteredOn(line -> line.contains("has a minimum hold"))
                 .satisfiesExactly(
@@ -108,10 +108,10 @@ class MinimumHoldWithVotersTests {
      */
     private long secondsUntilFree() {
         long start = voters.time().nanos();
-        CompletableFuture<Long> served = remote.acquireAsync(JOB, DEFAULTS.withWaitAtMost(Duration.ofMinutes(6)))
+        CompletableFuture<Long> nanosUntilGranted = remote.acquireAsync(JOB, DEFAULTS.withWaitAtMost(Duration.ofMinutes(6)))
                 .thenApply(lease -> voters.time().nanos() - start);
         voters.pass(Duration.ofMinutes(6));
-        return Duration.ofNanos(served.join()).toSeconds();
+        return Duration.ofNanos(nanosUntilGranted.join()).toSeconds();
     }
 
     private DistributedLockManager manager(String nodeId, LeaseStore store) {

@@ -12,6 +12,6 @@ class PeerStoreConcurrencyTests {
 
     @Test
     void responsesAreLinearizableUnderStress() {
-        ConcurrencyCheck.stress(PeerStoreSubject.class, PeerStoreSpecification.class, 10);
+        ConcurrencyCheck.runStressTest(PeerStoreSubject.class, PeerStoreSpecification.class, 10);
     }
 }

@@ -22,8 +22,8 @@ public class PeerStoreSpecification {
     }
 
     public String read() {
-        TreeMap<String, Integer> leased = new TreeMap<>();
-        holders.forEach((resource, ticket) -> leased.put("A-" + (resource + 1), ticket));
-        return leased.keySet().toString();
+        TreeMap<String, Integer> leasedResources = new TreeMap<>();
+        holders.forEach((resource, ticket) -> leasedResources.put("A-" + (resource + 1), ticket));
+        return leasedResources.keySet().toString();
     }
 }

@@ -39,7 +39,7 @@ public class PeerStoreSubject {
     private final PeerGroup group =
             new PeerGroup(List.of("a", "b", "c"), Duration.ofSeconds(10), Duration.ofSeconds(1), false);
     private final Map<String, PeerLeaseStore> voters = new ConcurrentHashMap<>();
-    private final Map<Long, AtomicReference<PeerMessage.State>> readers = new ConcurrentHashMap<>();
+    private final Map<Long, AtomicReference<PeerMessage.State>> pendingReads = new ConcurrentHashMap<>();
     private final AtomicLong attempts = new AtomicLong();
     private final PeerLeaseStore store;
 
@@ -80,22 +80,22 @@ public class PeerStoreSubject {
     public String read() {
         long attempt = attempts.incrementAndGet();
         AtomicReference<PeerMessage.State> state = new AtomicReference<>();
-        readers.put(attempt, state);
+        pendingReads.put(attempt, state);
         store.receive(new Envelope(
                 new ProcessId("b", 1), "a", Envelope.ANY, group.fingerprint(), new PeerMessage.Read(attempt)));
         while (state.get() == null) {
             Thread.onSpinWait();
         }
-        TreeSet<String> leased = new TreeSet<>();
-        state.get().leases().forEach(lease -> leased.add(lease.resource().key()));
-        return leased.toString();
+        TreeSet<String> leasedResources = new TreeSet<>();
+        state.get().leases().forEach(lease -> leasedResources.add(lease.resource().key()));
+        return leasedResources.toString();
     }
 
     private void deliver(Envelope envelope) {
         if (envelope.message() instanceof PeerMessage.State state) {
-            AtomicReference<PeerMessage.State> reader = readers.get(state.attempt());
-            if (reader != null) {
-                reader.set(state);
+            AtomicReference<PeerMessage.State> pendingRead = pendingReads.get(state.attempt());
+            if (pendingRead != null) {
+                pendingRead.set(state);
                 return;
             }
         }

@@ -48,8 +48,8 @@ class PermitTests {
                 }
 
                 @Override
-                public void notAcquired(Resource resource, Duration waited, boolean contended, Reason reason) {
-                    events.add("not acquired: " + reason);
+                public void notAcquired(Resource resource, Duration waited, boolean contended, Reason failureReason) {
+                    events.add("not acquired: " + failureReason);
                 }
 
                 @Override
@@ -61,7 +61,7 @@ class PermitTests {
     private final DistributedLockManager remote = builder("there").build();
 
     @Test
-    void lastOfThousandPermitsCostsOneStoreCall() {
+    void lastOfThousandPermitsNeedsOneStoreCall() {
         IntStream.range(0, 999).forEach(i -> acquire(remote, THOUSAND_PERMITS));
 
         acquire(local, THOUSAND_PERMITS);
@@ -71,7 +71,7 @@ class PermitTests {
     }
 
     @Test
-    void rejectionWithoutWaitCostsOneStoreCall() throws InterruptedException {
+    void rejectionWithoutWaitNeedsOneStoreCall() throws InterruptedException {
         IntStream.range(0, 1_000).forEach(i -> acquire(remote, THOUSAND_PERMITS));
 
         assertThat(local.tryAcquire(EXPORTS, THOUSAND_PERMITS.withWaitAtMost(Duration.ZERO)))
@@ -178,7 +178,7 @@ class PermitTests {
 
         time.advance(Duration.ofMinutes(1));
 
-        assertThat(List.of(waiting, singleAttempt)).map(PermitTests::reason).containsOnly(Reason.STORE_UNAVAILABLE);
+        assertThat(List.of(waiting, singleAttempt)).map(PermitTests::failureReason).containsOnly(Reason.STORE_UNAVAILABLE);
     }
 
     @Test
@@ -190,18 +190,18 @@ class PermitTests {
         CompletableFuture<Lease> longWait = local.acquireAsync(EXPORTS, TWO_PERMITS);
 
         time.advance(Duration.ofSeconds(1));
-        assertThat(reason(shortWait)).isEqualTo(Reason.BUSY);
+        assertThat(failureReason(shortWait)).isEqualTo(Reason.BUSY);
         assertThat(local.shutDown()).isDone();
-        assertThat(reason(longWait)).isEqualTo(Reason.SHUT_DOWN);
+        assertThat(failureReason(longWait)).isEqualTo(Reason.SHUT_DOWN);
     }
 
     @Test
     void waitingForPermitsCountsAgainstResourceLimit() {
         IntStream.range(0, 1_000).forEach(i -> acquire(remote, THOUSAND_PERMITS));
-        DistributedLockManager small = builder("small").maximumResources(100).build();
+        DistributedLockManager limitedManager = builder("small").maximumResources(100).build();
 
-        assertThat(reason(small.acquireAsync(EXPORTS, THOUSAND_PERMITS))).isEqualTo(Reason.FULL);
-        assertThat(small.whenIdle()).isDone();
+        assertThat(failureReason(limitedManager.acquireAsync(EXPORTS, THOUSAND_PERMITS))).isEqualTo(Reason.FULL);
+        assertThat(limitedManager.whenIdle()).isDone();
     }
 
     @Test
@@ -220,14 +220,14 @@ class PermitTests {
     @Test
     void deadlockThroughPermitsIsDetected() throws Exception {
         Resource report = Resource.named("report");
-        CyclicBarrier allHold = new CyclicBarrier(3);
+        CyclicBarrier barrier = new CyclicBarrier(3);
         ExecutorService threads = Executors.newCachedThreadPool();
         Callable<String> permitFirst = () -> remote.call(EXPORTS, TWO_PERMITS, permit -> {
-            allHold.await();
+            barrier.await();
             return remote.call(report, LockOptions.defaults(), lock -> "done");
         });
         Callable<String> reportFirst = () -> remote.call(report, LockOptions.defaults(), lock -> {
-            allHold.await();
+            barrier.await();
             return remote.call(EXPORTS, TWO_PERMITS, permit -> "done");
         });
 
@@ -262,8 +262,8 @@ class PermitTests {
         return Objects.requireNonNull(locks.acquireAsync(EXPORTS, options).getNow(null));
     }
 
-    private static Reason reason(CompletableFuture<Lease> refused) {
-        assertThat(refused).isCompletedExceptionally();
-        return ((LockNotAcquiredException) catchThrowable(refused::join).getCause()).reason();
+    private static Reason failureReason(CompletableFuture<Lease> future) {
+        assertThat(future).isCompletedExceptionally();
+        return ((LockNotAcquiredException) catchThrowable(future::join).getCause()).reason();
     }
 }

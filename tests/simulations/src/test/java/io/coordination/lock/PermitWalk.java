@@ -31,12 +31,12 @@ final class PermitWalk {
     private final Random random;
     private final Map<String, Integer> counts;
     private final int limit;
-    private final boolean storeSearches;
+    private final boolean supportsSearch;
     private final List<Node> nodes = new ArrayList<>();
     private final List<Call> calls = new ArrayList<>();
     private final Map<Resource, FencingToken> lastTokens = new HashMap<>();
     private boolean hasFaults = true;
-    private int started;
+    private int startedNodeCount;
 
     /** The managers only log exceptions from their callbacks, so a violation is recorded until the next check. */
     private String violation;
@@ -44,11 +44,11 @@ final class PermitWalk {
     private static final class Call {
         Node node;
         LockOptions options;
-        long since;
+        long requestedAt;
         CompletableFuture<Lease> result;
         Lease lease;
 
-        boolean holds() {
+        boolean isHolding() {
             return lease != null && (lease.state() == LeaseState.HELD || lease.state() == LeaseState.AT_RISK);
         }
     }
@@ -57,26 +57,26 @@ final class PermitWalk {
         this.random = new Random(seed * 0x9E3779B97F4A7C15L);
         this.counts = counts;
         this.limit = List.of(2, 3, 5, 20).get(random.nextInt(4));
-        this.storeSearches = random.nextInt(3) > 0;
+        this.supportsSearch = random.nextInt(3) > 0;
         IntStream.range(0, 3).forEach(i -> nodes.add(new Node()));
     }
 
     void run() {
         for (int step = 0; step < STEPS; step++) {
-            act(nodes.get(random.nextInt(nodes.size())));
+            performRandomAction(nodes.get(random.nextInt(nodes.size())));
             advance(random.nextInt(random.nextInt(20) == 0 ? 700 : 30));
         }
         hasFaults = false;
         serveAll();
     }
 
-    private void act(Node node) {
+    private void performRandomAction(Node node) {
         int choice = random.nextInt(100);
         List<Call> nodeCalls = calls.stream().filter(call -> call.node == node).toList();
         if (choice < 50 || nodeCalls.isEmpty()) {
             request(node, options());
         } else if (choice < 90) {
-            nodeCalls.stream().filter(Call::holds).findFirst().ifPresent(call -> call.lease.close());
+            nodeCalls.stream().filter(Call::isHolding).findFirst().ifPresent(call -> call.lease.close());
         } else if (choice < 98) {
             count(
                     "cancellations",
@@ -98,7 +98,7 @@ final class PermitWalk {
         Call call = new Call();
         call.node = node;
         call.options = options;
-        call.since = time.nanos();
+        call.requestedAt = time.nanos();
         calls.add(call);
         call.result = node.locks.acquireAsync(LOCK, options);
         Object unused = call.result.thenAccept(lease -> onGranted(call, lease));
@@ -128,22 +128,22 @@ final class PermitWalk {
                                     && !call.node.mayHaveRequeued),
                     "a later caller of an instance was served first");
         }
-        check();
+        checkInvariants();
     }
 
     private void advance(int millis) {
         for (int remaining = millis; remaining >= 0; remaining -= 50) {
             time.advance(Duration.ofMillis(Math.min(remaining, 50)));
-            check();
+            checkInvariants();
             if (violation != null) {
                 throw new IllegalStateException(violation);
             }
         }
     }
 
-    private void check() {
+    private void checkInvariants() {
         List<Resource> held = List.copyOf(calls).stream()
-                .filter(Call::holds)
+                .filter(Call::isHolding)
                 .map(call -> call.lease.resource())
                 .toList();
         require(Set.copyOf(held).size() == held.size(), "two holders of one permit");
@@ -151,7 +151,7 @@ final class PermitWalk {
         for (Call call : calls) {
             long wait = call.options.waitNanos() == 0 ? call.options.lease().toNanos() : call.options.waitNanos();
             require(
-                    call.result == null || call.result.isDone() || time.nanos() <= call.since + wait,
+                    call.result == null || call.result.isDone() || time.nanos() <= call.requestedAt + wait,
                     "a caller waits beyond its deadline");
         }
     }
@@ -168,9 +168,9 @@ final class PermitWalk {
         LockOptions longLease = LockOptions.defaults().withPermits(limit).withLease(LEASE.multipliedBy(60));
         IntStream.range(0, 2 * limit).forEach(i -> request(nodes.get(i % nodes.size()), longLease));
         advance(2_000);
-        require(calls.stream().filter(Call::holds).count() == limit, "a free permit is not used");
+        require(calls.stream().filter(Call::isHolding).count() == limit, "a free permit is not used");
         for (int served = limit + 1; served <= 2 * limit; served++) {
-            List<Call> holders = calls.stream().filter(Call::holds).toList();
+            List<Call> holders = calls.stream().filter(Call::isHolding).toList();
             if (!holders.isEmpty()) {
                 holders.get(random.nextInt(holders.size())).lease.close();
             }
@@ -206,7 +206,7 @@ final class PermitWalk {
     private final class Node implements LeaseStore, WakeUps {
 
         final DistributedLockManager locks = new LockManagerBuilder()
-                .nodeId("node-" + started++)
+                .nodeId("node-" + startedNodeCount++)
                 .timeSource(time)
                 .scheduler(time)
                 .executor(Runnable::run)
@@ -234,7 +234,7 @@ final class PermitWalk {
                     !released.contains(new LeaseRelease(request.resource(), request.ticket())),
                     "a released ticket is used again");
             count("searches", request.permit() != null);
-            LeaseRequest sent = request.permit() == null || storeSearches ? request : request.only(request.permit());
+            LeaseRequest sent = request.permit() == null || supportsSearch ? request : request.only(request.permit());
             this.<AcquireAnswer>send(answer -> store.acquire(sent, answer), reply, AcquireAnswer.Unknown::new);
         }
 
@@ -252,17 +252,17 @@ final class PermitWalk {
 
         @Override
         public Subscription subscribe(Consumer<? super Resource> listener) {
-            return store.subscribe(resource -> schedule(delay(), () -> listener.accept(resource)));
+            return store.subscribe(resource -> schedule(randomDelay(), () -> listener.accept(resource)));
         }
 
         /** Requests arrive in the order in which they were sent. */
-        private <A> void send(Consumer<Consumer<A>> call, Consumer<? super A> reply, Function<Throwable, A> unknown) {
+        private <A> void send(Consumer<Consumer<A>> call, Consumer<? super A> reply, Function<Throwable, A> unknownResponseFactory) {
             boolean isLost = injectFault("lost requests");
             if (isLost || injectFault("early timeouts")) {
-                schedule(delay(), () -> reply.accept(unknown.apply(new TimeoutException())));
+                schedule(randomDelay(), () -> reply.accept(unknownResponseFactory.apply(new TimeoutException())));
             }
             if (!isLost) {
-                lastArrival = Math.max(lastArrival, time.nanos() + delay());
+                lastArrival = Math.max(lastArrival, time.nanos() + randomDelay());
                 schedule(lastArrival - time.nanos(), () -> call.accept(answer -> answer(answer, reply)));
             }
         }
@@ -270,14 +270,14 @@ final class PermitWalk {
         private <A> void answer(A answer, Consumer<? super A> reply) {
             boolean isLate = injectFault("late responses");
             mayHaveRequeued |= isLate;
-            schedule(isLate ? random.nextLong(2 * LEASE.toNanos()) : delay(), () -> reply.accept(answer));
+            schedule(isLate ? random.nextLong(2 * LEASE.toNanos()) : randomDelay(), () -> reply.accept(answer));
             if (injectFault("duplicate responses")) {
                 mayHaveRequeued = true;
                 schedule(random.nextLong(LEASE.toNanos()), () -> reply.accept(answer));
             }
         }
 
-        private long delay() {
+        private long randomDelay() {
             return 1_000 * random.nextLong(1, 10_000);
         }
 

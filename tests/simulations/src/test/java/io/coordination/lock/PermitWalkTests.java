@@ -44,15 +44,15 @@ class PermitWalkTests {
     }
 
     static Stream<Mutation> mutations() {
-        String overlap = "two holders.*|.*did not increase";
+        String overlapViolation = "two holders.*|.*did not increase";
         return Stream.of(
                 new Mutation(
                         "a search takes the lease of the permit at which it started",
-                        overlap,
-                        Mutant.of(PermitQueue.class, "search.only(found.permit())", "search.only(first)")),
+                        overlapViolation,
+                        Mutant.of(PermitQueue.class, "search.only(permitFound.permit())", "search.only(first)")),
                 new Mutation(
                         "a duplicate response serves a second caller",
-                        overlap,
+                        overlapViolation,
                         Mutant.of(PermitQueue.class, "isAwaited && first != null", "first != null")),
                 new Mutation(
                         "a caller gets a permit with any number",
@@ -71,8 +71,8 @@ class PermitWalkTests {
                         "a later caller.*|.*used again",
                         Mutant.of(
                                 PermitQueue.class,
-                                "requested.clear(placeholder.permit.number()); Waiter first = callers.queue.peek();",
-                                "requested.clear(placeholder.permit.number()); Waiter first = callers.queue.peekLast();")),
+                                "requestedPermits.clear(placeholder.permit.number()); Waiter first = callers.queue.peek();",
+                                "requestedPermits.clear(placeholder.permit.number()); Waiter first = callers.queue.peekLast();")),
                 new Mutation(
                         "callers wait for only one permit",
                         "a release serves no waiter|a free permit is not used",

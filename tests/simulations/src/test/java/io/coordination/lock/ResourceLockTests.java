@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Scripted tests for rules that random walks reach too rarely, or whose removal affects performance but not safety. */
-class ResourceLockTests extends LockScript {
+class ResourceLockTests extends ScriptedLockTestSupport {
 
     @Test
     void grantAfterLastWaiterLeftIsReleased() {
@@ -18,7 +18,7 @@ class ResourceLockTests extends LockScript {
         lock.onReleaseResponse(request.ticket(), new ReleaseAnswer.Released(), now());
         effects.clear();
 
-        lock.onAcquireResponse(request, granted(request, false), now());
+        lock.onAcquireResponse(request, grantedAnswer(request, false), now());
 
         assertThat(takeSingle(Effect.Release.class).ticket()).isEqualTo(request.ticket());
     }
@@ -30,13 +30,13 @@ class ResourceLockTests extends LockScript {
         lock.giveUp(first, now());
         Waiter second = lock.acquire(OPTIONS, HOLDER, now());
         LeaseRequest current = takeSingle(Effect.Acquire.class).request();
-        lock.onAcquireResponse(current, granted(current, false), now());
+        lock.onAcquireResponse(current, grantedAnswer(current, false), now());
         assertThat(takeSingle(Effect.DeliverGrant.class).grant().waiter).isSameAs(second);
         effects.clear();
 
-        lock.onAcquireResponse(late, granted(late, false), now());
+        lock.onAcquireResponse(late, grantedAnswer(late, false), now());
         assertThat(takeSingle(Effect.Release.class).ticket()).isEqualTo(late.ticket());
-        lock.onAcquireResponse(current, granted(current, false), now());
+        lock.onAcquireResponse(current, grantedAnswer(current, false), now());
         assertThat(effects).as("a duplicate response").isEmpty();
     }
 
@@ -44,13 +44,13 @@ class ResourceLockTests extends LockScript {
     void expiredGrantIsReleasedAndRetriedWithNewTicket() {
         lock.acquire(OPTIONS.withWaitAtMost(Duration.ofMinutes(5)), HOLDER, now());
         LeaseRequest request = takeSingle(Effect.Acquire.class).request();
-        millis += LEASE.toMillis();
+        nowMillis += LEASE.toMillis();
 
-        lock.onAcquireResponse(request, granted(request, false), now());
+        lock.onAcquireResponse(request, grantedAnswer(request, false), now());
 
         assertThat(takeSingle(Effect.Release.class).ticket()).isEqualTo(request.ticket());
         assertThat(effectsOfType(Effect.Acquire.class)).isEmpty();
-        millis += OPTIONS.retryInterval().toMillis();
+        nowMillis += OPTIONS.retryInterval().toMillis();
         lock.tick(now());
         assertThat(takeSingle(Effect.Acquire.class).request().ticket()).isGreaterThan(request.ticket());
     }
@@ -59,10 +59,10 @@ class ResourceLockTests extends LockScript {
     void busyWaiterRetriesWhenRemainingLeaseHasPassed() {
         lock.acquire(OPTIONS, HOLDER, now());
         respondBusy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(7));
-        millis += 6_900;
+        nowMillis += 6_900;
         lock.tick(now());
         assertThat(effectsOfType(Effect.Acquire.class)).isEmpty();
-        millis += 100;
+        nowMillis += 100;
         assertThat(lock.due()).isEqualTo(now().nanos());
         lock.tick(now());
         takeSingle(Effect.Acquire.class);
@@ -75,14 +75,14 @@ class ResourceLockTests extends LockScript {
         for (int i = 0; i < 16; i++) {
             lock.onWakeUp(now());
             respondBusy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
-            millis += 1;
+            nowMillis += 1;
         }
         for (int i = 0; i < 50; i++) {
             lock.onWakeUp(now());
-            millis += 1;
+            nowMillis += 1;
         }
         assertThat(effectsOfType(Effect.Acquire.class)).isEmpty();
-        millis += 34;
+        nowMillis += 34;
         lock.tick(now());
         takeSingle(Effect.Acquire.class);
     }
@@ -99,26 +99,26 @@ class ResourceLockTests extends LockScript {
     @Test
     void attemptsBackOffWhileTheStoreFails() {
         lock.acquire(OPTIONS.withWaitAtMost(Duration.ofMinutes(2)), HOLDER, now());
-        List<Long> pauses = new ArrayList<>();
+        List<Long> delays = new ArrayList<>();
         for (int i = 0; i < 9; i++) {
             lock.onAcquireResponse(
                     takeSingle(Effect.Acquire.class).request(),
                     new AcquireAnswer.Unknown(new IllegalStateException("down")),
                     now());
             long next = Duration.ofNanos(lock.due()).toMillis();
-            pauses.add(next - millis);
-            millis = next;
+            delays.add(next - nowMillis);
+            nowMillis = next;
             lock.tick(now());
         }
-        assertThat(pauses).containsExactly(100L, 200L, 400L, 800L, 1_600L, 3_200L, 5_000L, 5_000L, 5_000L);
+        assertThat(delays).containsExactly(100L, 200L, 400L, 800L, 1_600L, 3_200L, 5_000L, 5_000L, 5_000L);
     }
 
     @Test
     void noHandoverToWaiterWithDifferentLeaseLength() {
-        Grant grant = hold(OPTIONS, false);
+        Grant grant = acquireGrant(OPTIONS, false);
         lock.acquire(OPTIONS.withLease(Duration.ofSeconds(5)), HOLDER, now());
         effects.clear();
-        lock.released(grant, now());
+        lock.onReleased(grant, now());
         assertThat(effectsOfType(Effect.DeliverGrant.class)).isEmpty();
         takeSingle(Effect.Release.class);
         assertThat(takeSingle(Effect.Acquire.class).request().lease()).isEqualTo(Duration.ofSeconds(5));
@@ -126,23 +126,23 @@ class ResourceLockTests extends LockScript {
 
     @Test
     void leaseDueForRenewalIsNotHandedOver() {
-        Grant grant = hold(OPTIONS, false);
+        Grant grant = acquireGrant(OPTIONS, false);
         lock.acquire(OPTIONS, HOLDER, now());
         effects.clear();
-        millis += LEASE.toMillis() / 3;
-        lock.released(grant, now());
+        nowMillis += LEASE.toMillis() / 3;
+        lock.onReleased(grant, now());
         assertThat(effectsOfType(Effect.DeliverGrant.class)).isEmpty();
         takeSingle(Effect.Acquire.class);
     }
 
     @Test
     void localHandoversAreLimitedInCountWhileOthersWait() {
-        Grant grant = hold(OPTIONS, true);
+        Grant grant = acquireGrant(OPTIONS, true);
         int handOvers = 0;
         while (true) {
             lock.acquire(OPTIONS, HOLDER, now());
             effects.clear();
-            lock.released(grant, now());
+            lock.onReleased(grant, now());
             if (effectsOfType(Effect.DeliverGrant.class).isEmpty()) {
                 break;
             }
@@ -154,25 +154,25 @@ class ResourceLockTests extends LockScript {
 
     @Test
     void localHandoversAreLimitedInTimeWhileOthersWait() {
-        Grant grant = hold(OPTIONS, true);
+        Grant grant = acquireGrant(OPTIONS, true);
         for (int i = 0; i < 4; i++) {
-            millis += LEASE.toMillis() / 3;
+            nowMillis += LEASE.toMillis() / 3;
             lock.tick(now());
             LeaseRequest renewal = takeSingle(Effect.Renew.class).request();
             lock.onRenewResponse(renewal, new RenewAnswer.Renewed(renewal.sentAt(), true), now());
         }
         lock.acquire(OPTIONS, HOLDER, now());
         effects.clear();
-        lock.released(grant, now());
+        lock.onReleased(grant, now());
         assertThat(effectsOfType(Effect.DeliverGrant.class)).isEmpty();
     }
 
     @Test
     void unansweredRenewalPutsLeaseAtRiskAndIsRetried() {
-        Grant grant = hold(OPTIONS, false);
+        Grant grant = acquireGrant(OPTIONS, false);
         int renewals = 0;
         while (grant.state() != LeaseState.LOST) {
-            millis = Duration.ofNanos(lock.due()).toMillis() + 1;
+            nowMillis = Duration.ofNanos(lock.due()).toMillis() + 1;
             lock.tick(now());
             renewals += effectsOfType(Effect.Renew.class).size();
             if (renewals > 1 && grant.state() != LeaseState.LOST) {
@@ -181,40 +181,40 @@ class ResourceLockTests extends LockScript {
             effects.removeIf(Effect.Renew.class::isInstance);
         }
         assertThat(renewals).isBetween(5, 12);
-        assertThat(millis - 1_000).isLessThan(LEASE.toMillis());
+        assertThat(nowMillis - 1_000).isLessThan(LEASE.toMillis());
     }
 
     @Test
     void staleGrantCannotReleaseItsSuccessor() {
-        Grant stale = hold(OPTIONS.withRenew(false), false);
-        millis += LEASE.toMillis();
+        Grant stale = acquireGrant(OPTIONS.withRenew(false), false);
+        nowMillis += LEASE.toMillis();
         lock.tick(now());
-        Grant successor = hold(OPTIONS, false);
+        Grant successor = acquireGrant(OPTIONS, false);
         effects.clear();
-        lock.released(stale, now());
+        lock.onReleased(stale, now());
         assertThat(effects).isEmpty();
         assertThat(lock.held()).isSameAs(successor);
     }
 
     @Test
-    void releaseIsRetriedUntilLeaseMustHaveExpired() {
-        Grant grant = hold(OPTIONS, false);
-        lock.released(grant, now());
+    void releaseIsRetriedUntilLeaseExpires() {
+        Grant grant = acquireGrant(OPTIONS, false);
+        lock.onReleased(grant, now());
         int releases = 0;
         while (!lock.isIdle()) {
             releases += effectsOfType(Effect.Release.class).size();
             effects.clear();
-            millis = Duration.ofNanos(lock.due()).toMillis() + 1;
+            nowMillis = Duration.ofNanos(lock.due()).toMillis() + 1;
             lock.tick(now());
         }
         assertThat(releases).isBetween(5, 12);
-        assertThat(millis - 1_000).isLessThanOrEqualTo(LEASE.toMillis() + 10);
+        assertThat(nowMillis - 1_000).isLessThanOrEqualTo(LEASE.toMillis() + 10);
         assertThat(lock.due()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
     void singleAttemptFailsImmediatelyIfHeldLocally() {
-        hold(OPTIONS, false);
+        acquireGrant(OPTIONS, false);
         effects.clear();
         lock.acquire(OPTIONS.withWaitAtMost(Duration.ZERO), HOLDER, now());
         assertThat(takeSingle(Effect.Refuse.class).refusal().holder()).isEqualTo(HOLDER.toString());

@@ -24,7 +24,7 @@ class SeveralLocksTests {
     private static final Resource B = Resource.of("account", "b");
     private static final Resource C = Resource.of("account", "c");
     private static final LockOptions OPTIONS = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(10));
-    private static final LockOptions ONCE = OPTIONS.withWaitAtMost(Duration.ZERO);
+    private static final LockOptions NO_WAIT = OPTIONS.withWaitAtMost(Duration.ZERO);
 
     private final VirtualTime time = new VirtualTime();
     private final FaultyStore store = new FaultyStore(new LocalLeaseStore(time));
@@ -47,7 +47,7 @@ class SeveralLocksTests {
     }
 
     @Test
-    void callLocksOneToThousandResources() throws InterruptedException {
+    void callAcceptsOneToThousandResources() throws InterruptedException {
         List<Resource> tooMany = IntStream.rangeClosed(0, 1_000)
                 .mapToObj(key -> Resource.of("seat", "" + key))
                 .toList();
@@ -65,7 +65,7 @@ class SeveralLocksTests {
     }
 
     @Test
-    void currentLeaseRepresentsAllUntilOneIsReentered() throws InterruptedException {
+    void currentLeaseIsGroupUntilOneLockIsReentered() throws InterruptedException {
         locks.runAll(List.of(B, A), group -> {
             assertThat(locks.current()).containsSame(group);
             assertThat(group.resource()).isEqualTo(A);
@@ -101,12 +101,12 @@ class SeveralLocksTests {
                 .cause()
                 .isInstanceOfSatisfying(
                         LockNotAcquiredException.class,
-                        refused -> assertThat(refused.resource()).isEqualTo(B));
+                        notAcquired -> assertThat(notAcquired.resource()).isEqualTo(B));
         assertThat(locks.status(A)).isEmpty();
     }
 
     @Test
-    void storeWithNoTimeToRespondIsNotUnavailable() throws InterruptedException {
+    void waitSpentOnBusyLockIsNotReportedAsStoreOutage() throws InterruptedException {
         Lease first = locks.acquire(A);
         CompletableFuture<Lease> call = locks.acquireAllAsync(LockSet.of(List.of(A, B), OPTIONS));
         time.advance(Duration.ofMillis(9_999));
@@ -121,7 +121,7 @@ class SeveralLocksTests {
                 .hasMessageContaining("(1 of 2) took most of that time")
                 .isInstanceOfSatisfying(
                         LockNotAcquiredException.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(LockNotAcquiredException.Reason.BUSY));
+                        notAcquired -> assertThat(notAcquired.reason()).isEqualTo(LockNotAcquiredException.Reason.BUSY));
     }
 
     @Test
@@ -153,7 +153,7 @@ class SeveralLocksTests {
 
     @Test
     void onlyUsedLocksKeepTheirMinimumHold() throws InterruptedException {
-        LockOptions withHold = ONCE.withMinimumHold(Duration.ofMinutes(1));
+        LockOptions withHold = NO_WAIT.withMinimumHold(Duration.ofMinutes(1));
         locks.acquire(C);
 
         locks.run(
@@ -162,8 +162,8 @@ class SeveralLocksTests {
                 outer -> assertThatExceptionOfType(LockNotAcquiredException.class)
                         .isThrownBy(() -> locks.acquireAll(LockSet.of(List.of(A, B, C), withHold))));
 
-        assertThat(locks.tryAcquire(A, ONCE)).isEmpty();
-        assertThat(locks.tryAcquire(B, ONCE)).isPresent();
+        assertThat(locks.tryAcquire(A, NO_WAIT)).isEmpty();
+        assertThat(locks.tryAcquire(B, NO_WAIT)).isPresent();
     }
 
     @Test

@@ -51,13 +51,13 @@ final class SeveralLocksWalk {
     SeveralLocksWalk(long seed) {
         this.seed = seed;
         this.random = new Random(new SplittableRandom(seed).nextLong());
-        LocalLeaseStore shared = new LocalLeaseStore(time);
+        LocalLeaseStore sharedStore = new LocalLeaseStore(time);
         for (int i = 0; i < 3; i++) {
-            FaultyStore store = new FaultyStore(shared);
+            FaultyStore store = new FaultyStore(sharedStore);
             DistributedLockManager locks = new LockManagerBuilder()
                     .process(new ProcessId("node-" + i, 1))
                     .store(new DelayingStore(store))
-                    .wakeUps(shared)
+                    .wakeUps(sharedStore)
                     .timeSource(time)
                     .scheduler(time)
                     .executor(task -> time.at(time.nanos(), task))
@@ -68,21 +68,21 @@ final class SeveralLocksWalk {
 
     void run() {
         for (int i = 0; i < STEPS; i++) {
-            act(instances.get(random.nextInt(instances.size())));
+            performRandomAction(instances.get(random.nextInt(instances.size())));
             step();
         }
         instances.forEach(instance -> setFault(instance.store(), FaultyStore.Fault.NONE));
-        settle();
+        runUntilIdle();
         for (Instance instance : instances) {
             Call last = new Call(instance, KEYS, Duration.ofSeconds(3));
             calls.add(last);
-            settle();
+            runUntilIdle();
             require(!last.result.isCompletedExceptionally(), "the keys are not free at the end");
         }
         instances.forEach(instance -> instance.locks().close());
     }
 
-    private void settle() {
+    private void runUntilIdle() {
         for (int i = 0;
                 !calls.isEmpty()
                         || !instances.stream()
@@ -94,7 +94,7 @@ final class SeveralLocksWalk {
         }
     }
 
-    private void act(Instance instance) {
+    private void performRandomAction(Instance instance) {
         int roll = random.nextInt(100);
         if (roll < 12) {
             List<Resource> keys = random.ints(1 + random.nextInt(4), 0, KEYS.size())
@@ -134,11 +134,11 @@ final class SeveralLocksWalk {
         for (Call call : calls) {
             Call blocker = call;
             for (int i = 0; i < calls.size() && blocker != null; i++) {
-                blocker = holders.get(blocker.awaited());
+                blocker = holders.get(blocker.awaitedResource());
                 require(blocker != call, "calls wait in a cycle");
             }
         }
-        calls.removeIf(Call::proceed);
+        calls.removeIf(Call::checkAndAdvance);
     }
 
     private void require(boolean invariant, String violation) {
@@ -160,7 +160,7 @@ final class SeveralLocksWalk {
         private final List<Request> requests = new ArrayList<>();
         private final int workSteps = 1 + random.nextInt(30);
         private int stepsWorked;
-        private boolean hadLoss;
+        private boolean hasLostLease;
 
         Call(Instance instance, List<Resource> keys, Duration wait) {
             this.instance = instance;
@@ -185,25 +185,25 @@ final class SeveralLocksWalk {
         }
 
         @Nullable
-        Resource awaited() {
+        Resource awaitedResource() {
             Request last = requests.get(requests.size() - 1);
             return last.response().isDone() ? null : last.resource();
         }
 
         /** Checks the call and lets it work for one step. Returns whether it has ended. */
-        boolean proceed() {
-            require(awaited() == null || time.nanos() <= deadline, "a call waits past its deadline");
-            require(awaited() == null || !hadLoss, "a call waits although it has lost a lease");
-            hadLoss = leases().stream().anyMatch(lease -> lease.state() == LeaseState.LOST);
+        boolean checkAndAdvance() {
+            require(awaitedResource() == null || time.nanos() <= deadline, "a call waits past its deadline");
+            require(awaitedResource() == null || !hasLostLease, "a call waits although it has lost a lease");
+            hasLostLease = leases().stream().anyMatch(lease -> lease.state() == LeaseState.LOST);
             if (result.isCompletedExceptionally()) {
                 checkNothingIsHeld();
                 return true;
             }
-            return result.isDone() && work(result.join());
+            return result.isDone() && performWorkStep(result.join());
         }
 
         private void checkNothingIsHeld() {
-            require(awaited() == null, "a failed call still waits");
+            require(awaitedResource() == null, "a failed call still waits");
             for (Lease lease : leases()) {
                 boolean isKept = instance.locks()
                         .status(lease.resource())
@@ -219,12 +219,12 @@ final class SeveralLocksWalk {
             }
         }
 
-        private boolean work(Lease groupLease) {
+        private boolean performWorkStep(Lease groupLease) {
             require(groupLease.byResource().keySet().equals(Set.copyOf(keys)), "a call runs without one of its keys");
             require(
-                    hadLoss == (groupLease.state() == LeaseState.LOST),
+                    hasLostLease == (groupLease.state() == LeaseState.LOST),
                     "losing one lease does not mark the whole group as lost");
-            if (stepsWorked++ == 0 && !hadLoss) {
+            if (stepsWorked++ == 0 && !hasLostLease) {
                 groupLease.byResource().forEach((key, lease) -> {
                     Long previous = lastTokens.put(key, lease.token().value());
                     require(previous == null || previous < lease.token().value(), "a token does not increase");
@@ -234,7 +234,7 @@ final class SeveralLocksWalk {
                 return false;
             }
             count(
-                    hadLoss
+                    hasLostLease
                             ? "lost during work"
                             : groupLease.byResource().size() > 1
                                     ? "completed with several keys"
@@ -245,7 +245,7 @@ final class SeveralLocksWalk {
 
         @Override
         public String toString() {
-            return "\n" + keys + " holds " + leases() + " and awaits " + awaited();
+            return "\n" + keys + " holds " + leases() + " and awaits " + awaitedResource();
         }
     }
 

@@ -24,17 +24,17 @@ class SeveralLocksWalkTests {
 
     @Test
     void callAcquiresAllKeysOrNoneUnderFaults() {
-        long first = Long.getLong("walk.seed", 0);
-        long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", 100);
+        long firstSeed = Long.getLong("walk.seed", 0);
+        long seedCount = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", 100);
         Map<String, Long> counts = new TreeMap<>();
-        for (long seed = first; seed < first + seeds; seed++) {
+        for (long seed = firstSeed; seed < firstSeed + seedCount; seed++) {
             SeveralLocksWalk walk = new SeveralLocksWalk(seed);
             walk.run();
             walk.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));
         }
-        System.out.println("walks with several locks: " + seeds + " seeds, " + counts);
-        if (seeds > 1) {
-            MIN_COUNTS.forEach((event, minimum) -> assertThat(counts.getOrDefault(event, 0L) * 100 / seeds)
+        System.out.println("walks with several locks: " + seedCount + " seeds, " + counts);
+        if (seedCount > 1) {
+            MIN_COUNTS.forEach((event, minimum) -> assertThat(counts.getOrDefault(event, 0L) * 100 / seedCount)
                     .as(event)
                     .isGreaterThan(minimum));
         }
@@ -57,8 +57,8 @@ class SeveralLocksWalkTests {
                         "a failed call keeps a lock",
                         Mutant.of(
                                 AsyncGroupAcquisition.class,
-                                "Lease closed = group.releaseAll();",
-                                "if (result.completeExceptionally(outcome)) { return; } $0")),
+                                "Lease releasedLeases = group.releaseAll();",
+                                "if (result.completeExceptionally(finalFailure)) { return; } $0")),
                 new Mutation(
                         "an unused lock keeps its minimum hold",
                         "a failed call keeps a lock",

@@ -20,8 +20,8 @@ public class ShutDownSubject {
     /** Three threads, plus one id each for the initial and the final phase of a scenario. */
     static final int THREADS = 5;
 
-    private final ManualWorld world = new ManualWorld();
-    private final DistributedLockManager locks = world.manager("one", new LocalLeaseStore(world));
+    private final DeterministicEnvironment environment = new DeterministicEnvironment();
+    private final DistributedLockManager locks = environment.createManager("one", new LocalLeaseStore(environment));
     private final @Nullable Lease[] held = new Lease[THREADS];
     private final List<Resource> resources = IntStream.range(0, THREADS)
             .mapToObj(thread -> Resource.of("seat", "A-" + thread))
@@ -35,10 +35,10 @@ public class ShutDownSubject {
             return "already held";
         }
         try {
-            held[thread] = locks.acquire(resources.get(thread), ManualWorld.WAITING);
+            held[thread] = locks.acquire(resources.get(thread), DeterministicEnvironment.LONG_WAIT);
             return "granted";
-        } catch (LockNotAcquiredException refused) {
-            return refused.reason().name();
+        } catch (LockNotAcquiredException notAcquired) {
+            return notAcquired.reason().name();
         }
     }
 

@@ -11,7 +11,7 @@ class StoreConcurrencyTests {
 
     @Test
     void storeIsLinearizableUnderStress() {
-        ConcurrencyCheck.stress(StoreSubject.class, StoreSpecification.class, 10);
+        ConcurrencyCheck.runStressTest(StoreSubject.class, StoreSpecification.class, 10);
     }
 
     @Test

@@ -10,8 +10,8 @@ final class StoreResponses {
 
     private StoreResponses() {}
 
-    static String granted(long base, boolean othersMayWait) {
-        return "granted, base " + base + (othersMayWait ? ", others wait" : "");
+    static String granted(long tokenBase, boolean othersMayWait) {
+        return "granted, base " + tokenBase + (othersMayWait ? ", others wait" : "");
     }
 
     static String busy(@Nullable Integer holder) {

@@ -12,25 +12,25 @@ import java.util.TreeSet;
 public class StoreSpecification {
 
     private final Map<Integer, Integer> owners = new HashMap<>();
-    private final Map<Integer, Long> bases = new HashMap<>();
+    private final Map<Integer, Long> tokenBases = new HashMap<>();
     private final Map<Integer, TreeSet<Integer>> queues = new HashMap<>();
-    private long lastBase;
+    private long lastTokenBase;
 
     public String acquire(int ticket, int resource) {
         TreeSet<Integer> queue = queue(resource);
         Integer owner = owners.get(resource);
-        boolean free = owner == null;
-        if (free && (queue.isEmpty() || queue.first() >= ticket)) {
+        boolean isFree = owner == null;
+        if (isFree && (queue.isEmpty() || queue.first() >= ticket)) {
             queue.remove(ticket);
             owners.put(resource, ticket);
-            bases.put(resource, ++lastBase);
-            return StoreResponses.granted(lastBase, !queue.isEmpty());
+            tokenBases.put(resource, ++lastTokenBase);
+            return StoreResponses.granted(lastTokenBase, !queue.isEmpty());
         }
-        if (!free && owner == ticket) {
-            return StoreResponses.granted(bases.get(resource), !queue.isEmpty());
+        if (!isFree && owner == ticket) {
+            return StoreResponses.granted(tokenBases.get(resource), !queue.isEmpty());
         }
         queue.add(ticket);
-        return StoreResponses.busy(free ? null : owner);
+        return StoreResponses.busy(isFree ? null : owner);
     }
 
     public String renew(int ticket, int resource) {

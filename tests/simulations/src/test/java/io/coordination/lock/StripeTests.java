@@ -66,7 +66,7 @@ class StripeTests {
     }
 
     @Test
-    void waitEndingBeforeExistingTimerTimesOutOnTime() {
+    void shortWaitTimesOutDespiteLaterTimer() {
         Grant held = acquire(seat(0));
         LockOptions shortWait = OPTIONS.withWaitAtMost(Duration.ofSeconds(1));
         Waiter waiter = stripe.step(seat(0), (lock, now) -> lock.acquire(shortWait, HOLDER, now));
@@ -103,10 +103,10 @@ class StripeTests {
         Grant third = acquire(seat(0));
         stripe.step(seat(0), (lock, now) -> lock.acquire(OPTIONS, HOLDER, now));
 
-        List<Long> due = new ArrayList<>();
-        stripe.forEach((resource, lock) -> due.add(lock.due() - time.now().nanos()));
+        List<Long> nanosUntilDue = new ArrayList<>();
+        stripe.forEach((resource, lock) -> nanosUntilDue.add(lock.due() - time.now().nanos()));
 
-        assertThat(due)
+        assertThat(nanosUntilDue)
                 .singleElement()
                 .satisfies(nanos ->
                         assertThat(nanos).isGreaterThan(Duration.ofSeconds(5).toNanos()));
@@ -164,7 +164,7 @@ class StripeTests {
     }
 
     private void release(Grant grant) {
-        stripe.stepIfPresent(grant.waiter.resource, (lock, now) -> lock.released(grant, now));
+        stripe.stepIfPresent(grant.waiter.resource, (lock, now) -> lock.onReleased(grant, now));
     }
 
     private List<Resource> retainedResources() {

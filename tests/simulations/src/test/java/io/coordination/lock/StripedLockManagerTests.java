@@ -29,14 +29,14 @@ class StripedLockManagerTests {
 
     private static final Duration LEASE = Duration.ofSeconds(3);
     private static final LockOptions OPTIONS = LockOptions.defaults().withLease(LEASE);
-    private static final LockOptions ONCE = OPTIONS.withWaitAtMost(Duration.ZERO);
-    private static final LockOptions UNRENEWED = OPTIONS.withRenew(false);
+    private static final LockOptions NO_WAIT = OPTIONS.withWaitAtMost(Duration.ZERO);
+    private static final LockOptions NO_RENEWAL = OPTIONS.withRenew(false);
     private static final Resource SEAT = Resource.named("seat");
 
     private final VirtualTime time = new VirtualTime();
     private final LocalLeaseStore store = new LocalLeaseStore(time);
-    private final FaultyStore faulty = new FaultyStore(store);
-    private final DistributedLockManager locks = builder("here").store(faulty).build();
+    private final FaultyStore faultyStore = new FaultyStore(store);
+    private final DistributedLockManager locks = builder("here").store(faultyStore).build();
 
     @Test
     void statusReportsHolderAndTimes() throws InterruptedException {
@@ -56,7 +56,7 @@ class StripedLockManagerTests {
                         0,
                         null));
 
-        DistributedLockManager otherManager = builder("there").store(faulty).build();
+        DistributedLockManager otherManager = builder("there").store(faultyStore).build();
         CompletableFuture<Lease> waiting = otherManager.acquireAsync(SEAT, OPTIONS);
         assertThat(waiting).isNotDone();
         assertThat(otherManager.locks())
@@ -67,7 +67,7 @@ class StripedLockManagerTests {
 
     @Test
     void leaseHasDescriptiveToString() throws InterruptedException {
-        Lease lease = locks.acquire(SEAT, UNRENEWED);
+        Lease lease = locks.acquire(SEAT, NO_RENEWAL);
         Holder holder = lease.holder();
         assertThat(holder)
                 .hasToString(holder.process() + " (" + Thread.currentThread().getName() + ")");
@@ -87,7 +87,7 @@ class StripedLockManagerTests {
         assertThat(closed.remaining()).isZero();
 
         Lease lease = locks.acquire(SEAT, OPTIONS);
-        faulty.onRenew(Fault.THROWS);
+        faultyStore.onRenew(Fault.THROWS);
         time.advance(LEASE.dividedBy(3));
         assertThat(lease.state()).isEqualTo(LeaseState.AT_RISK);
         assertThat(lease.remaining()).isEqualTo(LEASE.minus(LEASE.dividedBy(3)).minusMillis(50));
@@ -97,9 +97,9 @@ class StripedLockManagerTests {
 
     @Test
     void singleAttemptFailsImmediatelyIfStoreThrows() {
-        faulty.onAcquire(Fault.THROWS);
-        CompletableFuture<Lease> attempt = locks.acquireAsync(SEAT, ONCE);
-        assertThat(refusalOf(attempt)).satisfies(refused -> {
+        faultyStore.onAcquire(Fault.THROWS);
+        CompletableFuture<Lease> attempt = locks.acquireAsync(SEAT, NO_WAIT);
+        assertThat(assertNotAcquired(attempt)).satisfies(refused -> {
             assertThat(refused.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE);
             assertThat(refused.resource()).isEqualTo(SEAT);
         });
@@ -110,19 +110,19 @@ class StripedLockManagerTests {
         locks.acquire(SEAT, OPTIONS);
         CompletableFuture<Lease> waiting = locks.acquireAsync(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(1)));
         time.advance(Duration.ofSeconds(1));
-        assertThat(refusalOf(waiting)).hasMessageContaining("within 1000 ms");
+        assertThat(assertNotAcquired(waiting)).hasMessageContaining("within 1000 ms");
     }
 
     @Test
     void refusedAndCanceledWaitersFreeTheirSlots() throws InterruptedException {
-        DistributedLockManager small = builder("small").maximumWaiting(1).build();
-        small.acquire(SEAT, OPTIONS);
+        DistributedLockManager limitedManager = builder("small").maximumWaiting(1).build();
+        limitedManager.acquire(SEAT, OPTIONS);
         for (int i = 0; i < 3; i++) {
-            assertThat(small.tryAcquire(SEAT, ONCE)).isEmpty();
-            assertThat(small.acquireAsync(SEAT, OPTIONS).cancel(true)).isTrue();
+            assertThat(limitedManager.tryAcquire(SEAT, NO_WAIT)).isEmpty();
+            assertThat(limitedManager.acquireAsync(SEAT, OPTIONS).cancel(true)).isTrue();
         }
-        assertThat(small.acquireAsync(SEAT, OPTIONS)).isNotDone();
-        assertThat(refusalOf(small.acquireAsync(SEAT, OPTIONS)).reason())
+        assertThat(limitedManager.acquireAsync(SEAT, OPTIONS)).isNotDone();
+        assertThat(assertNotAcquired(limitedManager.acquireAsync(SEAT, OPTIONS)).reason())
                 .isEqualTo(LockNotAcquiredException.Reason.FULL);
     }
 
@@ -150,7 +150,7 @@ class StripedLockManagerTests {
         assertThat(manager.locks()).hasSize(1);
         lateThread.join();
 
-        assertThat(refusalOf(attempt.get()).reason()).isEqualTo(LockNotAcquiredException.Reason.SHUT_DOWN);
+        assertThat(assertNotAcquired(attempt.get()).reason()).isEqualTo(LockNotAcquiredException.Reason.SHUT_DOWN);
     }
 
     @Test
@@ -160,19 +160,19 @@ class StripedLockManagerTests {
         waiting.completeExceptionally(new TimeoutException("the caller's own timeout"));
         held.close();
         assertThat(locks.locks()).isEmpty();
-        assertThat(locks.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isPresent();
     }
 
     @Test
     void lostLeaseFailsAsyncCallWithoutHidingItsException() {
         CompletableFuture<String> work = new CompletableFuture<>();
-        CompletableFuture<String> result = locks.callAsync(SEAT, UNRENEWED, lease -> work);
-        CompletableFuture<String> failing = new CompletableFuture<>();
-        CompletableFuture<String> failed = locks.callAsync(Resource.named("other"), UNRENEWED, lease -> failing);
+        CompletableFuture<String> result = locks.callAsync(SEAT, NO_RENEWAL, lease -> work);
+        CompletableFuture<String> failingWork = new CompletableFuture<>();
+        CompletableFuture<String> failed = locks.callAsync(Resource.named("other"), NO_RENEWAL, lease -> failingWork);
         time.advance(LEASE);
 
         work.complete("sold");
-        failing.completeExceptionally(new IllegalStateException("own"));
+        failingWork.completeExceptionally(new IllegalStateException("own"));
 
         assertThatThrownBy(result::join).hasCauseInstanceOf(LeaseLostException.class);
         assertThatThrownBy(failed::join)
@@ -200,7 +200,7 @@ class StripedLockManagerTests {
 
     @Test
     void lostLeaseCannotBeEntered() throws InterruptedException {
-        Lease lease = locks.acquire(SEAT, UNRENEWED);
+        Lease lease = locks.acquire(SEAT, NO_RENEWAL);
         time.advance(LEASE);
         assertThatExceptionOfType(LeaseLostException.class).isThrownBy(lease::enter);
         assertThat(locks.current()).isEmpty();
@@ -215,19 +215,19 @@ class StripedLockManagerTests {
         LeaseFrame innerFrame = inner.enter();
 
         outerFrame.close();
-        assertThat(locks.tryAcquire(SEAT, ONCE)).as("its frame is closed").isEmpty();
-        assertThat(locks.tryAcquire(middle, ONCE))
+        assertThat(locks.tryAcquire(SEAT, NO_WAIT)).as("its frame is closed").isEmpty();
+        assertThat(locks.tryAcquire(middle, NO_WAIT))
                 .as("the middle frame is open")
                 .isPresent();
         middleFrame.close();
-        assertThat(locks.tryAcquire(middle, ONCE)).isEmpty();
+        assertThat(locks.tryAcquire(middle, NO_WAIT)).isEmpty();
         assertThat(locks.current()).containsSame(inner);
         innerFrame.close();
         assertThat(locks.current()).isEmpty();
     }
 
     @Test
-    void interruptingFramesRemoveTheirListeners() throws InterruptedException {
+    void closedFramesRemoveTheirInterruptListeners() throws InterruptedException {
         Lease lease = locks.acquire(SEAT, OPTIONS.withOnLost(OnLost.INTERRUPT));
         for (int i = 0; i <= LossListeners.MAX_LISTENERS; i++) {
             lease.enter().close();
@@ -248,8 +248,8 @@ class StripedLockManagerTests {
     @Test
     void closeUnsubscribesWakeUpsButKeepsCustomScheduler() {
         AtomicInteger subscriptions = new AtomicInteger();
-        AtomicInteger closedTimers = new AtomicInteger();
-        Scheduler timer = new Scheduler() {
+        AtomicInteger schedulerCloseCount = new AtomicInteger();
+        Scheduler scheduler = new Scheduler() {
             @Override
             public Scheduled at(long nanos, Runnable task) {
                 return time.at(nanos, task);
@@ -257,12 +257,12 @@ class StripedLockManagerTests {
 
             @Override
             public void close() {
-                closedTimers.incrementAndGet();
+                schedulerCloseCount.incrementAndGet();
             }
         };
         DistributedLockManager manager = builder("hinted")
                 .store(store)
-                .scheduler(timer)
+                .scheduler(scheduler)
                 .wakeUps(listener -> {
                     subscriptions.incrementAndGet();
                     return subscriptions::decrementAndGet;
@@ -273,7 +273,7 @@ class StripedLockManagerTests {
         manager.close();
 
         assertThat(subscriptions).hasValue(0);
-        assertThat(closedTimers).hasValue(0);
+        assertThat(schedulerCloseCount).hasValue(0);
     }
 
     @Test
@@ -302,7 +302,7 @@ class StripedLockManagerTests {
         return Instant.EPOCH.plusNanos(time.now().micros() * 1_000);
     }
 
-    private static LockNotAcquiredException refusalOf(CompletableFuture<Lease> attempt) {
+    private static LockNotAcquiredException assertNotAcquired(CompletableFuture<Lease> attempt) {
         assertThat(attempt).isCompletedExceptionally();
         CompletionException failed = Objects.requireNonNull(catchJoinFailure(attempt));
         return (LockNotAcquiredException) Objects.requireNonNull(failed.getCause());

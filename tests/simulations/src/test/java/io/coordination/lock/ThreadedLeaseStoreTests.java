@@ -40,7 +40,7 @@ class ThreadedLeaseStoreTests {
 
     @Test
     void requestsArrivingDuringCallsAreBatched() throws InterruptedException {
-        ThreadedLeaseStore store = threaded(new BatchingStore(false));
+        ThreadedLeaseStore store = createStore(new BatchingStore(false));
         store.acquire(request("1"), responses::add);
         ReceivedCall first = calls.take();
         store.acquire(request("2"), responses::add);
@@ -56,7 +56,7 @@ class ThreadedLeaseStoreTests {
 
     @Test
     void unbatchedStoreRunsFourCallsAndOneRenewalAtATime() throws InterruptedException {
-        ThreadedLeaseStore store = threaded(new UnbatchedStore());
+        ThreadedLeaseStore store = createStore(new UnbatchedStore());
         IntStream.range(0, 6).forEach(key -> store.acquire(request("" + key), responses::add));
         for (int i = 0; i < 4; i++) {
             assertThat(calls.take().keys).hasSize(1);
@@ -69,7 +69,7 @@ class ThreadedLeaseStoreTests {
 
     @Test
     void releaseAndNextAcquisitionShareOneCall() throws InterruptedException {
-        ThreadedLeaseStore store = threaded(new UnbatchedStore() {
+        ThreadedLeaseStore store = createStore(new UnbatchedStore() {
             @Override
             public AcquireAnswer.Granted reacquire(Ticket released, LeaseRequest request) {
                 return new AcquireAnswer.Granted(2, request.sentAt(), false);
@@ -91,7 +91,7 @@ class ThreadedLeaseStoreTests {
 
     @Test
     void overloadRefusesNewLocksAndKeepsHeldLocks() throws InterruptedException {
-        ThreadedLeaseStore store = threaded(new UnbatchedStore());
+        ThreadedLeaseStore store = createStore(new UnbatchedStore());
         IntStream.range(0, 20).forEach(key -> store.renew(request("held" + key), response -> {}));
         ReceivedCall first = calls.take();
         time.advance(LEASE.dividedBy(12));
@@ -113,7 +113,7 @@ class ThreadedLeaseStoreTests {
 
     @Test
     void renewalThatSucceedsAfterTimeoutIsReported() throws InterruptedException {
-        ThreadedLeaseStore store = threaded(new UnbatchedStore());
+        ThreadedLeaseStore store = createStore(new UnbatchedStore());
         store.renew(request("held"), responses::add);
         ReceivedCall renewal = calls.take();
 
@@ -127,7 +127,7 @@ class ThreadedLeaseStoreTests {
 
     @Test
     void slowServerDelaysRestOfBatchOnlyBriefly() throws InterruptedException {
-        ThreadedLeaseStore store = threaded(new BatchingStore(true));
+        ThreadedLeaseStore store = createStore(new BatchingStore(true));
         store.renew(request("first"), response -> {});
         Stream.of("slow", "quick").forEach(key -> store.renew(request(key), response -> responses.add(key)));
         calls.take().succeed();
@@ -141,7 +141,7 @@ class ThreadedLeaseStoreTests {
         assertThat(responses).containsExactly("quick", "slow");
     }
 
-    private ThreadedLeaseStore threaded(BlockingLeaseStore store) {
+    private ThreadedLeaseStore createStore(BlockingLeaseStore store) {
         return new ThreadedLeaseStore(store, "test", TIMEOUT, time, time);
     }
 
@@ -165,11 +165,11 @@ class ThreadedLeaseStoreTests {
                 .toList();
     }
 
-    private static AcquireAnswer granted(LeaseRequest request) {
+    private static AcquireAnswer grantFor(LeaseRequest request) {
         return new AcquireAnswer.Granted(1, request.sentAt(), false);
     }
 
-    private static RenewAnswer renewed(LeaseRequest request) {
+    private static RenewAnswer renewalFor(LeaseRequest request) {
         return new RenewAnswer.Renewed(request.sentAt(), false);
     }
 
@@ -177,14 +177,14 @@ class ThreadedLeaseStoreTests {
 
         @Override
         public AcquireAnswer acquire(LeaseRequest request) {
-            return recordCall("acquire", List.of(request), ThreadedLeaseStoreTests::granted)
+            return recordCall("acquire", List.of(request), ThreadedLeaseStoreTests::grantFor)
                     .get(0)
                     .join();
         }
 
         @Override
         public RenewAnswer renew(LeaseRequest request) {
-            return recordCall("renew", List.of(request), ThreadedLeaseStoreTests::renewed)
+            return recordCall("renew", List.of(request), ThreadedLeaseStoreTests::renewalFor)
                     .get(0)
                     .join();
         }
@@ -213,12 +213,12 @@ class ThreadedLeaseStoreTests {
 
         @Override
         public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) {
-            return awaitUnlessAsync(recordCall("acquire", requests, ThreadedLeaseStoreTests::granted));
+            return awaitUnlessAsync(recordCall("acquire", requests, ThreadedLeaseStoreTests::grantFor));
         }
 
         @Override
         public List<CompletableFuture<RenewAnswer>> renew(List<LeaseRequest> requests) {
-            return awaitUnlessAsync(recordCall("renew", requests, ThreadedLeaseStoreTests::renewed));
+            return awaitUnlessAsync(recordCall("renew", requests, ThreadedLeaseStoreTests::renewalFor));
         }
 
         @Override

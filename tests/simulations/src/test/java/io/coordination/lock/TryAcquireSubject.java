@@ -21,26 +21,26 @@ public class TryAcquireSubject {
     private static final List<Resource> RESOURCES = List.of(Resource.of("seat", "A-1"), Resource.of("seat", "A-2"));
 
     /** The number of thread ids: three threads, plus one id each for the initial and the final phase of a scenario. */
-    private static final int THREADS = 5;
+    private static final int THREAD_IDS = 5;
 
-    private final ManualWorld world = new ManualWorld();
-    private final DistributedLockManager locks = world.manager("one", new LocalLeaseStore(world));
-    private final List<ArrayDeque<Lease>> held = Stream.generate(() -> new ArrayDeque<Lease>())
-            .limit(THREADS * (long) RESOURCES.size())
+    private final DeterministicEnvironment environment = new DeterministicEnvironment();
+    private final DistributedLockManager locks = environment.createManager("one", new LocalLeaseStore(environment));
+    private final List<ArrayDeque<Lease>> heldLeases = Stream.generate(() -> new ArrayDeque<Lease>())
+            .limit(THREAD_IDS * (long) RESOURCES.size())
             .toList();
     private final long[] lastToken = new long[RESOURCES.size()];
 
     @Operation
     public boolean tryAcquire(@Param(name = "resource") int resource, @Param(gen = ThreadIdGen.class) int thread)
             throws InterruptedException {
-        Optional<Lease> lease = locks.tryAcquire(RESOURCES.get(resource), ManualWorld.ONCE);
+        Optional<Lease> lease = locks.tryAcquire(RESOURCES.get(resource), DeterministicEnvironment.NO_WAIT);
         lease.ifPresent(acquired -> {
             long token = acquired.token().value();
             if (token <= lastToken[resource]) {
                 throw new IllegalStateException("token " + token + " after " + lastToken[resource]);
             }
             lastToken[resource] = token;
-            held.get(RESOURCES.size() * thread + resource).add(acquired);
+            heldLeases.get(RESOURCES.size() * thread + resource).add(acquired);
         });
         return lease.isPresent();
     }
@@ -48,7 +48,7 @@ public class TryAcquireSubject {
     /** Releases the resource. Returns whether this thread held it. */
     @Operation
     public boolean release(@Param(name = "resource") int resource, @Param(gen = ThreadIdGen.class) int thread) {
-        Lease lease = held.get(RESOURCES.size() * thread + resource).poll();
+        Lease lease = heldLeases.get(RESOURCES.size() * thread + resource).poll();
         if (lease == null) {
             return false;
         }

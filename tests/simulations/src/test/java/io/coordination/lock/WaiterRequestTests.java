@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Scripted tests for waiters: when requests are sent to the store, and how the waiters are notified. */
-class WaiterRequestTests extends LockScript {
+class WaiterRequestTests extends ScriptedLockTestSupport {
 
     private static final LockOptions LONG_WAIT = OPTIONS.withWaitAtMost(Duration.ofMinutes(5));
 
@@ -16,16 +16,16 @@ class WaiterRequestTests extends LockScript {
         Waiter waiter = lock.acquire(LONG_WAIT, HOLDER, now());
         takeSingle(Effect.Acquire.class);
         assertThat(lock.due()).isEqualTo(now().nanos() + LEASE.toNanos());
-        millis += LEASE.toMillis() - 1;
+        nowMillis += LEASE.toMillis() - 1;
         lock.tick(now());
         assertThat(effects).isEmpty();
 
-        millis += 1;
+        nowMillis += 1;
         lock.tick(now());
 
         assertThat(takeSingle(Effect.Waiting.class).waiter()).isSameAs(waiter);
         assertThat(effects).isEmpty();
-        millis += OPTIONS.retryInterval().toMillis();
+        nowMillis += OPTIONS.retryInterval().toMillis();
         lock.tick(now());
         takeSingle(Effect.Acquire.class);
     }
@@ -47,12 +47,12 @@ class WaiterRequestTests extends LockScript {
     @Test
     void refusalContainsStoreResponse() {
         Throwable cause = new IllegalStateException("down");
-        lock.acquire(ONCE, HOLDER, now());
+        lock.acquire(NO_WAIT, HOLDER, now());
         lock.onAcquireResponse(takeSingle(Effect.Acquire.class).request(), new AcquireAnswer.Unknown(cause), now());
         assertThat(takeSingle(Effect.Refuse.class).refusal())
                 .isEqualTo(new Refusal(LockNotAcquiredException.Reason.STORE_UNAVAILABLE, null, cause, null, null));
 
-        lock.acquire(ONCE, HOLDER, now());
+        lock.acquire(NO_WAIT, HOLDER, now());
         lock.onAcquireResponse(
                 takeSingle(Effect.Acquire.class).request(),
                 new AcquireAnswer.Busy(Duration.ofSeconds(5), "them"),
@@ -65,21 +65,21 @@ class WaiterRequestTests extends LockScript {
     void remoteHolderIsKnownWhileWaiting() {
         lock.acquire(LONG_WAIT, HOLDER, now());
         LeaseRequest request = takeSingle(Effect.Acquire.class).request();
-        assertThat(lock.heldElsewhere()).isNull();
+        assertThat(lock.remoteHolder()).isNull();
         lock.onAcquireResponse(request, new AcquireAnswer.Busy(Duration.ofSeconds(5), "them"), now());
-        assertThat(lock.heldElsewhere()).extracting(AcquireAnswer.Busy::holder).isEqualTo("them");
+        assertThat(lock.remoteHolder()).extracting(AcquireAnswer.Busy::holder).isEqualTo("them");
 
-        lock.onAcquireResponse(request, granted(request, false), now());
-        assertThat(lock.heldElsewhere()).isNull();
+        lock.onAcquireResponse(request, grantedAnswer(request, false), now());
+        assertThat(lock.remoteHolder()).isNull();
     }
 
     @Test
     void singleAttemptIsRefusedIfGrantArrivesTooLate() {
-        lock.acquire(ONCE, HOLDER, now());
+        lock.acquire(NO_WAIT, HOLDER, now());
         LeaseRequest request = takeSingle(Effect.Acquire.class).request();
-        millis += LEASE.toMillis() - 20;
+        nowMillis += LEASE.toMillis() - 20;
 
-        lock.onAcquireResponse(request, granted(request, false), now());
+        lock.onAcquireResponse(request, grantedAnswer(request, false), now());
 
         assertThat(takeSingle(Effect.Refuse.class).refusal().reason())
                 .isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE);
@@ -94,7 +94,7 @@ class WaiterRequestTests extends LockScript {
         lock.acquire(LONG_WAIT.withLease(Duration.ofSeconds(5)), HOLDER, now());
         lock.giveUp(first, now());
 
-        lock.onAcquireResponse(request, granted(request, false), now());
+        lock.onAcquireResponse(request, grantedAnswer(request, false), now());
 
         assertThat(effectsOfType(Effect.DeliverGrant.class)).isEmpty();
         assertThat(takeSingle(Effect.Release.class).ticket()).isEqualTo(request.ticket());
@@ -107,7 +107,7 @@ class WaiterRequestTests extends LockScript {
     void onlyTimedOutWaitersAreRefused() {
         lock.acquire(LONG_WAIT, HOLDER, now());
         Waiter shortWaiter = lock.acquire(OPTIONS.withWaitAtMost(Duration.ofSeconds(1)), HOLDER, now());
-        millis += 1_000;
+        nowMillis += 1_000;
 
         lock.tick(now());
 
@@ -117,9 +117,9 @@ class WaiterRequestTests extends LockScript {
 
     @Test
     void waiterRetriesOnlyWhenLocalReleaseIsConfirmed() {
-        Grant grant = hold(OPTIONS, false);
+        Grant grant = acquireGrant(OPTIONS, false);
         lock.acquire(LONG_WAIT.withLease(Duration.ofSeconds(5)), HOLDER, now());
-        lock.released(grant, now());
+        lock.onReleased(grant, now());
         Ticket released = takeSingle(Effect.Release.class).ticket();
         respondBusy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
 
@@ -128,7 +128,7 @@ class WaiterRequestTests extends LockScript {
         assertThat(effectsOfType(Effect.Acquire.class)).isEmpty();
         lock.onReleaseResponse(released, new ReleaseAnswer.Released(), now());
         respondBusy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
-        millis += OPTIONS.retryInterval().toMillis();
+        nowMillis += OPTIONS.retryInterval().toMillis();
         lock.onReleaseResponse(released, new ReleaseAnswer.Released(), now());
         assertThat(effectsOfType(Effect.Acquire.class))
                 .as("after a duplicate response")
@@ -137,9 +137,9 @@ class WaiterRequestTests extends LockScript {
 
     @Test
     void localReleaseDoesNotConsumeLaterWakeUp() {
-        Grant grant = hold(OPTIONS, false);
+        Grant grant = acquireGrant(OPTIONS, false);
         lock.acquire(LONG_WAIT.withLease(Duration.ofSeconds(5)), HOLDER, now());
-        lock.released(grant, now());
+        lock.onReleased(grant, now());
         Ticket released = takeSingle(Effect.Release.class).ticket();
         LeaseRequest request = takeSingle(Effect.Acquire.class).request();
         lock.onReleaseResponse(released, new ReleaseAnswer.Released(), now());

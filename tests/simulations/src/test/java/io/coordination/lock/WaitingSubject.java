@@ -29,20 +29,20 @@ public class WaitingSubject {
 
     /** Uses the in-JVM store. */
     public WaitingSubject() {
-        this(new ManualWorld());
+        this(new DeterministicEnvironment());
     }
 
-    private WaitingSubject(ManualWorld world) {
-        this(world, new LocalLeaseStore(world));
+    private WaitingSubject(DeterministicEnvironment environment) {
+        this(environment, new LocalLeaseStore(environment));
     }
 
-    WaitingSubject(ManualWorld world, LeaseStore store) {
-        managers = List.of(world.manager("one", store), world.manager("two", store));
+    WaitingSubject(DeterministicEnvironment environment, LeaseStore store) {
+        managers = List.of(environment.createManager("one", store), environment.createManager("two", store));
     }
 
     @Operation
     public int increment(@Param(name = "manager") int manager) throws InterruptedException {
-        try (Lease lease = managers.get(manager).acquire(SEAT, ManualWorld.WAITING)) {
+        try (Lease lease = managers.get(manager).acquire(SEAT, DeterministicEnvironment.LONG_WAIT)) {
             return incrementUnderLease(lease);
         }
     }
@@ -50,14 +50,14 @@ public class WaitingSubject {
     @Operation
     public int incrementAsync(@Param(name = "manager") int manager) {
         try (Lease lease =
-                managers.get(manager).acquireAsync(SEAT, ManualWorld.WAITING).join()) {
+                managers.get(manager).acquireAsync(SEAT, DeterministicEnvironment.LONG_WAIT).join()) {
             return incrementUnderLease(lease);
         }
     }
 
     @Operation
     public void tryOnce(@Param(name = "manager") int manager) throws InterruptedException {
-        Optional<Lease> lease = managers.get(manager).tryAcquire(SEAT, ManualWorld.ONCE);
+        Optional<Lease> lease = managers.get(manager).tryAcquire(SEAT, DeterministicEnvironment.NO_WAIT);
         if (lease.isPresent()) {
             try (Lease acquired = lease.get()) {
                 checkToken(acquired);
@@ -67,14 +67,14 @@ public class WaitingSubject {
 
     @Operation
     public void giveUp(@Param(name = "manager") int manager) {
-        CompletableFuture<Lease> waiting = managers.get(manager).acquireAsync(SEAT, ManualWorld.WAITING);
+        CompletableFuture<Lease> waiting = managers.get(manager).acquireAsync(SEAT, DeterministicEnvironment.LONG_WAIT);
         if (!waiting.cancel(true)) {
             waiting.join().close();
         }
     }
 
     @Validate
-    public void noLocksRemain() {
+    public void assertNoLocksRemain() {
         for (DistributedLockManager manager : managers) {
             if (!manager.locks().isEmpty()) {
                 throw new IllegalStateException("left: " + manager.locks());
@@ -84,10 +84,10 @@ public class WaitingSubject {
 
     private int incrementUnderLease(Lease lease) {
         checkToken(lease);
-        int read = count;
+        int previousCount = count;
         Thread.yield();
-        count = read + 1;
-        return read;
+        count = previousCount + 1;
+        return previousCount;
     }
 
     private void checkToken(Lease lease) {

@@ -28,24 +28,24 @@ final class Walk {
 
         private static final long serialVersionUID = 1L;
 
-        InvariantViolation(String text, @Nullable Object... arguments) {
-            super(String.format(text, arguments));
+        InvariantViolation(String description, @Nullable Object... arguments) {
+            super(String.format(description, arguments));
         }
     }
 
     private static final Resource SEAT = Resource.named("seat");
     private static final int PROCESSES = 3;
     private static final int STEPS = 300;
-    private static final int[] LEASES = {20, 40};
+    private static final int[] LEASE_TICKS = {20, 40};
     private static final Duration TICK = Duration.ofMillis(25);
 
     private final Random random;
-    private final List<Member> processes = new ArrayList<>();
+    private final List<SimulatedProcess> processes = new ArrayList<>();
     private final List<Runnable> messages = new ArrayList<>();
     private final Set<Grant> endedGrants = new HashSet<>();
     private final @Nullable StringBuilder trace;
     private final Map<String, Integer> counts;
-    private final HybridClock bases = new HybridClock();
+    private final HybridClock tokenBaseClock = new HybridClock();
     private LocalRecord record;
     private long tick = 1_000;
     private final boolean hasFastPath;
@@ -62,7 +62,7 @@ final class Walk {
         this.trace = traced ? new StringBuilder() : null;
         this.record = new LocalRecord();
         for (int i = 0; i < PROCESSES; i++) {
-            processes.add(new Member(i));
+            processes.add(new SimulatedProcess(i));
         }
     }
 
@@ -72,23 +72,23 @@ final class Walk {
 
     void run() {
         for (int i = 0; i < STEPS; i++) {
-            event();
-            check();
+            applyRandomEvent();
+            checkInvariants();
         }
-        heal();
+        stopFaultsAndDrain();
     }
 
-    private void event() {
-        Member process = processes.get(random.nextInt(PROCESSES));
+    private void applyRandomEvent() {
+        SimulatedProcess process = processes.get(random.nextInt(PROCESSES));
         int roll = random.nextInt(100);
         if (roll < 12) {
             process.requestLock();
         } else if (roll < 22) {
             process.releaseHeld();
         } else if (roll < 26) {
-            process.abandonOneWait();
+            process.abandonWaitOrGrant();
         } else if (roll < 66) {
-            deliver();
+            deliverRandomMessage();
         } else if (roll < 96) {
             advance(1 + random.nextInt(8));
         } else if (roll < 98) {
@@ -105,24 +105,24 @@ final class Walk {
      * Stops injecting faults, delivers every sent message exactly once, and makes holders release after a while. Then
      * verifies that no state remains.
      */
-    private void heal() {
+    private void stopFaultsAndDrain() {
         healed = true;
         log("healed");
         for (int i = 0; i < 2_000; i++) {
             while (!messages.isEmpty()) {
-                deliver();
-                check();
+                deliverRandomMessage();
+                checkInvariants();
             }
             advance(1);
-            check();
+            checkInvariants();
             if (i % 5 == 0) {
-                processes.forEach(Member::releaseHeld);
+                processes.forEach(SimulatedProcess::releaseHeld);
             }
             if (i > 100 && messages.isEmpty() && processes.stream().allMatch(member -> member.lock.isIdle())) {
                 break;
             }
         }
-        for (Member process : processes) {
+        for (SimulatedProcess process : processes) {
             require(process.waiting.isEmpty(), "%s has waiters that were neither granted nor rejected", process);
             require(process.lock.isIdle(), "%s is not idle after the faults have stopped", process);
             require(process.lock.due() == Long.MAX_VALUE, "%s still has a pending timer", process);
@@ -131,7 +131,7 @@ final class Walk {
         require(record.isEmpty(now()), "the store still has a record");
     }
 
-    private void deliver() {
+    private void deliverRandomMessage() {
         if (messages.isEmpty()) {
             return;
         }
@@ -148,10 +148,10 @@ final class Walk {
     private void advance(int ticks) {
         for (int i = 0; i < ticks; i++) {
             tick++;
-            for (Member process : processes) {
+            for (SimulatedProcess process : processes) {
                 if (process.lock.due() <= now().nanos() && (healed || tick >= process.asleepUntil)) {
                     process.lock.tick(now());
-                    process.drain();
+                    process.drainEffects();
                     require(
                             process.waiting.stream().allMatch(waiter -> waiter.deadline() > now().nanos()),
                             "%s keeps a waiter beyond the end of its wait",
@@ -163,9 +163,9 @@ final class Walk {
 
     // ---- invariants
 
-    private void check() {
-        Member holder = null;
-        for (Member process : processes) {
+    private void checkInvariants() {
+        SimulatedProcess holder = null;
+        for (SimulatedProcess process : processes) {
             if (process.held != null && !process.isHolding()) {
                 endedGrants.add(process.held);
             }
@@ -177,9 +177,9 @@ final class Walk {
         }
     }
 
-    private void require(boolean condition, String text, @Nullable Object... arguments) {
+    private void require(boolean condition, String description, @Nullable Object... arguments) {
         if (!condition) {
-            throw new InvariantViolation(text, arguments);
+            throw new InvariantViolation(description, arguments);
         }
     }
 
@@ -187,26 +187,26 @@ final class Walk {
         return new Moment(tick * TICK.toNanos(), 1_700_000_000_000_000L + tick * TICK.toNanos() / 1_000);
     }
 
-    private void log(String text, @Nullable Object... arguments) {
+    private void log(String description, @Nullable Object... arguments) {
         if (trace != null) {
             trace.append(tick)
                     .append("  ")
-                    .append(String.format(text, arguments))
+                    .append(String.format(description, arguments))
                     .append('\n');
         }
     }
 
-    private void count(String text) {
-        counts.merge(text, 1, Integer::sum);
+    private void count(String description) {
+        counts.merge(description, 1, Integer::sum);
     }
 
-    private boolean isLost() {
+    private boolean shouldLoseMessage() {
         return !healed && random.nextInt(12) == 0;
     }
 
     // ---- a simulated process
 
-    private final class Member implements FastPath {
+    private final class SimulatedProcess implements FastPath {
 
         final int number;
         final Set<Waiter> waiting = new LinkedHashSet<>();
@@ -221,7 +221,7 @@ final class Walk {
         long asleepUntil;
         int generation;
 
-        Member(int number) {
+        SimulatedProcess(int number) {
             this.number = number;
             start();
         }
@@ -238,7 +238,7 @@ final class Walk {
 
         @Override
         public long tryAcquire(Waiter waiter, Moment now) {
-            long base = record.tryAcquire(waiter, now, bases);
+            long base = record.tryAcquire(waiter, now, tokenBaseClock);
             count(base == 0 ? "fast path declined" : "fast path taken");
             return base;
         }
@@ -255,7 +255,7 @@ final class Walk {
         void requestLock() {
             if (waiting.size() < 3) {
                 LockOptions options = LockOptions.defaults()
-                        .withLease(TICK.multipliedBy(LEASES[random.nextInt(5) == 0 ? 1 : 0]))
+                        .withLease(TICK.multipliedBy(LEASE_TICKS[random.nextInt(5) == 0 ? 1 : 0]))
                         .withWaitAtMost(TICK.multipliedBy(random.nextInt(6) == 0 ? 0 : 10 + random.nextInt(200)))
                         .withRetryInterval(TICK.multipliedBy(3))
                         .withMaximumHold(TICK.multipliedBy(60 + random.nextInt(100)))
@@ -265,7 +265,7 @@ final class Walk {
                 log("%s requests the lock with ticket %s, %s", this, waiter.ticket, options);
                 waiting.add(waiter);
                 count("wants");
-                drain();
+                drainEffects();
             }
         }
 
@@ -274,32 +274,32 @@ final class Walk {
             if (grant != null && grant.closeHandle()) {
                 log("%s closes %s", this, grant.token());
                 held = null;
-                lock.released(grant, now());
-                drain();
+                lock.onReleased(grant, now());
+                drainEffects();
             }
         }
 
-        void abandonOneWait() {
+        void abandonWaitOrGrant() {
             Waiter waiter =
                     waiting.stream().skip(waiting.size() / 2).findFirst().orElse(null);
             if (waiter != null) {
                 log("%s gives up %s", this, waiter.ticket);
                 lock.giveUp(waiter, now());
-                drain();
+                drainEffects();
             } else if (held != null && random.nextInt(2) == 0) {
                 // An interrupt races with a grant in flight, so no handle is ever created for the grant.
                 log("%s abandons its grant", this);
                 Grant grant = held;
                 held = null;
                 lock.giveUp(grant.waiter, now());
-                drain();
+                drainEffects();
                 require(grant.hasEnded(), "%s keeps a grant that was abandoned", this);
             }
         }
 
         void wake() {
             lock.onWakeUp(now());
-            drain();
+            drainEffects();
         }
 
         void crash() {
@@ -308,7 +308,7 @@ final class Walk {
             start();
         }
 
-        void drain() {
+        void drainEffects() {
             for (Effect effect = effects.poll(); effect != null; effect = effects.poll()) {
                 run(effect);
             }
@@ -316,36 +316,36 @@ final class Walk {
 
         /** Delivers the request to the store later, and its response later still. Either may be lost. */
         private <A> void exchange(
-                String text,
+                String description,
                 Ticket ticket,
                 java.util.function.Supplier<A> storeCall,
-                A unknown,
+                A unknownResponse,
                 java.util.function.Consumer<A> reply) {
-            int sender = generation;
-            java.util.function.Consumer<A> ifAlive = response -> messages.add(() -> {
-                if (generation == sender) {
-                    log("%s receives the response to %s %s: %s", this, text, ticket, response);
+            int senderGeneration = generation;
+            java.util.function.Consumer<A> replyIfAlive = response -> messages.add(() -> {
+                if (generation == senderGeneration) {
+                    log("%s receives the response to %s %s: %s", this, description, ticket, response);
                     reply.accept(response);
-                    drain();
+                    drainEffects();
                 }
             });
-            if (isLost()) {
+            if (shouldLoseMessage()) {
                 count("lost messages");
                 if (random.nextBoolean()) {
-                    ifAlive.accept(unknown);
+                    replyIfAlive.accept(unknownResponse);
                 }
                 return;
             }
             messages.add(() -> {
                 A response = storeCall.get();
-                log("store responds to %s %s: %s", text, ticket, response);
-                if (isLost()) {
+                log("store responds to %s %s: %s", description, ticket, response);
+                if (shouldLoseMessage()) {
                     count("lost messages");
                     if (random.nextBoolean()) {
-                        ifAlive.accept(unknown);
+                        replyIfAlive.accept(unknownResponse);
                     }
                 } else {
-                    ifAlive.accept(response);
+                    replyIfAlive.accept(response);
                 }
             });
         }
@@ -365,11 +365,11 @@ final class Walk {
             } else if (effect instanceof Effect.Waiting waiting) {
                 Waiter waiter = waiting.waiter();
                 require(!settled.containsKey(waiter), "%s is reported as waiting after it was settled", waiter.ticket);
-            } else if (effect instanceof Effect.GaveUp gaveUp) {
+            } else if (effect instanceof Effect.WaitAbandoned gaveUp) {
                 settle(gaveUp.waiter(), "gave up");
             } else if (effect instanceof Effect.AtRisk) {
                 count("at risk");
-            } else if (effect instanceof Effect.HeldLong) {
+            } else if (effect instanceof Effect.LongHoldWarning) {
                 count("held long");
             } else if (effect instanceof Effect.Ended ended) {
                 ended(ended.grant());
@@ -380,7 +380,7 @@ final class Walk {
             exchange(
                     "acquire",
                     request.ticket(),
-                    () -> record.acquire(request, now(), bases),
+                    () -> record.acquire(request, now(), tokenBaseClock),
                     new AcquireAnswer.Unknown(new IllegalStateException("lost")),
                     response -> lock.onAcquireResponse(request, response, now()));
         }
@@ -413,7 +413,7 @@ final class Walk {
         private void onGranted(Grant grant) {
             settle(grant.waiter, "granted " + grant.token());
             require(
-                    waiting.stream().allMatch(waiter -> waiter.since.nanos() >= grant.waiter.since.nanos()),
+                    waiting.stream().allMatch(waiter -> waiter.startedAt.nanos() >= grant.waiter.startedAt.nanos()),
                     "%s serves a later waiter before an earlier one",
                     this);
             require(grant.token().value() > lastToken, "token %s of %s does not rise", grant.token(), this);

@@ -1,7 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,7 +40,7 @@ class AsyncTests {
     void startReturnsOnceBodyHasReturnedItsStage() throws Exception {
         OperationHandle<String> handle = ops.executor.start(operationReturning(stage));
         assertThat(handle.state()).isEqualTo(OperationState.RUNNING);
-        OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next"));
+        OperationHandle<Boolean> next = ops.executor.submit(ops.loggingOperation("next"));
         assertThat(next.state()).isEqualTo(OperationState.QUEUED);
         Thread otherThread = new Thread(() -> stage.complete("done"));
         otherThread.start();
@@ -67,7 +67,7 @@ class AsyncTests {
         assertThatThrownBy(handle::await)
                 .isInstanceOf(OperationFailedException.class)
                 .hasCauseInstanceOf(IOException.class);
-        assertThat(report(handle).failure()).isInstanceOf(IOException.class);
+        assertThat(awaitReport(handle).failure()).isInstanceOf(IOException.class);
         assertThat(ops.log).containsExactly("undone checked");
     }
 
@@ -86,7 +86,7 @@ class AsyncTests {
                         operationReturning(brokenStage).withRollback(undo -> ops.log.add("undone " + undo.body()))))
                 .hasMessage("callbacks are not supported");
         assertThat(ops.log).containsExactly("undone FAILED");
-        assertThat(ops.executor.execute(ops.logging("next"))).isTrue();
+        assertThat(ops.executor.execute(ops.loggingOperation("next"))).isTrue();
     }
 
     @SuppressWarnings("NullAway") // simulates a body that is not null-checked
@@ -96,7 +96,7 @@ class AsyncTests {
 
     @Test
     void duplicateCompletionIsIgnored() throws Exception {
-        CompletableFuture<String> twice = new CompletableFuture<>() {
+        CompletableFuture<String> doubleCompletingStage = new CompletableFuture<>() {
             @Override
             public CompletableFuture<String> whenComplete(BiConsumer<? super String, ? super Throwable> action) {
                 return stage.whenComplete((value, failure) -> {
@@ -105,10 +105,10 @@ class AsyncTests {
                 });
             }
         };
-        OperationHandle<String> handle = ops.submitAndAwaitEntry(operationReturning(twice));
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(operationReturning(doubleCompletingStage));
         stage.complete("once");
         assertThat(handle.await()).isEqualTo("once");
-        assertThat(report(handle).attempts()).isEqualTo(1);
+        assertThat(awaitReport(handle).attempts()).isEqualTo(1);
     }
 
     @Test
@@ -116,7 +116,7 @@ class AsyncTests {
         OperationHandle<String> handle = ops.submitAndAwaitEntry(operationReturning(stage)
                 .withTimeout(SECOND)
                 .withRollback(undo -> ops.log.add("undone " + undo.reason() + " " + undo.result())));
-        OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next"));
+        OperationHandle<Boolean> next = ops.executor.submit(ops.loggingOperation("next"));
         ops.time.advance(SECOND);
         assertThatThrownBy(handle::await).isInstanceOf(OperationTimeoutException.class);
         assertThat(stage).isNotDone();
@@ -124,7 +124,7 @@ class AsyncTests {
         ops.time.advance(Duration.ofSeconds(5));
         assertThat(handle.state()).isEqualTo(OperationState.ABANDONED);
         stage.complete("late");
-        assertThat(report(handle).late()).isTrue();
+        assertThat(awaitReport(handle).late()).isTrue();
         assertThat(next.await()).isTrue();
         assertThat(ops.log).containsExactly("undone TIMED_OUT late", "next");
     }
@@ -166,7 +166,7 @@ class AsyncTests {
             return stage;
         }));
         OperationContext context = entered.get(30, TimeUnit.SECONDS);
-        context.execute(ops.logging("nested").withRollback(undo -> ops.log.add("undo nested")));
+        context.execute(ops.loggingOperation("nested").withRollback(undo -> ops.log.add("undo nested")));
         stage.completeExceptionally(new IllegalStateException("broken"));
         assertThatThrownBy(handle::await).hasMessage("broken");
         assertThat(ops.log).containsExactly("nested", "undo nested");
@@ -178,7 +178,7 @@ class AsyncTests {
             context.start(operationReturning(stage));
             return "left";
         }));
-        OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next"));
+        OperationHandle<Boolean> next = ops.executor.submit(ops.loggingOperation("next"));
         while (ops.executor.operations().stream().anyMatch(status -> status.thread() != null)) {
             Thread.onSpinWait();
         }

@@ -1,7 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,36 +41,36 @@ class CallbackTests {
         }
     }
 
-    private static <T> T get(CompletableFuture<T> future) throws Exception {
+    private static <T> T awaitResult(CompletableFuture<T> future) throws Exception {
         return future.get(30, TimeUnit.SECONDS);
     }
 
     @Test
     void resultCallbackCanWaitForSettlement() throws Exception {
-        OperationHandle<String> handle = ops.occupy();
+        OperationHandle<String> handle = ops.occupySlot();
         CompletableFuture<OperationReport> settled = handle.settled();
-        CompletableFuture<OperationOutcome> direct =
+        CompletableFuture<OperationOutcome> outcomeFromJoin =
                 handle.result().thenApply(result -> settled.join().outcome());
-        CompletableFuture<OperationOutcome> byStage = handle.result()
+        CompletableFuture<OperationOutcome> outcomeFromStage = handle.result()
                 .thenApply(result -> settled.thenApply(OperationReport::outcome).join());
         ops.release();
-        assertThat(get(direct)).isEqualTo(OperationOutcome.SUCCEEDED);
-        assertThat(get(byStage)).isEqualTo(OperationOutcome.SUCCEEDED);
+        assertThat(awaitResult(outcomeFromJoin)).isEqualTo(OperationOutcome.SUCCEEDED);
+        assertThat(awaitResult(outcomeFromStage)).isEqualTo(OperationOutcome.SUCCEEDED);
     }
 
     @Test
     void callbackCanWaitForOperationThatEndedWithIt() throws Exception {
-        ops.occupy();
+        ops.occupySlot();
         OperationHandle<Boolean> first =
-                ops.executor.submit(ops.logging("first").withId("first"));
+                ops.executor.submit(ops.loggingOperation("first").withId("first"));
         OperationHandle<Boolean> second =
-                ops.executor.submit(ops.logging("second").withId("second").dependsOn("first"));
+                ops.executor.submit(ops.loggingOperation("second").withId("second").dependsOn("first"));
         CompletableFuture<Boolean> secondCallback = second.result().exceptionally(skipped -> false);
         CompletableFuture<Boolean> firstCallback = first.result()
                 .exceptionally(cancelled ->
                         secondCallback.join() || second.settled().join().outcome() != OperationOutcome.SKIPPED);
         first.cancel("no longer needed");
-        assertThat(get(firstCallback)).isFalse();
+        assertThat(awaitResult(firstCallback)).isFalse();
     }
 
     @Test
@@ -82,8 +82,8 @@ class CallbackTests {
                 })
                 .withId("fails"));
         OperationHandle<Boolean> skipped =
-                ops.executor.submit(ops.logging("skipped").dependsOn("fails"));
-        OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next"));
+                ops.executor.submit(ops.loggingOperation("skipped").dependsOn("fails"));
+        OperationHandle<Boolean> next = ops.executor.submit(ops.loggingOperation("next"));
         CompletableFuture<?> failedCallback = failing.result().whenComplete((result, failure) -> block());
         CompletableFuture<?> skippedCallback = skipped.result().whenComplete((result, failure) -> block());
         ops.release();
@@ -102,8 +102,8 @@ class CallbackTests {
                 .withTimeout(SECOND));
         CompletableFuture<String> stage = handle.result().exceptionally(failure -> "notified");
         ops.time.advance(SECOND);
-        assertThat(get(action)).isEqualTo("cancel callback ran");
-        assertThat(get(stage)).isEqualTo("notified");
+        assertThat(awaitResult(action)).isEqualTo("cancel callback ran");
+        assertThat(awaitResult(stage)).isEqualTo("notified");
     }
 
     @Test
@@ -118,7 +118,7 @@ class CallbackTests {
         assertThatThrownBy(handle::await).isInstanceOf(OperationTimeoutException.class);
         assertThat(any).isNotDone();
         ops.release();
-        assertThat(report(handle).late()).isTrue();
-        assertThatThrownBy(() -> get(all)).hasCauseInstanceOf(OperationTimeoutException.class);
+        assertThat(awaitReport(handle).late()).isTrue();
+        assertThatThrownBy(() -> awaitResult(all)).hasCauseInstanceOf(OperationTimeoutException.class);
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Simulates nested transactions of the calling thread, for operations that take part in them. */
 final class CallersTransaction implements OperationSurroundings, Transactions {
 
-    private final ThreadLocal<Deque<Deque<Consumer<Boolean>>>> open = ThreadLocal.withInitial(ArrayDeque::new);
+    private final ThreadLocal<Deque<Deque<Consumer<Boolean>>>> openTransactions = ThreadLocal.withInitial(ArrayDeque::new);
 
     @FunctionalInterface
     interface Body {
@@ -17,25 +17,25 @@ final class CallersTransaction implements OperationSurroundings, Transactions {
     }
 
     void commit(Body body) throws Exception {
-        end(body, true);
+        runInTransaction(body, true);
     }
 
     void rollBack(Body body) throws Exception {
-        end(body, false);
+        runInTransaction(body, false);
     }
 
-    private void end(Body body, boolean committed) throws Exception {
-        open.get().push(new ArrayDeque<>());
+    private void runInTransaction(Body body, boolean committed) throws Exception {
+        openTransactions.get().push(new ArrayDeque<>());
         try {
             body.run();
         } finally {
-            open.get().pop().forEach(listener -> listener.accept(committed));
+            openTransactions.get().pop().forEach(listener -> listener.accept(committed));
         }
     }
 
     @Override
     public @Nullable Runnable join(Consumer<Boolean> onCompletion) {
-        Deque<Consumer<Boolean>> listeners = open.get().peek();
+        Deque<Consumer<Boolean>> listeners = openTransactions.get().peek();
         if (listeners == null) {
             return null;
         }

@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,7 +29,7 @@ class CancellationTests {
         assertThatThrownBy(handle::await)
                 .isInstanceOf(OperationCancelledException.class)
                 .hasMessageContaining("no longer needed");
-        OperationReport report = report(handle);
+        OperationReport report = awaitReport(handle);
         assertThat(report.outcome()).isEqualTo(OperationOutcome.CANCELLED);
         assertThat(report.body()).isEqualTo(BodyOutcome.NOT_STARTED);
         assertThat(report.attempts()).isZero();
@@ -38,10 +38,10 @@ class CancellationTests {
 
     @Test
     void cancelledQueuedOperationNeverStarts() throws Exception {
-        ops.occupy();
+        ops.occupySlot();
         OperationHandle<?> queued =
-                ops.executor.submit(ops.logging("queued").withRollback(undo -> ops.log.add("undone")));
-        OperationHandle<?> waiting = ops.executor.submit(ops.logging("waiting").dependsOn("occupies"));
+                ops.executor.submit(ops.loggingOperation("queued").withRollback(undo -> ops.log.add("undone")));
+        OperationHandle<?> waiting = ops.executor.submit(ops.loggingOperation("waiting").dependsOn("occupies"));
         assertThat(queued.cancel("no longer needed")).isTrue();
         assertThat(waiting.cancel("no longer needed")).isTrue();
         assertNeverStarted(queued);
@@ -49,7 +49,7 @@ class CancellationTests {
         assertThat(queued.cancel("again")).isFalse();
         assertThat(ops.executor.counts().remaining()).isEqualTo(1024);
         ops.release();
-        ops.executor.execute(ops.logging("next"));
+        ops.executor.execute(ops.loggingOperation("next"));
         assertThat(ops.log).containsExactly("next");
     }
 
@@ -63,14 +63,14 @@ class CancellationTests {
         assertThatThrownBy(handle::await).isInstanceOf(OperationCancelledException.class);
         assertThat(handle.state()).isEqualTo(OperationState.RUNNING);
         ops.release();
-        assertThat(report(handle).late()).isTrue();
+        assertThat(awaitReport(handle).late()).isTrue();
         assertThat(ops.log).endsWith("undone CANCELLED late");
     }
 
     @Test
     void finishedOperationCannotBeCancelled() throws Exception {
-        OperationHandle<Boolean> handle = ops.executor.submit(ops.logging("done"));
-        report(handle);
+        OperationHandle<Boolean> handle = ops.executor.submit(ops.loggingOperation("done"));
+        awaitReport(handle);
         assertThat(handle.cancel("too late")).isFalse();
         assertThat(handle.result().cancel(true)).isFalse();
         assertThat(handle.await()).isTrue();
@@ -92,17 +92,17 @@ class CancellationTests {
     @Test
     void onlyCancellingTheResultCancelsTheOperation() throws Exception {
         OperationHandle<String> handle =
-                ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt()));
+                ops.submitAndAwaitEntry(Operation.of("running", context -> ops.blockUntilInterrupted()));
         assertThat(handle.settled().cancel(true)).isFalse();
         assertThat(handle.result().cancel(false)).isTrue();
         assertThatThrownBy(handle::await)
                 .isInstanceOf(OperationCancelledException.class)
                 .hasMessageContaining("its future was cancelled");
-        assertThat(report(handle).outcome()).isEqualTo(OperationOutcome.CANCELLED);
+        assertThat(awaitReport(handle).outcome()).isEqualTo(OperationOutcome.CANCELLED);
     }
 
     @Test
-    void bodyWithoutInterruptIsNotifiedThroughContext() throws Exception {
+    void cancellationWithoutInterruptNotifiesContext() throws Exception {
         CompletableFuture<String> notified = new CompletableFuture<>();
         OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("running", context -> {
                     context.onCancel(() -> notified.complete(String.valueOf(context.isCancelled())));
@@ -113,7 +113,7 @@ class CancellationTests {
                 .withOptions(options -> options.withInterrupt(false))
                 .withRollback(undo -> ops.log.add("undone " + undo.result())));
         handle.cancel("no longer needed");
-        report(handle);
+        awaitReport(handle);
         assertThat(ops.log).containsExactly("undone true false OperationCancelledException");
     }
 
@@ -134,7 +134,7 @@ class CancellationTests {
         handle.cancel("no longer needed");
         assertThat(action.get(30, TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
         ops.release();
-        report(handle);
+        awaitReport(handle);
         assertThat(ops.log).endsWith("immediately true", "elsewhere true");
     }
 
@@ -144,19 +144,19 @@ class CancellationTests {
             context.onCancel(() -> ops.log.add("action"));
             return true;
         }));
-        report(handle);
+        awaitReport(handle);
         handle.cancel("too late");
         ops.executor.close();
         assertThat(ops.log).isEmpty();
     }
 
     @Test
-    void callerInterruptedWhileQueuedNeverRuns() throws Exception {
-        ops.occupy();
+    void interruptingCallerCancelsQueuedOperation() throws Exception {
+        ops.occupySlot();
         CompletableFuture<Throwable> notification = new CompletableFuture<>();
         Thread caller = new Thread(() -> {
             try {
-                ops.executor.execute(ops.logging("body").withId("body"));
+                ops.executor.execute(ops.loggingOperation("body").withId("body"));
             } catch (InterruptedException interrupted) {
                 notification.complete(interrupted);
             }
@@ -168,18 +168,18 @@ class CancellationTests {
         OperationHandle<?> handle = ops.executor.find("body").orElseThrow();
         caller.interrupt();
         assertThat(notification.get(30, TimeUnit.SECONDS)).isInstanceOf(InterruptedException.class);
-        assertThat(report(handle).outcome()).isEqualTo(OperationOutcome.CANCELLED);
+        assertThat(awaitReport(handle).outcome()).isEqualTo(OperationOutcome.CANCELLED);
         ops.release();
-        assertThat(ops.executor.execute(ops.logging("next"))).isTrue();
+        assertThat(ops.executor.execute(ops.loggingOperation("next"))).isTrue();
         assertThat(ops.log).containsExactly("next");
     }
 
     @Test
     void cancelQueuedCancelsWholeQueue() throws Exception {
-        OperationHandle<String> running = ops.occupy();
+        OperationHandle<String> running = ops.occupySlot();
         OperationHandle<?> critical =
-                ops.executor.submit(ops.logging("critical").withPriority(Priority.CRITICAL));
-        ops.executor.submit(ops.logging("waiting").dependsOn("occupies"));
+                ops.executor.submit(ops.loggingOperation("critical").withPriority(Priority.CRITICAL));
+        ops.executor.submit(ops.loggingOperation("waiting").dependsOn("occupies"));
         assertThat(ops.executor.cancelQueued("no longer needed")).isEqualTo(2);
         assertNeverStarted(critical);
         ops.release();
@@ -192,7 +192,7 @@ class CancellationTests {
         AtomicInteger settled = new AtomicInteger();
         CountDownLatch notification = new CountDownLatch(2_000);
         int cancelled = 0;
-        AtomicInteger undone = new AtomicInteger();
+        AtomicInteger rollbackCount = new AtomicInteger();
         int rounds = (int) notification.getCount();
         CyclicBarrier barrier = new CyclicBarrier(2);
         ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new OperationObserver() {
@@ -207,11 +207,11 @@ class CancellationTests {
                         return 1;
                     })
                     .withOptions(options -> options.withInterrupt(false))
-                    .withRollback(undo -> undone.incrementAndGet()));
+                    .withRollback(undo -> rollbackCount.incrementAndGet()));
             handle.result().whenComplete((result, failure) -> notification.countDown());
             barrier.await();
             boolean wasCancelled = handle.cancel("races");
-            OperationReport report = report(handle);
+            OperationReport report = awaitReport(handle);
             cancelled += wasCancelled ? 1 : 0;
             assertThat(report.outcome())
                     .isEqualTo(wasCancelled ? OperationOutcome.CANCELLED : OperationOutcome.SUCCEEDED);
@@ -225,7 +225,7 @@ class CancellationTests {
         ops.close();
         assertThat(settled).hasValue(rounds);
         notification.await();
-        assertThat(undone).hasValue(cancelled);
+        assertThat(rollbackCount).hasValue(cancelled);
     }
 
     @Test
@@ -243,7 +243,7 @@ class CancellationTests {
             Thread.onSpinWait();
         }
         handle.cancel("no longer needed");
-        report(handle);
+        awaitReport(handle);
         assertThat(ops.log).containsExactly("attempt 1", "undone CANCELLED 1");
     }
 }

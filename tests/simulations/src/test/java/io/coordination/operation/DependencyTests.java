@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,22 +30,22 @@ class DependencyTests {
                 .withId(id));
     }
 
-    private void assertRefused(Operation<?> operation, Reason reason, String... path) {
+    private void assertRejected(Operation<?> operation, Reason reason, String... path) {
         assertThatThrownBy(() -> ops.executor.submit(operation))
-                .isInstanceOfSatisfying(OperationRejectedException.class, refused -> {
-                    assertThat(refused.reason()).isEqualTo(reason);
-                    assertThat(refused.path()).containsExactly(path);
+                .isInstanceOfSatisfying(OperationRejectedException.class, rejection -> {
+                    assertThat(rejection.reason()).isEqualTo(reason);
+                    assertThat(rejection.path()).containsExactly(path);
                 });
     }
 
     @Test
     void failureSatisfiesOnEndButNotOnSuccessDependency() throws Exception {
-        ops.occupy();
+        ops.occupySlot();
         OperationHandle<String> first = submitFailing("first");
         OperationHandle<Boolean> onEnd =
-                ops.executor.submit(ops.logging("on end").dependsOn(List.of(Dependency.onEndOf("first"))));
+                ops.executor.submit(ops.loggingOperation("on end").dependsOn(List.of(Dependency.onEndOf("first"))));
         OperationHandle<Boolean> onSuccess =
-                ops.executor.submit(ops.logging("on success").dependsOn("first"));
+                ops.executor.submit(ops.loggingOperation("on success").dependsOn("first"));
         assertThat(onEnd.state()).isEqualTo(OperationState.WAITING);
         ops.release();
         assertThat(onEnd.await()).isTrue();
@@ -53,41 +53,41 @@ class DependencyTests {
             assertThat(skipped).hasMessageContaining("FAILED");
             assertThat(skipped.path()).last().isEqualTo("first");
         });
-        assertThat(report(onSuccess).outcome()).isEqualTo(OperationOutcome.SKIPPED);
+        assertThat(awaitReport(onSuccess).outcome()).isEqualTo(OperationOutcome.SKIPPED);
         assertThatThrownBy(first::await).hasMessage("first broke");
     }
 
     @Test
     void finishedDependenciesFollowTheSameRules() throws Exception {
-        report(submitFailing("first"));
+        awaitReport(submitFailing("first"));
         assertThat(ops.executor
-                        .submit(ops.logging("on end").dependsOn(List.of(Dependency.onEndOf("first"))))
+                        .submit(ops.loggingOperation("on end").dependsOn(List.of(Dependency.onEndOf("first"))))
                         .await())
                 .isTrue();
         OperationHandle<Boolean> onSuccess =
-                ops.executor.submit(ops.logging("on success").dependsOn("first"));
+                ops.executor.submit(ops.loggingOperation("on success").dependsOn("first"));
         assertThatThrownBy(onSuccess::await).isInstanceOf(DependencyFailedException.class);
     }
 
     @Test
     void successDependentDoesNotWaitForStuckBody() throws Exception {
-        OperationHandle<String> stubborn =
+        OperationHandle<String> stuck =
                 ops.submitAndAwaitEntry(Operation.of("stubborn", context -> ops.blockUntilReleased())
                         .withId("stubborn")
                         .withTimeout(Duration.ofSeconds(1)));
         OperationHandle<Boolean> onEnd =
-                ops.executor.submit(ops.logging("on end").dependsOn(List.of(Dependency.onEndOf("stubborn"))));
+                ops.executor.submit(ops.loggingOperation("on end").dependsOn(List.of(Dependency.onEndOf("stubborn"))));
         OperationHandle<Boolean> onSuccess =
-                ops.executor.submit(ops.logging("on success").dependsOn("stubborn"));
+                ops.executor.submit(ops.loggingOperation("on success").dependsOn("stubborn"));
         ops.time.advance(Duration.ofSeconds(1));
         assertThatThrownBy(onSuccess::await)
                 .isInstanceOfSatisfying(
                         DependencyFailedException.class,
                         skipped -> assertThat(skipped).hasMessageContaining("TIMED_OUT"));
-        assertThatThrownBy(ops.executor.submit(ops.logging("submitted later").dependsOn("stubborn"))::await)
+        assertThatThrownBy(ops.executor.submit(ops.loggingOperation("submitted later").dependsOn("stubborn"))::await)
                 .isInstanceOf(DependencyFailedException.class);
         assertThat(onEnd.state()).isEqualTo(OperationState.WAITING);
-        assertThat(stubborn.settled()).isNotDone();
+        assertThat(stuck.settled()).isNotDone();
         ops.release();
         assertThat(onEnd.await()).isTrue();
     }
@@ -96,7 +96,7 @@ class DependencyTests {
     void tenThousandOperationsCanShareADependency() throws Exception {
         int count = 10_000;
         ops = new OperationsUnderTest(new OperationExecutorBuilder().queueCapacity(2 * count));
-        ops.occupy();
+        ops.occupySlot();
         List<OperationHandle<?>> handles = ops.executor.submitAll(IntStream.range(0, count)
                 .mapToObj(i -> Operation.of("after", context -> i).dependsOn("occupies"))
                 .toList());
@@ -113,13 +113,13 @@ class DependencyTests {
 
     @Test
     void unknownOrCyclicDependencyIsRejectedWithPath() throws Exception {
-        assertRefused(ops.logging("a").withId("a").dependsOn("nobody"), Reason.UNKNOWN_DEPENDENCY, "a", "nobody");
-        assertRefused(ops.logging("a").withId("a").dependsOn("a"), Reason.CYCLE, "a", "a");
+        assertRejected(ops.loggingOperation("a").withId("a").dependsOn("nobody"), Reason.UNKNOWN_DEPENDENCY, "a", "nobody");
+        assertRejected(ops.loggingOperation("a").withId("a").dependsOn("a"), Reason.CYCLE, "a", "a");
         assertThatThrownBy(() -> Operation.group(
                         "group",
                         List.of(
-                                ops.logging("a").withId("a").dependsOn("b"),
-                                ops.logging("b").withId("b").dependsOn("a"))))
+                                ops.loggingOperation("a").withId("a").dependsOn("b"),
+                                ops.loggingOperation("b").withId("b").dependsOn("a"))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("a -> b -> a");
     }
@@ -129,14 +129,14 @@ class DependencyTests {
         String result = ops.executor.execute(Operation.of(
                         "outer",
                         outer -> outer.execute(Operation.of("middle", middle -> {
-                            assertRefused(
-                                    ops.logging("inner").withId("inner").dependsOn("outer"),
+                            assertRejected(
+                                    ops.loggingOperation("inner").withId("inner").dependsOn("outer"),
                                     Reason.CYCLE,
                                     "inner",
                                     "outer",
                                     "inner");
                             assertThatThrownBy(() ->
-                                            middle.execute(ops.logging("inner").dependsOn("outer")))
+                                            middle.execute(ops.loggingOperation("inner").dependsOn("outer")))
                                     .isInstanceOf(OperationRejectedException.class);
                             return "done";
                         })))
@@ -147,14 +147,14 @@ class DependencyTests {
 
     @Test
     void rejectedBatchLeavesNoState() throws Exception {
-        ops.occupy();
+        ops.occupySlot();
         assertThatThrownBy(() -> ops.executor.submitAll(List.of(
-                        ops.logging("a").withId("a"),
-                        ops.logging("b").withId("b").dependsOn("a"),
-                        ops.logging("twice").withId("a"))))
+                        ops.loggingOperation("a").withId("a"),
+                        ops.loggingOperation("b").withId("b").dependsOn("a"),
+                        ops.loggingOperation("twice").withId("a"))))
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(Reason.DUPLICATE));
+                        rejection -> assertThat(rejection.reason()).isEqualTo(Reason.DUPLICATE));
         assertThat(ops.executor.find("b")).isEmpty();
         assertThat(ops.executor.counts().remaining()).isEqualTo(1024);
         assertThat(ops.executor.submitAll(List.of())).isEmpty();

@@ -70,7 +70,7 @@ class FailingExtensionsTests {
 
     @Test
     void failingObserversAndHooksDoNotAffectOperations() throws Exception {
-        Surrounding broken = new Surrounding() {
+        Surrounding failingSurrounding = new Surrounding() {
             @Override
             public Scope enter() {
                 if (log.size() % 2 == 0) {
@@ -105,7 +105,7 @@ class FailingExtensionsTests {
                     if (created.getAndIncrement() % 3 == 0) {
                         throw new IllegalStateException("broken");
                     }
-                    return broken;
+                    return failingSurrounding;
                 })
                 .build()) {
             for (int i = 0; i < 9; i++) {
@@ -179,9 +179,9 @@ class FailingExtensionsTests {
         VirtualTime time = new VirtualTime();
         try (AtomicOperationExecutor executor =
                 new OperationExecutorBuilder().timeSource(time).scheduler(time).build()) {
-            int late = 0;
+            int timeoutCount = 0;
             for (int round = 0; round < 1_000; round++) {
-                AtomicInteger undone = new AtomicInteger();
+                AtomicInteger rollbackCount = new AtomicInteger();
                 CountDownLatch started = new CountDownLatch(1);
                 CountDownLatch proceed = new CountDownLatch(1);
                 OperationHandle<String> handle = executor.submit(Operation.of("races", context -> {
@@ -190,22 +190,22 @@ class FailingExtensionsTests {
                             return "in time";
                         })
                         .withTimeout(Duration.ofSeconds(1))
-                        .withRollback(context -> undone.incrementAndGet()));
+                        .withRollback(context -> rollbackCount.incrementAndGet()));
                 started.await();
-                Future<?> clock = clockThread.submit(() -> time.advance(Duration.ofSeconds(1)));
+                Future<?> clockAdvance = clockThread.submit(() -> time.advance(Duration.ofSeconds(1)));
                 proceed.countDown();
                 OperationReport report = handle.settled().get(20, TimeUnit.SECONDS);
-                clock.get();
+                clockAdvance.get();
                 boolean timedOut = report.outcome() == OperationOutcome.TIMED_OUT;
-                late += timedOut ? 1 : 0;
+                timeoutCount += timedOut ? 1 : 0;
                 assertThat(handle.result().isCompletedExceptionally()).isEqualTo(timedOut);
-                assertThat(undone).hasValue(timedOut ? 1 : 0);
+                assertThat(rollbackCount).hasValue(timedOut ? 1 : 0);
                 assertThat(executor.<Boolean>submit(Operation.of("next", context -> Thread.interrupted()))
                                 .await())
                         .as("an interrupt leaks into the next operation")
                         .isFalse();
             }
-            System.out.println("timeouts that fired before the body returned: " + late + " of 1000");
+            System.out.println("timeouts that fired before the body returned: " + timeoutCount + " of 1000");
         } finally {
             clockThread.shutdown();
         }

@@ -11,13 +11,13 @@ class HandleConcurrencyTests {
 
     @Test
     void handleIsLinearizable() {
-        ConcurrencyCheck.stress(HandleSubject.class, HandleSpecification.class, 10);
+        ConcurrencyCheck.runStressTest(HandleSubject.class, HandleSpecification.class, 10);
     }
 
     /** Validates the check itself, using a specification that is wrong about cancellations. */
     @Test
     void faultyCancellationIsDetected() {
-        assertThatThrownBy(() -> ConcurrencyCheck.stress(HandleSubject.class, FaultySpecification.class, 50))
+        assertThatThrownBy(() -> ConcurrencyCheck.runStressTest(HandleSubject.class, FaultySpecification.class, 50))
                 .isInstanceOf(LincheckAssertionError.class);
     }
 

@@ -72,7 +72,7 @@ public class HandleSubject {
     }
 
     @Validate
-    public void eachHandleCompletesAndSettlesOnce() {
+    public void assertEachHandleSettlesOnce() {
         int expectedSettled = (running.state() == OperationState.SETTLED ? 1 : 0)
                 + (queued.state() == OperationState.SETTLED ? 1 : 0);
         int expectedResults =

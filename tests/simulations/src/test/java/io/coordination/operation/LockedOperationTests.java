@@ -51,7 +51,7 @@ class LockedOperationTests {
     @Test
     void leaseIsHeldDuringBodyAndRollback() {
         assertThatThrownBy(() -> executor.execute(Operation.<String>of("sell", context -> {
-                            log.add("body " + locks.current().isPresent() + " " + holdsLease(context));
+                            log.add("body " + locks.current().isPresent() + " " + hasLease(context));
                             throw new IllegalStateException("sold out");
                         })
                         .withLock(SEAT, OPTIONS)
@@ -62,17 +62,17 @@ class LockedOperationTests {
         assertThat(locks.locks()).isEmpty();
     }
 
-    private static boolean holdsLease(OperationContext context) {
+    private static boolean hasLease(OperationContext context) {
         return context.lease().isPresent();
     }
 
     @Test
     void lostLeaseCancelsBodyAndRollbackGetsNewLease() throws Exception {
-        CountDownLatch inside = new CountDownLatch(1);
-        AtomicReference<FencingToken> first = new AtomicReference<>();
+        CountDownLatch bodyStarted = new CountDownLatch(1);
+        AtomicReference<FencingToken> firstToken = new AtomicReference<>();
         OperationHandle<String> handle = executor.submit(Operation.<String>of("sell", context -> {
-                    first.set(context.lease().orElseThrow().token());
-                    inside.countDown();
+                    firstToken.set(context.lease().orElseThrow().token());
+                    bodyStarted.countDown();
                     new CountDownLatch(1).await();
                     return "never";
                 })
@@ -82,9 +82,9 @@ class LockedOperationTests {
                     Lease lease = context.lease();
                     assertThat(lease).isNotNull();
                     lease.ensureHeld();
-                    log.add("undone " + (lease.token().compareTo(first.get()) > 0) + " " + context.reason());
+                    log.add("undone " + (lease.token().compareTo(firstToken.get()) > 0) + " " + context.reason());
                 }));
-        inside.await();
+        bodyStarted.await();
         time.advance(Duration.ofSeconds(10));
         assertThatThrownBy(handle::await).isInstanceOf(LeaseLostException.class);
         OperationReport report = handle.settled().get(30, TimeUnit.SECONDS);
@@ -96,9 +96,9 @@ class LockedOperationTests {
 
     @Test
     void rollbackWithoutLeaseIsReportedAsFailed() throws Exception {
-        CountDownLatch inside = new CountDownLatch(1);
+        CountDownLatch bodyStarted = new CountDownLatch(1);
         OperationHandle<String> handle = executor.submit(Operation.<String>of("sell", context -> {
-                    inside.countDown();
+                    bodyStarted.countDown();
                     new CountDownLatch(1).await();
                     return "never";
                 })
@@ -106,7 +106,7 @@ class LockedOperationTests {
                 .withOptions(options -> options.withRollbackAttempts(1))
                 .withLock(SEAT, OPTIONS.withWaitAtMost(Duration.ZERO))
                 .withRollback(context -> log.add("undone")));
-        inside.await();
+        bodyStarted.await();
         // Another caller is waiting for the lease, and acquires it before the rollback starts
         CompletableFuture<Lease> other = locks.acquireAsync(
                 SEAT, OPTIONS.withWaitAtMost(Duration.ofDays(1)).withMaximumHold(Duration.ofDays(1)));

@@ -1,7 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,30 +32,30 @@ class NestedInRollbackTests {
     }
 
     /** Returns an operation whose rollback runs another operation, which in turn runs a third. */
-    private Operation<String> withNestedRollback() {
-        return Operation.of("outer", context -> ops.waitForInterrupt())
+    private Operation<String> operationWithNestedRollback() {
+        return Operation.of("outer", context -> ops.blockUntilInterrupted())
                 .withTimeout(SECOND)
                 .withOptions(options -> options.withRollbackAttempts(1))
-                .withRollback(undo -> ops.executor.execute(Operation.of("cleanup", context -> {
+                .withRollback(rollbackContext -> ops.executor.execute(Operation.of("cleanup", context -> {
                     ops.log.add("cleanup, cancelled " + context.isCancelled());
-                    return context.execute(ops.logging("nested cleanup"));
+                    return context.execute(ops.loggingOperation("nested cleanup"));
                 })));
     }
 
     @Test
     void nestedOperationsRunAfterTimeout() throws Exception {
-        OperationHandle<String> outer = ops.submitAndAwaitEntry(withNestedRollback());
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(operationWithNestedRollback());
         ops.time.advance(SECOND);
         assertThatThrownBy(outer::await).isInstanceOf(OperationTimeoutException.class);
-        assertThat(report(outer).rollbackFailed()).isFalse();
+        assertThat(awaitReport(outer).rollbackFailed()).isFalse();
         assertThat(ops.log).containsExactly("cleanup, cancelled false", "nested cleanup");
     }
 
     @Test
     void nestedOperationsRunAfterCancellation() throws Exception {
-        OperationHandle<String> outer = ops.submitAndAwaitEntry(withNestedRollback());
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(operationWithNestedRollback());
         outer.cancel("no longer needed");
-        assertThat(report(outer).rollbackFailed()).isFalse();
+        assertThat(awaitReport(outer).rollbackFailed()).isFalse();
         assertThat(ops.log).containsExactly("cleanup, cancelled false", "nested cleanup");
     }
 
@@ -63,9 +63,9 @@ class NestedInRollbackTests {
     void cancellationDoesNotAffectRollbackBeforeRetry() throws Exception {
         AtomicBoolean wasCancelled = new AtomicBoolean();
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
-                    context.execute(ops.logging("step")
+                    context.execute(ops.loggingOperation("step")
                             .withOptions(options -> options.withRollbackAttempts(1))
-                            .withRollback(undo -> ops.executor.execute(Operation.of("cleanup", nestedContext -> {
+                            .withRollback(rollbackContext -> ops.executor.execute(Operation.of("cleanup", nestedContext -> {
                                 String result = ops.blockUntilReleased();
                                 wasCancelled.set(nestedContext.isCancelled());
                                 return result;
@@ -76,7 +76,7 @@ class NestedInRollbackTests {
         assertThat(outer.cancel("no longer needed")).isTrue();
         assertThatThrownBy(outer::await).isInstanceOf(OperationCancelledException.class);
         ops.release();
-        assertThat(report(outer).rollbackFailed()).isFalse();
+        assertThat(awaitReport(outer).rollbackFailed()).isFalse();
         assertThat(wasCancelled).isFalse();
         assertThat(ops.log).containsExactly("step");
     }
@@ -85,7 +85,7 @@ class NestedInRollbackTests {
     void rollbackBeforeRetryCanRunOperations() throws Exception {
         OperationHandle<Integer> outer = ops.executor.submit(Operation.of("outer", context -> {
                     context.execute(
-                            ops.logging("step").withRollback(undo -> ops.executor.execute(ops.logging("undo step"))));
+                            ops.loggingOperation("step").withRollback(rollbackContext -> ops.executor.execute(ops.loggingOperation("undo step"))));
                     if (context.attempt() == 1) {
                         throw new IllegalStateException("first attempt");
                     }
@@ -97,16 +97,16 @@ class NestedInRollbackTests {
             ops.time.advance(Duration.ZERO);
         }
         assertThat(outer.await()).isEqualTo(2);
-        assertThat(report(outer).rollbackFailed()).isFalse();
+        assertThat(awaitReport(outer).rollbackFailed()).isFalse();
         assertThat(ops.log).containsExactly("step", "undo step", "step");
     }
 
     @Test
-    void turnIsHeldUntilWorkStartedByRollbackEnds() throws Exception {
+    void slotIsHeldUntilWorkStartedByRollbackEnds() throws Exception {
         CompletableFuture<String> stage = new CompletableFuture<>();
         Thread caller = new Thread(() -> {
             try {
-                ops.executor.start(failingOperation("outer").withRollback(undo -> {
+                ops.executor.start(failingOperation("outer").withRollback(rollbackContext -> {
                     ops.executor.start(
                             Operation.ofAsync("nested", context -> stage).withTimeout(null));
                     ops.signalEntry();
@@ -121,7 +121,7 @@ class NestedInRollbackTests {
             Thread.onSpinWait();
         }
         assertThat(caller.isAlive()).isTrue();
-        OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next"));
+        OperationHandle<Boolean> next = ops.executor.submit(ops.loggingOperation("next"));
         assertThat(next.state()).isEqualTo(OperationState.QUEUED);
         stage.complete("done");
         assertThat(next.await()).isTrue();
@@ -131,7 +131,7 @@ class NestedInRollbackTests {
     void rollbackTimeoutCancelsOperationsItStarted() throws Exception {
         CompletableFuture<String> stage = new CompletableFuture<>();
         OperationHandle<String> outer = ops.submitAndAwaitEntry(failingOperation("outer")
-                .withRollback(undo -> {
+                .withRollback(rollbackContext -> {
                     ops.executor.start(Operation.ofAsync("nested", context -> {
                                 context.onCancel(() -> stage.completeExceptionally(context.cancellation()));
                                 return stage;
@@ -141,7 +141,7 @@ class NestedInRollbackTests {
                 })
                 .withOptions(options -> options.withRollbackTimeout(SECOND)));
         ops.time.advance(SECOND);
-        assertThat(report(outer).rollbacks())
+        assertThat(awaitReport(outer).rollbacks())
                 .singleElement()
                 .satisfies(rollback -> assertThat(rollback.timedOut()).isTrue());
         assertThat(stage).isCompletedExceptionally();
@@ -150,11 +150,11 @@ class NestedInRollbackTests {
     @Test
     void timeoutAppliesToOperationInsideRollback() throws Exception {
         OperationHandle<String> outer = ops.submitAndAwaitEntry(failingOperation("outer")
-                .withRollback(undo -> ops.executor.execute(Operation.of("nested", context -> ops.waitForInterrupt())
+                .withRollback(rollbackContext -> ops.executor.execute(Operation.of("nested", context -> ops.blockUntilInterrupted())
                         .withTimeout(SECOND)))
                 .withOptions(options -> options.withRollbackAttempts(1)));
         ops.time.advance(SECOND);
-        assertThat(report(outer).rollbacks()).singleElement().satisfies(rollback -> {
+        assertThat(awaitReport(outer).rollbacks()).singleElement().satisfies(rollback -> {
             assertThat(rollback.failure()).isInstanceOf(OperationTimeoutException.class);
             assertThat(rollback.timedOut()).isFalse();
         });

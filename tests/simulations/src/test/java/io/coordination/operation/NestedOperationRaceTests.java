@@ -67,7 +67,7 @@ class NestedOperationRaceTests {
     }
 
     @Test
-    void keyRequestedByTwoThreadsOfOneTurnIsReleased() throws Exception {
+    void keyRequestedByTwoThreadsOfOneOperationIsReleased() throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
             CountDownLatch started = new CountDownLatch(1);
             CountDownLatch proceed = new CountDownLatch(1);

@@ -1,7 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,7 +37,7 @@ class NestingTests {
 
     @Test
     void nestedIdCanBeReusedInNextAttempt() throws Exception {
-        Operation<Boolean> nested = ops.logging("nested").withId("nested").withRollback(undo -> ops.log.add("undone"));
+        Operation<Boolean> nested = ops.loggingOperation("nested").withId("nested").withRollback(rollbackContext -> ops.log.add("undone"));
         OperationHandle<Boolean> outer = ops.executor.submit(Operation.of("outer", context -> {
                     context.execute(nested);
                     if (context.attempt() == 1) {
@@ -57,14 +57,14 @@ class NestingTests {
     void failedNestedOperationIsRolledBackImmediately() throws Exception {
         OperationHandle<String> outer = ops.executor.submit(Operation.of("outer", context -> {
                     assertThatThrownBy(() -> context.execute(failingOperation("nested")
-                                    .withRollback(undo -> ops.log.add("undone " + undo.reason()))))
+                                    .withRollback(rollbackContext -> ops.log.add("undone " + rollbackContext.reason()))))
                             .hasMessage("nested broke");
                     ops.log.add("outer continues");
                     return "outer";
                 })
-                .withRollback(undo -> ops.log.add("never")));
+                .withRollback(rollbackContext -> ops.log.add("never")));
         assertThat(outer.await()).isEqualTo("outer");
-        assertThat(report(outer).rollbacks()).isEmpty();
+        assertThat(awaitReport(outer).rollbacks()).isEmpty();
         assertThat(ops.log).containsExactly("undone FAILED", "outer continues");
     }
 
@@ -73,7 +73,7 @@ class NestingTests {
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
                     context.execute(Operation.of("nested", nested -> {
                                 ops.log.add("remaining " + nested.remaining().orElseThrow());
-                                return ops.waitForInterrupt();
+                                return ops.blockUntilInterrupted();
                             })
                             .withTimeout(Duration.ofDays(1)));
                     return "never";
@@ -81,7 +81,7 @@ class NestingTests {
                 .withTimeout(SECOND));
         ops.time.advance(SECOND);
         assertThatThrownBy(outer::await).isInstanceOf(OperationTimeoutException.class);
-        assertThat(report(outer).body()).isEqualTo(BodyOutcome.FAILED);
+        assertThat(awaitReport(outer).body()).isEqualTo(BodyOutcome.FAILED);
         assertThat(ops.log).containsExactly("remaining PT1S");
     }
 
@@ -89,7 +89,7 @@ class NestingTests {
     void nestedTimeoutDoesNotInterruptOuterOperation() throws Exception {
         OperationHandle<Boolean> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
             OperationHandle<String> nested =
-                    context.start(Operation.of("nested", nestedContext -> ops.waitForInterrupt())
+                    context.start(Operation.of("nested", nestedContext -> ops.blockUntilInterrupted())
                             .withTimeout(SECOND));
             assertThatThrownBy(nested::await).isInstanceOf(OperationTimeoutException.class);
             return Thread.currentThread().isInterrupted() || context.isCancelled();
@@ -102,10 +102,10 @@ class NestingTests {
     void outerTimeoutPersistsAfterNestedOperationEnds() throws Exception {
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
                     assertThatThrownBy(() ->
-                                    context.execute(Operation.of("nested", nestedContext -> ops.waitForInterrupt())))
+                                    context.execute(Operation.of("nested", nestedContext -> ops.blockUntilInterrupted())))
                             .isInstanceOf(OperationCancelledException.class);
                     ops.log.add("interrupted " + Thread.currentThread().isInterrupted());
-                    assertThatThrownBy(() -> context.execute(ops.logging("too late")))
+                    assertThatThrownBy(() -> context.execute(ops.loggingOperation("too late")))
                             .isInstanceOf(OperationCancelledException.class)
                             .hasMessageContaining("outer");
                     return "late";
@@ -113,7 +113,7 @@ class NestingTests {
                 .withTimeout(SECOND));
         ops.time.advance(SECOND);
         assertThatThrownBy(outer::await).isInstanceOf(OperationTimeoutException.class);
-        assertThat(report(outer).late()).isTrue();
+        assertThat(awaitReport(outer).late()).isTrue();
         assertThat(ops.log).containsExactly("interrupted true");
     }
 
@@ -121,12 +121,12 @@ class NestingTests {
     void nestedKeyIsHeldUntilOutermostOperationEnds() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(3));
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
-            context.execute(ops.logging("nested").withKey("k"));
+            context.execute(ops.loggingOperation("nested").withKey("k"));
             return ops.blockUntilReleased();
         }));
         OperationHandle<Boolean> other =
-                ops.executor.submit(ops.logging("other").withKey("k"));
-        assertThat(ops.executor.submit(ops.logging("free")).await()).isTrue();
+                ops.executor.submit(ops.loggingOperation("other").withKey("k"));
+        assertThat(ops.executor.submit(ops.loggingOperation("free")).await()).isTrue();
         assertThat(other.state()).isEqualTo(OperationState.QUEUED);
         ops.release();
         assertThat(outer.await()).isEqualTo("late");
@@ -137,11 +137,11 @@ class NestingTests {
     void dependentStartsAfterOutermostOperationEnds() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(3));
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
-            context.execute(ops.logging("nested").withId("nested"));
+            context.execute(ops.loggingOperation("nested").withId("nested"));
             return ops.blockUntilReleased();
         }));
         OperationHandle<Boolean> after =
-                ops.executor.submit(ops.logging("after").dependsOn("nested"));
+                ops.executor.submit(ops.loggingOperation("after").dependsOn("nested"));
         assertThat(after.state()).isEqualTo(OperationState.WAITING);
         ops.release();
         assertThat(outer.await()).isEqualTo("late");
@@ -152,16 +152,16 @@ class NestingTests {
     void dependentIsSkippedIfOutermostOperationFails() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(3));
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
-            context.execute(ops.logging("nested").withId("nested"));
+            context.execute(ops.loggingOperation("nested").withId("nested"));
             ops.blockUntilReleased();
             throw new IllegalStateException("late");
         }));
         OperationHandle<Boolean> after =
-                ops.executor.submit(ops.logging("after").dependsOn("nested"));
+                ops.executor.submit(ops.loggingOperation("after").dependsOn("nested"));
         ops.release();
         assertThatThrownBy(outer::await).hasMessage("late");
         assertThatThrownBy(after::await).isInstanceOf(DependencyFailedException.class);
-        assertThat(ops.executor.submit(ops.logging("again").withId("nested")).await())
+        assertThat(ops.executor.submit(ops.loggingOperation("again").withId("nested")).await())
                 .isTrue();
     }
 
@@ -171,28 +171,28 @@ class NestingTests {
                 .hasMessage("first broke");
         AtomicReference<OperationHandle<Boolean>> skipped = new AtomicReference<>();
         ops.executor.execute(Operation.of("outer", context -> {
-            skipped.set(context.start(ops.logging("nested").withId("nested").dependsOn("first")));
+            skipped.set(context.start(ops.loggingOperation("nested").withId("nested").dependsOn("first")));
             return "outer";
         }));
         assertThatThrownBy(skipped.get()::await).isInstanceOf(DependencyFailedException.class);
         assertThat(skipped.get().state()).isEqualTo(OperationState.SETTLED);
         assertThat(skipped.get().cancel("too late")).isFalse();
-        assertThat(report(skipped.get()).outcome()).isEqualTo(OperationOutcome.SKIPPED);
+        assertThat(awaitReport(skipped.get()).outcome()).isEqualTo(OperationOutcome.SKIPPED);
     }
 
     @Test
-    void turnIsLentToCallerBoundOperation() throws Exception {
-        AtomicReference<Thread> ran = new AtomicReference<>();
-        CompletableFuture<OperationHandle<?>> bound = new CompletableFuture<>();
+    void slotIsLentToOperationRunningOnItsCallersThread() throws Exception {
+        AtomicReference<Thread> executingThread = new AtomicReference<>();
+        CompletableFuture<OperationHandle<?>> callerBoundHandle = new CompletableFuture<>();
         OperationHandle<String> lender = ops.submitAndAwaitEntry(Operation.of("lender", context -> {
             ops.signalEntry();
-            bound.get().result().get();
+            callerBoundHandle.get().result().get();
             return "lender";
         }));
         Thread caller = new Thread(() -> {
             try {
                 ops.executor.execute(Operation.of("bound", context -> {
-                            ran.set(Thread.currentThread());
+                            executingThread.set(Thread.currentThread());
                             return 1;
                         })
                         .withId("bound"));
@@ -204,16 +204,16 @@ class NestingTests {
         while (ops.executor.find("bound").isEmpty()) {
             Thread.onSpinWait();
         }
-        bound.complete(ops.executor.find("bound").orElseThrow());
+        callerBoundHandle.complete(ops.executor.find("bound").orElseThrow());
         assertThat(lender.await()).isEqualTo("lender");
-        assertThat(ran).hasValue(caller);
+        assertThat(executingThread).hasValue(caller);
     }
 
     @Test
-    void turnIsLentOnlyToAwaitedOperation() throws Exception {
+    void slotIsLentOnlyToAwaitedOperation() throws Exception {
         ops.executor.execute(Operation.of("lender", context -> {
-            ops.executor.submit(ops.logging("urgent").withPriority(Priority.CRITICAL));
-            OperationHandle<Boolean> awaited = ops.executor.submit(ops.logging("awaited"));
+            ops.executor.submit(ops.loggingOperation("urgent").withPriority(Priority.CRITICAL));
+            OperationHandle<Boolean> awaited = ops.executor.submit(ops.loggingOperation("awaited"));
             awaited.settled().join();
             return ops.log.add("lender");
         }));
@@ -224,7 +224,7 @@ class NestingTests {
     @Test
     void timedWaitTimesOut() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(3));
-        OperationHandle<String> blocker = ops.occupy();
+        OperationHandle<String> blocker = ops.occupySlot();
         OperationHandle<String> waiter = ops.executor.submit(Operation.of("waiter", context -> {
             ops.time.advance(SECOND);
             assertThatThrownBy(() -> blocker.result().get(0, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
@@ -248,18 +248,18 @@ class NestingTests {
         ops.time.advance(SECOND);
         assertThatThrownBy(lender::await).isInstanceOf(OperationTimeoutException.class);
         ops.release();
-        assertThat(report(lender).late()).isTrue();
+        assertThat(awaitReport(lender).late()).isTrue();
         assertThat(ops.log).containsExactly("late interrupted true");
     }
 
     @Test
-    void nothingStartsInsideFinishedBody() throws Exception {
+    void nestedOperationCannotStartAfterBodyReturns() throws Exception {
         AtomicReference<OperationContext> outerContext = new AtomicReference<>();
         ops.executor.execute(Operation.of("outer", context -> {
             outerContext.set(context);
             return "left";
         }));
-        assertThatThrownBy(() -> outerContext.get().start(ops.logging("late")))
+        assertThatThrownBy(() -> outerContext.get().start(ops.loggingOperation("late")))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("whose body has returned");
         assertThat(ops.log).isEmpty();
@@ -267,7 +267,7 @@ class NestingTests {
 
     @Test
     void pendingNestedRollbacksAreLimitedToTenThousand() throws Exception {
-        Operation<Integer> small = Operation.of("small", context -> 1).withRollback(undo -> ops.log.add("undone"));
+        Operation<Integer> small = Operation.of("small", context -> 1).withRollback(rollbackContext -> ops.log.add("undone"));
         assertThatThrownBy(() -> ops.executor.execute(Operation.of("outer", context -> {
                             for (int i = 0; i < 10_000; i++) {
                                 context.execute(small);
@@ -275,9 +275,9 @@ class NestingTests {
                             return context.execute(small);
                         })
                         .withTimeout(null)))
-                .isInstanceOfSatisfying(OperationRejectedException.class, refused -> {
-                    assertThat(refused.reason()).isEqualTo(Reason.QUEUE_FULL);
-                    assertThat(refused.getMessage()).contains("10000", "outer");
+                .isInstanceOfSatisfying(OperationRejectedException.class, rejection -> {
+                    assertThat(rejection.reason()).isEqualTo(Reason.QUEUE_FULL);
+                    assertThat(rejection.getMessage()).contains("10000", "outer");
                 });
         assertThat(ops.log).hasSize(10_000);
     }
@@ -285,19 +285,19 @@ class NestingTests {
     @Test
     void nestedOperationsWithSameKeyNeverOverlap() throws Exception {
         CompletableFuture<Void> first = new CompletableFuture<>();
-        CompletableFuture<Thread> body = new CompletableFuture<>();
+        CompletableFuture<Thread> bodyThread = new CompletableFuture<>();
         OperationHandle<String> outer = ops.executor.submit(Operation.of("outer", context -> {
             context.start(Operation.ofAsync("first", nestedContext -> first.thenRun(() -> ops.log.add("first is done")))
                     .withKey("key"));
-            body.complete(Thread.currentThread());
+            bodyThread.complete(Thread.currentThread());
             return context.execute(Operation.of("second", nestedContext -> {
                         // A nested operation may have the same key as its enclosing operation
-                        nestedContext.execute(ops.logging("within the second").withKey("key"));
+                        nestedContext.execute(ops.loggingOperation("within the second").withKey("key"));
                         return "second";
                     })
                     .withKey("key"));
         }));
-        while (body.get(30, TimeUnit.SECONDS).getState() == Thread.State.RUNNABLE) {
+        while (bodyThread.get(30, TimeUnit.SECONDS).getState() == Thread.State.RUNNABLE) {
             Thread.onSpinWait();
         }
         first.complete(null);
@@ -306,18 +306,18 @@ class NestingTests {
     }
 
     @Test
-    void turnIsNotLentWhileBorrowersKeyIsInUse() throws Exception {
+    void slotIsNotLentWhileBorrowersKeyIsInUse() throws Exception {
         CompletableFuture<Void> first = new CompletableFuture<>();
-        CompletableFuture<Thread> body = new CompletableFuture<>();
+        CompletableFuture<Thread> bodyThread = new CompletableFuture<>();
         OperationHandle<Boolean> outer = ops.executor.submit(Operation.of("outer", context -> {
             context.start(Operation.ofAsync("first", nestedContext -> first.thenRun(() -> ops.log.add("first is done")))
                     .withKey("key"));
             OperationHandle<Boolean> awaited =
-                    ops.executor.submit(ops.logging("awaited").withKey("key"));
-            body.complete(Thread.currentThread());
+                    ops.executor.submit(ops.loggingOperation("awaited").withKey("key"));
+            bodyThread.complete(Thread.currentThread());
             return awaited.await();
         }));
-        while (body.get(30, TimeUnit.SECONDS).getState() == Thread.State.RUNNABLE) {
+        while (bodyThread.get(30, TimeUnit.SECONDS).getState() == Thread.State.RUNNABLE) {
             Thread.onSpinWait();
         }
         first.complete(null);

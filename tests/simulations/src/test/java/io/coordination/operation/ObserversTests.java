@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,8 +41,8 @@ class ObserversTests {
     /** Records every event. */
     private final class RecordingObserver implements OperationObserver {
         @Override
-        public void rejected(String name, OperationRejectedException refusal) {
-            events.add("rejected " + name + " " + refusal.reason());
+        public void rejected(String name, OperationRejectedException rejection) {
+            events.add("rejected " + name + " " + rejection.reason());
         }
 
         @Override
@@ -93,20 +93,20 @@ class ObserversTests {
     @Test
     void observersAreNotifiedOnceInOrder() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new RecordingObserver()));
-        OperationHandle<String> stubborn =
+        OperationHandle<String> uninterruptible =
                 ops.submitAndAwaitEntry(Operation.of("stubborn", context -> ops.blockUntilReleased())
                         .withTimeout(Duration.ofSeconds(1))
-                        .withRollback(undo -> ops.log.add("undone")));
+                        .withRollback(rollbackContext -> ops.log.add("undone")));
         OperationHandle<Boolean> queued =
-                ops.executor.submit(ops.logging("queued").withPriority(Priority.HIGH));
-        OperationHandle<Boolean> cancelled = ops.executor.submit(ops.logging("cancelled"));
+                ops.executor.submit(ops.loggingOperation("queued").withPriority(Priority.HIGH));
+        OperationHandle<Boolean> cancelled = ops.executor.submit(ops.loggingOperation("cancelled"));
         cancelled.cancel("not wanted");
-        assertThatThrownBy(() -> ops.executor.submit(ops.logging("refused").dependsOn("unknown")))
+        assertThatThrownBy(() -> ops.executor.submit(ops.loggingOperation("refused").dependsOn("unknown")))
                 .isInstanceOf(OperationRejectedException.class);
         ops.time.advance(Duration.ofSeconds(10));
         ops.release();
-        report(stubborn);
-        report(queued);
+        awaitReport(uninterruptible);
+        awaitReport(queued);
         awaitEvent("settled queued");
         ops.close();
         assertThat(events)
@@ -125,13 +125,13 @@ class ObserversTests {
     void observersAreNotifiedOfAbandonedRollback() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new RecordingObserver()));
         OperationHandle<String> failing = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
-                    context.execute(ops.logging("step").withRollback(undo -> ops.blockUntilReleased()));
+                    context.execute(ops.loggingOperation("step").withRollback(rollbackContext -> ops.blockUntilReleased()));
                     throw new IllegalStateException("broken");
                 })
                 .withOptions(options -> options.withCancelGrace(Duration.ofSeconds(5))));
         ops.time.advance(Duration.ofSeconds(35));
         ops.release();
-        report(failing);
+        awaitReport(failing);
         awaitEvent("settled fails");
         ops.close();
         assertThat(events)
@@ -146,8 +146,8 @@ class ObserversTests {
     void throwingObserverAffectsNothingElse() throws Exception {
         ops = new OperationsUnderTest(
                 new OperationExecutorBuilder().observer(new ThrowingObserver()).observer(new RecordingObserver()));
-        assertThat(ops.executor.execute(ops.logging("first"))).isTrue();
-        assertThat(ops.executor.execute(ops.logging("second"))).isTrue();
+        assertThat(ops.executor.execute(ops.loggingOperation("first"))).isTrue();
+        assertThat(ops.executor.execute(ops.loggingOperation("second"))).isTrue();
         assertThat(events)
                 .containsExactly(
                         "started first MEDIUM PT0S",
@@ -157,7 +157,7 @@ class ObserversTests {
     }
 
     @Test
-    void throwingSurroundingsDoNotFailOperations() throws Exception {
+    void failingContextPropagationDoesNotFailOperations() throws Exception {
         List<Surrounding> broken = List.of(
                 () -> {
                     throw new IllegalStateException("cannot enter");
@@ -174,19 +174,19 @@ class ObserversTests {
         for (Surrounding surrounding : broken) {
             ops.close();
             ops = new OperationsUnderTest(new OperationExecutorBuilder().surroundings((id, operation) -> surrounding));
-            assertThat(ops.executor.execute(ops.logging("first"))).isTrue();
-            assertThat(ops.executor.submit(ops.logging("second")).await()).isTrue();
+            assertThat(ops.executor.execute(ops.loggingOperation("first"))).isTrue();
+            assertThat(ops.executor.submit(ops.loggingOperation("second")).await()).isTrue();
             assertThat(ops.executor.current()).isEmpty();
         }
         ops.close();
         ops = new OperationsUnderTest(new OperationExecutorBuilder().surroundings((id, operation) -> {
             throw new NoClassDefFoundError("cannot be created");
         }));
-        assertThat(ops.executor.execute(ops.logging("third"))).isTrue();
+        assertThat(ops.executor.execute(ops.loggingOperation("third"))).isTrue();
     }
 
     @Test
-    void surroundingsWrapEachAttemptAndRollback() {
+    void contextIsPropagatedToEachAttemptAndRollback() {
         Surrounding surrounding = new Surrounding() {
             @Override
             public Scope enter() {
@@ -204,36 +204,36 @@ class ObserversTests {
                             ops.log.add("attempt " + context.attempt());
                             throw new IllegalStateException("broken");
                         })
-                        .withRollback(undo -> ops.log.add("undone"))))
+                        .withRollback(rollbackContext -> ops.log.add("undone"))))
                 .hasMessage("broken");
         assertThat(ops.log).containsExactly("enter", "attempt 1", "close", "enter", "undone", "close", "ended FAILED");
     }
 
     @Test
-    void rejectedWorkerFailsOperationAndFreesTurn() throws Exception {
+    void rejectedWorkerFailsOperationAndFreesSlot() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().workers(task -> {
             throw new RejectedExecutionException("no thread");
         }));
         OperationHandle<Boolean> handle =
-                ops.executor.submit(ops.logging("body").withRollback(undo -> ops.log.add("undone")));
+                ops.executor.submit(ops.loggingOperation("body").withRollback(rollbackContext -> ops.log.add("undone")));
         assertThatThrownBy(handle::await)
                 .isInstanceOf(RejectedExecutionException.class)
                 .hasMessage("no thread");
-        OperationReport report = report(handle);
+        OperationReport report = awaitReport(handle);
         assertThat(report.outcome()).isEqualTo(OperationOutcome.FAILED);
         assertThat(report.body()).isEqualTo(BodyOutcome.NOT_STARTED);
         assertThat(ops.log).isEmpty();
-        assertThat(ops.executor.execute(ops.logging("next"))).isTrue();
+        assertThat(ops.executor.execute(ops.loggingOperation("next"))).isTrue();
     }
 
     @Test
-    void threadCreationErrorFailsOperationAndFreesTurn() throws Exception {
+    void threadCreationErrorFailsOperationAndFreesSlot() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().workers(task -> {
             throw new InternalError("unable to create native thread");
         }));
-        OperationHandle<Boolean> handle = ops.executor.submit(ops.logging("body"));
+        OperationHandle<Boolean> handle = ops.executor.submit(ops.loggingOperation("body"));
         assertThatThrownBy(handle::await).isInstanceOf(InternalError.class);
-        assertThat(ops.executor.execute(ops.logging("next"))).isTrue();
+        assertThat(ops.executor.execute(ops.loggingOperation("next"))).isTrue();
     }
 
     /** With concurrency and keys, there can be free slots that no queued operation is able to use. */
@@ -244,7 +244,7 @@ class ObserversTests {
         ops.submitAndAwaitEntry(Operation.of("holder", context -> ops.blockUntilReleased())
                 .withKey("k")
                 .withTimeout(null));
-        ops.executor.submit(ops.logging("waiter").withKey("k"));
+        ops.executor.submit(ops.loggingOperation("waiter").withKey("k"));
         ops.time.advance(Duration.ofSeconds(59));
         assertThat(events).containsExactly("started holder MEDIUM PT0S");
         ops.time.advance(Duration.ofMinutes(10));
@@ -254,10 +254,10 @@ class ObserversTests {
     @Test
     void longRunningOperationAloneIsNotAStall() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new RecordingObserver()));
-        ops.occupy();
-        ops.executor.submit(ops.logging("waits").dependsOn("occupies"));
+        ops.occupySlot();
+        ops.executor.submit(ops.loggingOperation("waits").dependsOn("occupies"));
         ops.time.advance(Duration.ofMinutes(10));
-        OperationHandle<?> queued = ops.executor.submit(ops.logging("queued"));
+        OperationHandle<?> queued = ops.executor.submit(ops.loggingOperation("queued"));
         ops.time.advance(Duration.ofSeconds(59));
         assertThat(events).containsExactly("started occupies MEDIUM PT0S");
         queued.cancel("not wanted");

@@ -1,7 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,20 +55,20 @@ class OperationLeaseTests {
         workers.shutdown();
     }
 
-    private static FencingToken token(OperationContext context) {
+    private static FencingToken tokenOf(OperationContext context) {
         return context.lease().orElseThrow().token();
     }
 
     @Test
     void waitForLockCountsTowardTimeout() throws Exception {
         Lease other = locks.acquire(SEAT, OPTIONS.withMaximumHold(Duration.ofDays(1)));
-        OperationHandle<Boolean> handle = ops.executor.submit(ops.logging("body")
+        OperationHandle<Boolean> handle = ops.executor.submit(ops.loggingOperation("body")
                 .withLock(SEAT, OPTIONS.withWaitAtMost(Duration.ofHours(1)))
                 .withTimeout(SECOND)
-                .withRollback(undo -> ops.log.add("undone")));
+                .withRollback(rollbackContext -> ops.log.add("undone")));
         time.advance(SECOND);
         assertThatThrownBy(handle::await).isInstanceOf(OperationTimeoutException.class);
-        OperationReport report = report(handle);
+        OperationReport report = awaitReport(handle);
         assertThat(report.body()).isEqualTo(BodyOutcome.NOT_STARTED);
         assertThat(report.attempts()).isZero();
         assertThat(ops.log).isEmpty();
@@ -80,10 +80,10 @@ class OperationLeaseTests {
         AtomicReference<FencingToken> first = new AtomicReference<>();
         OperationHandle<Boolean> handle = ops.executor.submit(Operation.of("retries", context -> {
                     if (context.attempt() == 1) {
-                        first.set(token(context));
+                        first.set(tokenOf(context));
                         throw new IllegalStateException("first");
                     }
-                    return token(context).equals(first.get());
+                    return tokenOf(context).equals(first.get());
                 })
                 .withLock(SEAT, OPTIONS)
                 .withOptions(options -> options.withRetries(1, Duration.ZERO)));
@@ -91,7 +91,7 @@ class OperationLeaseTests {
             time.advance(Duration.ZERO);
         }
         assertThat(handle.await()).isTrue();
-        report(handle);
+        awaitReport(handle);
         assertThat(locks.locks()).isEmpty();
     }
 
@@ -99,13 +99,13 @@ class OperationLeaseTests {
     void nestedOperationsAndRollbacksUseOuterLease() {
         AtomicReference<FencingToken> outer = new AtomicReference<>();
         assertThatThrownBy(() -> ops.executor.execute(Operation.of("outer", context -> {
-                            outer.set(token(context));
+                            outer.set(tokenOf(context));
                             context.execute(Operation.of(
                                             "nested",
                                             nested -> ops.log.add(
-                                                    "body " + token(nested).equals(outer.get())))
-                                    .withRollback(undo -> {
-                                        Lease lease = undo.lease();
+                                                    "body " + tokenOf(nested).equals(outer.get())))
+                                    .withRollback(rollbackContext -> {
+                                        Lease lease = rollbackContext.lease();
                                         ops.log.add("undo "
                                                 + (lease != null
                                                         && lease.token().equals(outer.get())));
@@ -123,12 +123,12 @@ class OperationLeaseTests {
         AtomicReference<FencingToken> nestedToken = new AtomicReference<>();
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
             context.execute(Operation.of("nested", nested -> {
-                        nestedToken.set(token(nested));
+                        nestedToken.set(tokenOf(nested));
                         return 1;
                     })
                     .withLock(SEAT, OPTIONS)
-                    .withRollback(undo -> {
-                        Lease lease = undo.lease();
+                    .withRollback(rollbackContext -> {
+                        Lease lease = rollbackContext.lease();
                         assertThat(lease).isNotNull();
                         lease.ensureHeld();
                         ops.log.add("undo " + (lease.token().compareTo(nestedToken.get()) > 0));
@@ -140,41 +140,41 @@ class OperationLeaseTests {
         assertThat(outer.result()).isNotDone();
         ops.release();
         assertThatThrownBy(outer::await).hasMessage("broken");
-        assertThat(report(outer).rollbackFailed()).isFalse();
+        assertThat(awaitReport(outer).rollbackFailed()).isFalse();
         assertThat(ops.log).containsExactly("undo true");
         assertThat(locks.locks()).isEmpty();
     }
 
     @Test
     void operationsInRollbackUseTheReplacementLease() throws Exception {
-        AtomicReference<FencingToken> lost = new AtomicReference<>();
+        AtomicReference<FencingToken> lostToken = new AtomicReference<>();
         OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("holds too long", context -> {
-                    lost.set(token(context));
-                    return ops.waitForInterrupt();
+                    lostToken.set(tokenOf(context));
+                    return ops.blockUntilInterrupted();
                 })
                 .withLock(SEAT, OPTIONS)
-                .withRollback(undo -> ops.executor.execute(Operation.of(
+                .withRollback(rollbackContext -> ops.executor.execute(Operation.of(
                         "undoes",
-                        context -> ops.log.add("later token " + (token(context).compareTo(lost.get()) > 0))))));
+                        context -> ops.log.add("later token " + (tokenOf(context).compareTo(lostToken.get()) > 0))))));
         time.advance(Duration.ofSeconds(10));
         assertThatThrownBy(handle::await).isInstanceOf(LeaseLostException.class);
-        assertThat(report(handle).rollbackFailed()).isFalse();
+        assertThat(awaitReport(handle).rollbackFailed()).isFalse();
         assertThat(ops.log).containsExactly("later token true");
     }
 
     @Test
     void minimumHoldOfExpiredLeaseDoesNotBlockRollback() throws Exception {
         OperationHandle<String> handle =
-                ops.submitAndAwaitEntry(Operation.of("pauses", context -> ops.waitForInterrupt())
+                ops.submitAndAwaitEntry(Operation.of("pauses", context -> ops.blockUntilInterrupted())
                         .withLock(
                                 SEAT,
                                 OPTIONS.withRenew(false)
                                         .withMinimumHold(Duration.ofHours(1))
                                         .withWaitAtMost(Duration.ZERO))
-                        .withRollback(undo -> ops.log.add("undone")));
+                        .withRollback(rollbackContext -> ops.log.add("undone")));
         time.advance(Duration.ofSeconds(5));
         assertThatThrownBy(handle::await).isInstanceOf(LeaseLostException.class);
-        assertThat(report(handle).rollbackFailed()).isFalse();
+        assertThat(awaitReport(handle).rollbackFailed()).isFalse();
         assertThat(ops.log).containsExactly("undone");
     }
 
@@ -185,9 +185,9 @@ class OperationLeaseTests {
                     throw new IllegalStateException("broken");
                 })
                 .withLock(SEAT, OPTIONS)
-                .withRollback(undo -> ops.log.add("undo " + (undo.lease() != null))));
+                .withRollback(rollbackContext -> ops.log.add("undo " + (rollbackContext.lease() != null))));
         assertThatThrownBy(handle::await).hasMessage("broken");
-        assertThat(report(handle).rollbackFailed()).isFalse();
+        assertThat(awaitReport(handle).rollbackFailed()).isFalse();
         assertThat(ops.log).containsExactly("undo true");
         assertThat(locks.locks()).isEmpty();
     }
@@ -200,13 +200,13 @@ class OperationLeaseTests {
                     return stage;
                 })
                 .withLock(SEAT, OPTIONS)
-                .withRollback(undo -> ops.log.add("undo " + undo.reason() + " " + undo.result())));
+                .withRollback(rollbackContext -> ops.log.add("undo " + rollbackContext.reason() + " " + rollbackContext.result())));
         assertThat(locks.locks()).hasSize(1);
         time.advance(Duration.ofSeconds(10));
         assertThatThrownBy(handle::await).isInstanceOf(LeaseLostException.class);
         assertThat(handle.settled()).isNotDone();
         stage.complete("late");
-        OperationReport report = report(handle);
+        OperationReport report = awaitReport(handle);
         assertThat(report.outcome()).isEqualTo(OperationOutcome.CANCELLED);
         assertThat(ops.log).singleElement().asString().startsWith("undo CANCELLED");
         assertThat(locks.locks()).isEmpty();
@@ -217,7 +217,7 @@ class OperationLeaseTests {
         OperationHandle<String> handle = ops.submitAndAwaitEntry(
                 Operation.of("stays", context -> ops.blockUntilReleased()).withLock(SEAT, OPTIONS));
         ops.executor.close();
-        assertThat(report(handle).body()).isEqualTo(BodyOutcome.STILL_RUNNING);
+        assertThat(awaitReport(handle).body()).isEqualTo(BodyOutcome.STILL_RUNNING);
         assertThat(locks.locks()).hasSize(1);
         ops.release();
         workers.shutdown();

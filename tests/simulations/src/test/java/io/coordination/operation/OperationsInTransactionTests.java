@@ -1,7 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -37,11 +37,11 @@ class OperationsInTransactionTests {
     }
 
     private Operation<Boolean> charge(String item) {
-        return ops.logging("charge " + item)
+        return ops.loggingOperation("charge " + item)
                 .withRollback(context -> ops.log.add("refund " + item + ", " + context.reason()));
     }
 
-    private static <T> Operation<T> failing(Operation<T> operation) {
+    private static <T> Operation<T> thenFail(Operation<T> operation) {
         return Operation.<T>of(operation.name(), context -> {
                     Object unused = operation.run(context);
                     throw new IllegalStateException("no paper");
@@ -62,9 +62,9 @@ class OperationsInTransactionTests {
     void keyIsHeldUntilTransactionEnds() throws Exception {
         List<OperationHandle<Boolean>> others = new ArrayList<>();
         transaction.commit(() -> {
-            ops.executor.execute(ops.logging("first").withKey("account"));
-            others.add(ops.executor.submit(ops.logging("other").withKey("account")));
-            ops.executor.submit(ops.logging("different key").withKey("else")).await();
+            ops.executor.execute(ops.loggingOperation("first").withKey("account"));
+            others.add(ops.executor.submit(ops.loggingOperation("other").withKey("account")));
+            ops.executor.submit(ops.loggingOperation("different key").withKey("else")).await();
             ops.log.add("rest");
         });
         others.get(0).await();
@@ -75,34 +75,34 @@ class OperationsInTransactionTests {
     @Test
     void transactionCanReuseItsOwnKeysAndIds() throws Exception {
         transaction.commit(() -> {
-            Operation<Boolean> first = ops.logging("first").withKey("a").withId("1");
+            Operation<Boolean> first = ops.loggingOperation("first").withKey("a").withId("1");
             ops.executor.execute(first);
             ops.executor.execute(first);
-            ops.executor.execute(ops.logging("second").withKey("a").dependsOn("1"));
+            ops.executor.execute(ops.loggingOperation("second").withKey("a").dependsOn("1"));
             ops.executor.execute(Operation.of(
                             "outer",
-                            context -> context.execute(ops.logging("nested")
+                            context -> context.execute(ops.loggingOperation("nested")
                                     .withKey("a")
                                     .dependsOn("1")
                                     .withId("2")))
                     .withKey("b"));
-            ops.executor.execute(ops.logging("last").withKey("b").dependsOn("2"));
+            ops.executor.execute(ops.loggingOperation("last").withKey("b").dependsOn("2"));
             transaction.commit(() ->
-                    ops.executor.execute(ops.logging("in a new transaction").withKey("a")));
+                    ops.executor.execute(ops.loggingOperation("in a new transaction").withKey("a")));
         });
         assertThat(ops.log).containsExactly("first", "first", "second", "nested", "last", "in a new transaction");
         assertThat(ops.executor.operations()).isEmpty();
     }
 
     @Test
-    void failuresAreRolledBackAfterTransactionInReverse() throws Exception {
-        for (boolean commits : new boolean[] {true, false}) {
+    void failedOperationsAreUndoneInReverseAfterTransaction() throws Exception {
+        for (boolean shouldCommit : new boolean[] {true, false}) {
             ops.log.clear();
             CallersTransaction.Body body = () -> {
-                executeAndCatch(failing(charge("a")));
-                executeAndCatch(failing(charge("b")));
+                executeAndCatch(thenFail(charge("a")));
+                executeAndCatch(thenFail(charge("b")));
             };
-            if (commits) {
+            if (shouldCommit) {
                 transaction.commit(body);
             } else {
                 transaction.rollBack(body);
@@ -129,7 +129,7 @@ class OperationsInTransactionTests {
         assertThat(ops.log)
                 .containsExactly(
                         "charge a", "charge separate", "charge b", "refund b, OUTER_FAILED", "refund a, OUTER_FAILED");
-        OperationReport report = report(handles.get(0));
+        OperationReport report = awaitReport(handles.get(0));
         assertThat(report.outcome()).isEqualTo(OperationOutcome.SUCCEEDED);
         assertThat(report.rollbacks()).hasSize(1);
     }
@@ -137,9 +137,9 @@ class OperationsInTransactionTests {
     @Test
     void nestedOperationIsUndoneWithFailingOuterOperation() throws Exception {
         transaction.commit(() ->
-                executeAndCatch(failing(Operation.of("outer", context -> context.execute(charge("within")))
+                executeAndCatch(thenFail(Operation.of("outer", context -> context.execute(charge("within")))
                         .withRollback(context -> {}))));
-        executeAndCatch(failing(Operation.of("outer", context -> {
+        executeAndCatch(thenFail(Operation.of("outer", context -> {
                     transaction.commit(() -> context.execute(charge("before")));
                     return true;
                 })
@@ -155,12 +155,12 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void operationWithNothingToHoldSettlesImmediately() throws Exception {
+    void operationReusingTransactionsKeySettlesImmediately() throws Exception {
         transaction.commit(() -> {
             OperationHandle<Boolean> first =
-                    ops.executor.start(ops.logging("first").withKey("account"));
+                    ops.executor.start(ops.loggingOperation("first").withKey("account"));
             assertThat(ops.executor
-                            .start(ops.logging("next").withKey("account"))
+                            .start(ops.loggingOperation("next").withKey("account"))
                             .state())
                     .isEqualTo(OperationState.SETTLED);
             assertThat(first.state()).isEqualTo(OperationState.RUNNING);
@@ -182,9 +182,9 @@ class OperationsInTransactionTests {
         new Thread(() -> {
                     try {
                         transaction.commit(() -> {
-                            ops.executor.execute(ops.logging("first").withKey(first));
+                            ops.executor.execute(ops.loggingOperation("first").withKey(first));
                             barrier.await();
-                            ops.executor.execute(ops.logging("second").withKey(second));
+                            ops.executor.execute(ops.loggingOperation("second").withKey(second));
                         });
                         outcome.complete("done");
                     } catch (Exception e) {
@@ -198,9 +198,9 @@ class OperationsInTransactionTests {
     @Test
     void awaitedOperationCanUseTransactionsKey() throws Exception {
         transaction.commit(() -> {
-            ops.executor.execute(ops.logging("first").withKey("account"));
+            ops.executor.execute(ops.loggingOperation("first").withKey("account"));
             OperationHandle<Boolean> other =
-                    ops.executor.submit(ops.logging("other").withKey("account"));
+                    ops.executor.submit(ops.loggingOperation("other").withKey("account"));
             other.await();
             assertThatExceptionOfType(OperationDeadlockException.class)
                     .isThrownBy(() -> other.settled().join());
@@ -221,7 +221,7 @@ class OperationsInTransactionTests {
                             .withKey("other"))
                     .await();
         });
-        OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next").withKey("account"));
+        OperationHandle<Boolean> next = ops.executor.submit(ops.loggingOperation("next").withKey("account"));
         assertThat(next.state()).isEqualTo(OperationState.QUEUED);
         work.complete("done");
         assertThat(handles.get(0).await()).isEqualTo("done");
@@ -240,14 +240,14 @@ class OperationsInTransactionTests {
         assertThatThrownBy(() -> handles.get(0).await())
                 .isInstanceOf(OperationCancelledException.class)
                 .hasMessageContaining("the transaction in which it was called was rolled back");
-        assertThat(report(handles.get(0)).late()).isTrue();
+        assertThat(awaitReport(handles.get(0)).late()).isTrue();
         assertThat(ops.log).containsExactly("undone, CANCELLED");
     }
 
     @Test
     void lockIsHeldUntilTransactionEnds() throws Exception {
         transaction.commit(() -> {
-            ops.executor.execute(ops.logging("locked").withLock(Resource.named("seat"), LockOptions.defaults()));
+            ops.executor.execute(ops.loggingOperation("locked").withLock(Resource.named("seat"), LockOptions.defaults()));
             assertThat(locks.locks()).hasSize(1);
         });
         assertThat(locks.locks()).isEmpty();
@@ -266,14 +266,14 @@ class OperationsInTransactionTests {
         });
         transaction.commit(() -> {
             assertThatExceptionOfType(OperationTimeoutException.class)
-                    .isThrownBy(() -> ops.executor.execute(Operation.of("slow", context -> ops.waitForInterrupt())
+                    .isThrownBy(() -> ops.executor.execute(Operation.of("slow", context -> ops.blockUntilInterrupted())
                             .withKey("account")
                             .withTimeout(SECOND)
                             .withRollback(context -> ops.log.add("undone"))));
             timer.join();
             logDuringTransaction.addAll(ops.log);
         });
-        ops.executor.execute(ops.logging("next").withKey("account"));
+        ops.executor.execute(ops.loggingOperation("next").withKey("account"));
         assertThat(logDuringTransaction).isEmpty();
         assertThat(ops.log).containsExactly("undone", "next");
     }

@@ -57,18 +57,18 @@ final class OperationsUnderTest implements AutoCloseable {
     }
 
     /** Blocks until interrupted. */
-    String waitForInterrupt() throws InterruptedException {
+    String blockUntilInterrupted() throws InterruptedException {
         entered.release();
         new CountDownLatch(1).await();
         return "never";
     }
 
-    Operation<Boolean> logging(String name) {
+    Operation<Boolean> loggingOperation(String name) {
         return Operation.of(name, context -> log.add(name));
     }
 
     /** Occupies an execution slot with an operation that blocks until it is released or cancelled. */
-    OperationHandle<String> occupy() throws InterruptedException {
+    OperationHandle<String> occupySlot() throws InterruptedException {
         return submitAndAwaitEntry(Operation.of("occupies", context -> {
                     entered.release();
                     released.await();
@@ -89,7 +89,7 @@ final class OperationsUnderTest implements AutoCloseable {
     }
 
     /** Whether a body or rollback has signaled that it started. Consumes the signal. */
-    boolean hasEntered() {
+    boolean tryConsumeEntrySignal() {
         return entered.tryAcquire();
     }
 
@@ -106,7 +106,7 @@ final class OperationsUnderTest implements AutoCloseable {
         }
     }
 
-    static OperationReport report(OperationHandle<?> handle) throws Exception {
+    static OperationReport awaitReport(OperationHandle<?> handle) throws Exception {
         return handle.settled().get(30, TimeUnit.SECONDS);
     }
 

@@ -31,41 +31,41 @@ class QueueAdmissionTests {
         executor.close();
     }
 
-    private void occupy(OperationExecutorBuilder builder) throws InterruptedException {
+    private void createBusyExecutor(OperationExecutorBuilder builder) throws InterruptedException {
         executor = builder.build();
-        CountDownLatch inside = new CountDownLatch(1);
+        CountDownLatch bodyStarted = new CountDownLatch(1);
         executor.submit(Operation.of("occupies", context -> {
-                    inside.countDown();
+                    bodyStarted.countDown();
                     proceed.await();
                     return "done";
                 })
                 .withId("occupies"));
-        inside.await();
+        bodyStarted.await();
     }
 
     private Operation<Boolean> loggingOperation(String name) {
         return Operation.of(name, context -> log.add(name));
     }
 
-    private void assertRefused(Operation<?> operation, Reason reason) {
+    private void assertRejected(Operation<?> operation, Reason reason) {
         assertThatThrownBy(() -> executor.submit(operation))
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(reason));
+                        rejection -> assertThat(rejection.reason()).isEqualTo(reason));
     }
 
     @Test
     void fullQueueReservesCapacityForCriticalOperations() throws Exception {
-        occupy(new OperationExecutorBuilder().queueCapacity(3).reservedForCritical(1));
+        createBusyExecutor(new OperationExecutorBuilder().queueCapacity(3).reservedForCritical(1));
         executor.submit(loggingOperation("a"));
         executor.submit(loggingOperation("b"));
-        assertRefused(loggingOperation("c"), Reason.QUEUE_FULL);
+        assertRejected(loggingOperation("c"), Reason.QUEUE_FULL);
         assertThatThrownBy(() -> executor.submit(loggingOperation("c")))
                 .hasMessageContaining(
                         "is full: it holds 3 operations, with 1 of its places reserved for critical operations.");
         OperationHandle<?> critical =
                 executor.submit(loggingOperation("critical").withPriority(Priority.CRITICAL));
-        assertRefused(loggingOperation("more critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
+        assertRejected(loggingOperation("more critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
         assertThat(executor.counts().remaining()).isZero();
         proceed.countDown();
         critical.settled().get(30, TimeUnit.SECONDS);
@@ -73,37 +73,37 @@ class QueueAdmissionTests {
     }
 
     @Test
-    void criticalOperationWithFreeTurnBypassesQueue() throws Exception {
-        occupy(new OperationExecutorBuilder().concurrency(2).queueCapacity(1).reservedForCritical(0));
+    void criticalOperationWithFreeSlotBypassesQueue() throws Exception {
+        createBusyExecutor(new OperationExecutorBuilder().concurrency(2).queueCapacity(1).reservedForCritical(0));
         OperationHandle<?> queued = executor.submit(loggingOperation("queued"));
         assertThat(executor.submit(loggingOperation("critical").withPriority(Priority.CRITICAL))
                         .await())
                 .isTrue();
         assertThat(queued.state()).isEqualTo(OperationState.QUEUED);
-        assertRefused(loggingOperation("no capacity"), Reason.QUEUE_FULL);
+        assertRejected(loggingOperation("no capacity"), Reason.QUEUE_FULL);
     }
 
     @Test
     void newestLowestPriorityOperationIsEvicted() throws Exception {
-        occupy(new OperationExecutorBuilder()
+        createBusyExecutor(new OperationExecutorBuilder()
                 .queueCapacity(3)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.EVICT_LOWEST));
         OperationHandle<?> older = executor.submit(loggingOperation("older").withPriority(Priority.LOW));
-        OperationHandle<?> younger = executor.submit(loggingOperation("younger").withPriority(Priority.LOW));
+        OperationHandle<?> newer = executor.submit(loggingOperation("younger").withPriority(Priority.LOW));
         executor.submit(loggingOperation("medium"));
-        assertRefused(loggingOperation("low").withPriority(Priority.LOW), Reason.QUEUE_FULL);
+        assertRejected(loggingOperation("low").withPriority(Priority.LOW), Reason.QUEUE_FULL);
         executor.submit(loggingOperation("high").withPriority(Priority.HIGH));
-        assertThatThrownBy(younger::await)
+        assertThatThrownBy(newer::await)
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(Reason.EVICTED));
+                        rejection -> assertThat(rejection.reason()).isEqualTo(Reason.EVICTED));
         assertThat(older.state()).isEqualTo(OperationState.QUEUED);
     }
 
     @Test
     void dependencyIsNotEvictedForItsDependent() throws Exception {
-        occupy(new OperationExecutorBuilder()
+        createBusyExecutor(new OperationExecutorBuilder()
                 .queueCapacity(3)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.EVICT_LOWEST));
@@ -114,7 +114,7 @@ class QueueAdmissionTests {
         OperationHandle<Boolean> urgent =
                 executor.submit(loggingOperation("urgent").dependsOn("second").withPriority(Priority.HIGH));
         assertThatThrownBy(other::await).isInstanceOf(OperationRejectedException.class);
-        assertRefused(
+        assertRejected(
                 loggingOperation("more urgent").dependsOn(urgent.id()).withPriority(Priority.CRITICAL),
                 Reason.QUEUE_FULL);
         proceed.countDown();
@@ -124,7 +124,7 @@ class QueueAdmissionTests {
 
     @Test
     void waitingSubmitterIsAdmittedWhenCapacityFrees() throws Exception {
-        occupy(new OperationExecutorBuilder()
+        createBusyExecutor(new OperationExecutorBuilder()
                 .queueCapacity(1)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
@@ -145,7 +145,7 @@ class QueueAdmissionTests {
 
     @Test
     void waitingSubmittersWithSameIdAreJoined() throws Exception {
-        occupy(new OperationExecutorBuilder()
+        createBusyExecutor(new OperationExecutorBuilder()
                 .queueCapacity(1)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
@@ -164,8 +164,8 @@ class QueueAdmissionTests {
             Thread submitter = new Thread(() -> {
                 try {
                     submission.complete(executor.submit(joining));
-                } catch (RuntimeException refused) {
-                    submission.completeExceptionally(refused);
+                } catch (RuntimeException rejection) {
+                    submission.completeExceptionally(rejection);
                 }
                 bothReady.countDown();
             });
@@ -183,14 +183,14 @@ class QueueAdmissionTests {
     }
 
     @Test
-    void waitForCapacityTimesOutAndIsSkippedInsideTurn() throws Exception {
-        occupy(new OperationExecutorBuilder()
+    void waitForCapacityTimesOutAndIsSkippedInsideOperation() throws Exception {
+        createBusyExecutor(new OperationExecutorBuilder()
                 .queueCapacity(1)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
                 .offerTimeout(Duration.ofMillis(1)));
         executor.submit(loggingOperation("queued"));
-        assertRefused(loggingOperation("too many"), Reason.QUEUE_FULL);
+        assertRejected(loggingOperation("too many"), Reason.QUEUE_FULL);
         executor.close();
         executor = new OperationExecutorBuilder()
                 .queueCapacity(1)
@@ -200,17 +200,17 @@ class QueueAdmissionTests {
                 .build();
         executor.execute(Operation.of("within", context -> {
             executor.submit(loggingOperation("queued"));
-            assertRefused(loggingOperation("too many"), Reason.QUEUE_FULL);
+            assertRejected(loggingOperation("too many"), Reason.QUEUE_FULL);
             return "done";
         }));
     }
 
     @Test
     void duplicateIdIsRejectedJoinedOrReplaced() throws Exception {
-        occupy(new OperationExecutorBuilder());
+        createBusyExecutor(new OperationExecutorBuilder());
         OperationHandle<Boolean> first =
                 executor.submit(loggingOperation("first").withId("x"));
-        assertRefused(loggingOperation("second").withId("x"), Reason.DUPLICATE);
+        assertRejected(loggingOperation("second").withId("x"), Reason.DUPLICATE);
         assertThat(executor.submit(loggingOperation("joins")
                         .withId("x")
                         .withOptions(o -> o.withWhenDuplicate(WhenDuplicate.JOIN))))
@@ -218,7 +218,7 @@ class QueueAdmissionTests {
         OperationHandle<Boolean> third = executor.submit(
                 loggingOperation("replaces").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.REPLACE)));
         assertThatThrownBy(first::await).isInstanceOf(OperationCancelledException.class);
-        assertRefused(
+        assertRejected(
                 loggingOperation("replaces a running one")
                         .withId("occupies")
                         .withOptions(o -> o.withWhenDuplicate(WhenDuplicate.REPLACE)),
@@ -233,16 +233,16 @@ class QueueAdmissionTests {
 
     @Test
     void batchIsAcceptedAtomically() throws Exception {
-        occupy(new OperationExecutorBuilder().queueCapacity(3).reservedForCritical(0));
+        createBusyExecutor(new OperationExecutorBuilder().queueCapacity(3).reservedForCritical(0));
         assertThatThrownBy(() -> executor.submitAll(List.of(
                         loggingOperation("a"), loggingOperation("b"), loggingOperation("c"), loggingOperation("d"))))
                 .isInstanceOf(OperationRejectedException.class);
         assertThat(executor.counts().remaining()).isEqualTo(3);
         assertThatThrownBy(() -> executor.submitAll(List.of(
                         loggingOperation("a").withId("a"), loggingOperation("b").dependsOn("unknown"))))
-                .isInstanceOfSatisfying(OperationRejectedException.class, refused -> {
-                    assertThat(refused.reason()).isEqualTo(Reason.UNKNOWN_DEPENDENCY);
-                    assertThat(refused.path()).last().isEqualTo("unknown");
+                .isInstanceOfSatisfying(OperationRejectedException.class, rejection -> {
+                    assertThat(rejection.reason()).isEqualTo(Reason.UNKNOWN_DEPENDENCY);
+                    assertThat(rejection.path()).last().isEqualTo("unknown");
                 });
         assertThat(executor.find("a")).isEmpty();
         assertThat(executor.submitAll(List.of(
@@ -271,7 +271,7 @@ class QueueAdmissionTests {
     @Test
     void dependenciesAreLimitedToTenThousand() throws Exception {
         int count = Operation.MOST_DEPENDENCIES;
-        occupy(new OperationExecutorBuilder().queueCapacity(2 * count).remember(3 * count, Duration.ofMinutes(10)));
+        createBusyExecutor(new OperationExecutorBuilder().queueCapacity(2 * count).remember(3 * count, Duration.ofMinutes(10)));
         List<Operation<?>> first = new ArrayList<>();
         IntStream.range(0, count)
                 .forEach(i -> first.add(Operation.of("first", context -> 1).withId("f" + i)));
@@ -288,7 +288,7 @@ class QueueAdmissionTests {
     @Test
     void longDependencyChainIsSkippedWithoutRecursion() throws Exception {
         int count = 10_000;
-        occupy(new OperationExecutorBuilder().queueCapacity(2 * count));
+        createBusyExecutor(new OperationExecutorBuilder().queueCapacity(2 * count));
         List<Operation<?>> chain = new ArrayList<>();
         IntStream.range(0, count)
                 .forEach(i -> chain.add(
@@ -307,14 +307,14 @@ class QueueAdmissionTests {
     @Test
     void busyKeyDoesNotBlockOtherKeys() throws Exception {
         executor = new OperationExecutorBuilder().concurrency(3).build();
-        CountDownLatch inside = new CountDownLatch(1);
+        CountDownLatch bodyStarted = new CountDownLatch(1);
         executor.submit(Operation.of("a", context -> {
-                    inside.countDown();
+                    bodyStarted.countDown();
                     proceed.await();
                     return "a";
                 })
                 .withKey("a"));
-        inside.await();
+        bodyStarted.await();
         OperationHandle<?> sameKey =
                 executor.submit(loggingOperation("same key").withKey("a").withPriority(Priority.HIGH));
         assertThat(executor.submit(loggingOperation("other key").withKey("b")).await())

@@ -1,7 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,7 +27,7 @@ class QueueTests {
         ops.close();
     }
 
-    private static OperationExecutorBuilder waitingWhenFull() {
+    private static OperationExecutorBuilder builderThatWaitsWhenFull() {
         return new OperationExecutorBuilder()
                 .queueCapacity(1)
                 .reservedForCritical(0)
@@ -36,12 +36,12 @@ class QueueTests {
     }
 
     /** Submits the operation on a separate thread, and returns once that thread is waiting for capacity. */
-    private Thread submitWaiting(Operation<?> operation, CompletableFuture<Object> outcome) {
+    private Thread submitAndAwaitBlocking(Operation<?> operation, CompletableFuture<Object> outcome) {
         Thread submitter = new Thread(() -> {
             try {
                 outcome.complete(ops.executor.submit(operation));
-            } catch (OperationRejectedException refused) {
-                outcome.complete(refused.reason() + " interrupted "
+            } catch (OperationRejectedException rejection) {
+                outcome.complete(rejection.reason() + " interrupted "
                         + Thread.currentThread().isInterrupted());
             }
         });
@@ -52,23 +52,23 @@ class QueueTests {
         return submitter;
     }
 
-    private void assertReason(Operation<?> operation, Reason reason) {
+    private void assertRejected(Operation<?> operation, Reason reason) {
         assertThatThrownBy(() -> ops.executor.submit(operation))
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(reason));
+                        rejection -> assertThat(rejection.reason()).isEqualTo(reason));
     }
 
     @Test
     void timeoutExcludesTheWaitForCapacity() throws Exception {
-        ops = new OperationsUnderTest(waitingWhenFull().concurrency(3));
-        ops.executor.submit(ops.logging("before").withId("before")).await();
+        ops = new OperationsUnderTest(builderThatWaitsWhenFull().concurrency(3));
+        ops.executor.submit(ops.loggingOperation("before").withId("before")).await();
         ops.executor.submit(Operation.of("holds the key", context -> ops.blockUntilReleased())
                 .withKey("k")
                 .withTimeout(null));
-        OperationHandle<?> queued = ops.executor.submit(ops.logging("queued").withKey("k"));
+        OperationHandle<?> queued = ops.executor.submit(ops.loggingOperation("queued").withKey("k"));
         CompletableFuture<Object> outcome = new CompletableFuture<>();
-        submitWaiting(
+        submitAndAwaitBlocking(
                 Operation.of(
                                 "waited",
                                 context -> ops.log.add(
@@ -87,52 +87,52 @@ class QueueTests {
 
     @Test
     void waitForCapacityCanBeInterrupted() throws Exception {
-        ops = new OperationsUnderTest(waitingWhenFull());
-        ops.occupy();
-        ops.executor.submit(ops.logging("queued"));
+        ops = new OperationsUnderTest(builderThatWaitsWhenFull());
+        ops.occupySlot();
+        ops.executor.submit(ops.loggingOperation("queued"));
         CompletableFuture<Object> outcome = new CompletableFuture<>();
-        submitWaiting(ops.logging("too many"), outcome).interrupt();
+        submitAndAwaitBlocking(ops.loggingOperation("too many"), outcome).interrupt();
         assertThat(outcome.get(30, TimeUnit.SECONDS)).isEqualTo("QUEUE_FULL interrupted true");
     }
 
     @Test
     void idIsRetainedForTheConfiguredTime() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().remember(10, HOUR));
-        report(ops.executor.submit(ops.logging("first").withId("first")));
+        awaitReport(ops.executor.submit(ops.loggingOperation("first").withId("first")));
         ops.time.advance(HOUR);
         assertThat(ops.executor
-                        .submit(ops.logging("in time").dependsOn("first"))
+                        .submit(ops.loggingOperation("in time").dependsOn("first"))
                         .await())
                 .isTrue();
         ops.time.advance(Duration.ofNanos(1));
-        assertReason(ops.logging("too late").dependsOn("first"), Reason.UNKNOWN_DEPENDENCY);
+        assertRejected(ops.loggingOperation("too late").dependsOn("first"), Reason.UNKNOWN_DEPENDENCY);
     }
 
     @Test
     void oldestIdsAreEvictedFirst() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().remember(2, HOUR));
         for (String id : new String[] {"a", "b", "c"}) {
-            report(ops.executor.submit(ops.logging(id).withId(id)));
+            awaitReport(ops.executor.submit(ops.loggingOperation(id).withId(id)));
         }
         assertThat(ops.executor.counts().remembered()).isEqualTo(2);
-        assertReason(ops.logging("on a").dependsOn("a"), Reason.UNKNOWN_DEPENDENCY);
-        assertThat(ops.executor.submit(ops.logging("on b").dependsOn("b", "c")).await())
+        assertRejected(ops.loggingOperation("on a").dependsOn("a"), Reason.UNKNOWN_DEPENDENCY);
+        assertThat(ops.executor.submit(ops.loggingOperation("on b").dependsOn("b", "c")).await())
                 .isTrue();
     }
 
     @Test
     void generatedIdIsRetainedOnlyIfItWasRead() throws Exception {
-        report(ops.executor.submit(ops.logging("id not read")));
+        awaitReport(ops.executor.submit(ops.loggingOperation("id not read")));
         assertThat(ops.executor.counts().remembered()).isZero();
-        OperationHandle<Boolean> first = ops.executor.submit(ops.logging("first"));
-        report(first);
-        OperationHandle<String> second = ops.occupy();
+        OperationHandle<Boolean> first = ops.executor.submit(ops.loggingOperation("first"));
+        awaitReport(first);
+        OperationHandle<String> second = ops.occupySlot();
         OperationHandle<Boolean> after =
-                ops.executor.submit(ops.logging("after").dependsOn(first.id(), second.id()));
+                ops.executor.submit(ops.loggingOperation("after").dependsOn(first.id(), second.id()));
         ops.release();
         assertThat(after.await()).isTrue();
         assertThat(ops.executor
-                        .submit(ops.logging("later").dependsOn(first.id(), second.id()))
+                        .submit(ops.loggingOperation("later").dependsOn(first.id(), second.id()))
                         .await())
                 .isTrue();
     }
@@ -140,10 +140,10 @@ class QueueTests {
     @Test
     void oneSlotIsReservedForCriticalOperations() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(2));
-        ops.occupy();
-        OperationHandle<Boolean> high = ops.executor.submit(ops.logging("high").withPriority(Priority.HIGH));
+        ops.occupySlot();
+        OperationHandle<Boolean> high = ops.executor.submit(ops.loggingOperation("high").withPriority(Priority.HIGH));
         assertThat(ops.executor
-                        .submit(ops.logging("critical").withPriority(Priority.CRITICAL))
+                        .submit(ops.loggingOperation("critical").withPriority(Priority.CRITICAL))
                         .await())
                 .isTrue();
         assertThat(high.state()).isEqualTo(OperationState.QUEUED);
@@ -154,30 +154,30 @@ class QueueTests {
     @Test
     void withoutAgingPrioritiesAreStrict() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().agingInterval(Duration.ZERO));
-        ops.occupy();
-        OperationHandle<?> low = ops.executor.submit(ops.logging("low").withPriority(Priority.LOW));
+        ops.occupySlot();
+        OperationHandle<?> low = ops.executor.submit(ops.loggingOperation("low").withPriority(Priority.LOW));
         ops.time.advance(Duration.ofDays(100));
-        ops.executor.submit(ops.logging("medium"));
-        ops.executor.submit(ops.logging("high").withPriority(Priority.HIGH));
+        ops.executor.submit(ops.loggingOperation("medium"));
+        ops.executor.submit(ops.loggingOperation("high").withPriority(Priority.HIGH));
         ops.release();
-        report(low);
+        awaitReport(low);
         assertThat(ops.log).containsExactly("high", "medium", "low");
     }
 
     @Test
     void dependencyInheritsTheHighestDependentPriority() throws Exception {
-        ops.occupy();
-        ops.executor.submit(ops.logging("first").withId("first").withPriority(Priority.LOW));
-        ops.executor.submit(ops.logging("medium"));
+        ops.occupySlot();
+        ops.executor.submit(ops.loggingOperation("first").withId("first").withPriority(Priority.LOW));
+        ops.executor.submit(ops.loggingOperation("medium"));
         OperationHandle<?> critical =
-                ops.executor.submit(ops.logging("critical").dependsOn("first").withPriority(Priority.CRITICAL));
-        OperationHandle<?> low = ops.executor.submit(ops.logging("low").withPriority(Priority.LOW));
+                ops.executor.submit(ops.loggingOperation("critical").dependsOn("first").withPriority(Priority.CRITICAL));
+        OperationHandle<?> low = ops.executor.submit(ops.loggingOperation("low").withPriority(Priority.LOW));
         assertThat(ops.executor.operations())
                 .extracting(OperationStatus::name)
                 .containsExactly("occupies", "first", "medium", "low", "critical");
         ops.release();
-        report(critical);
-        report(low);
+        awaitReport(critical);
+        awaitReport(low);
         assertThat(ops.log).containsExactly("first", "critical", "medium", "low");
     }
 
@@ -187,51 +187,51 @@ class QueueTests {
                 .queueCapacity(1)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.EVICT_LOWEST));
-        ops.occupy();
-        OperationHandle<?> high = ops.executor.submit(ops.logging("high").withPriority(Priority.HIGH));
+        ops.occupySlot();
+        OperationHandle<?> high = ops.executor.submit(ops.loggingOperation("high").withPriority(Priority.HIGH));
         OperationHandle<?> critical =
-                ops.executor.submit(ops.logging("critical").withPriority(Priority.CRITICAL));
-        assertThat(report(high).outcome()).isEqualTo(OperationOutcome.EVICTED);
-        assertReason(ops.logging("also critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
+                ops.executor.submit(ops.loggingOperation("critical").withPriority(Priority.CRITICAL));
+        assertThat(awaitReport(high).outcome()).isEqualTo(OperationOutcome.EVICTED);
+        assertRejected(ops.loggingOperation("also critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
         assertThat(critical.state()).isEqualTo(OperationState.QUEUED);
     }
 
     @Test
     void batchHonorsTheDuplicatePolicyOfEachOperation() throws Exception {
-        ops.occupy();
+        ops.occupySlot();
         OperationHandle<Boolean> first =
-                ops.executor.submit(ops.logging("first").withId("x"));
+                ops.executor.submit(ops.loggingOperation("first").withId("x"));
         List<OperationHandle<?>> handles = ops.executor.submitAll(List.of(
-                ops.logging("joins").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.JOIN)),
-                ops.logging("after").dependsOn("x")));
+                ops.loggingOperation("joins").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.JOIN)),
+                ops.loggingOperation("after").dependsOn("x")));
         assertThat((Object) handles.get(0)).isSameAs(first);
         ops.release();
-        report(handles.get(1));
+        awaitReport(handles.get(1));
         assertThat(ops.log).containsExactly("first", "after");
     }
 
     @Test
     void abandonedBodiesBlockOperationsNeedingTheirSlots() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(2));
-        Operation<String> stubborn = Operation.of("stubborn", context -> ops.blockUntilReleased())
+        Operation<String> uninterruptible = Operation.of("stubborn", context -> ops.blockUntilReleased())
                 .withTimeout(SECOND)
                 .withOptions(options -> options.withCancelGrace(Duration.ZERO));
-        ops.submitAndAwaitEntry(stubborn);
-        ops.executor.submit(ops.logging("queued"));
+        ops.submitAndAwaitEntry(uninterruptible);
+        ops.executor.submit(ops.loggingOperation("queued"));
         assertThat(ops.executor.counts().blocked()).isFalse();
         ops.time.advance(SECOND);
         ops.time.advance(SECOND);
         assertThat(ops.executor.counts().blocked()).isTrue();
         // Critical operations can still use the other slot.
         assertThat(ops.executor
-                        .submit(ops.logging("critical").withPriority(Priority.CRITICAL))
+                        .submit(ops.loggingOperation("critical").withPriority(Priority.CRITICAL))
                         .await())
                 .isTrue();
         assertThat(ops.executor.cancelQueued("no longer needed")).isEqualTo(1);
         assertThat(ops.executor.counts().blocked()).isFalse();
 
-        ops.submitAndAwaitEntry(stubborn.withPriority(Priority.CRITICAL));
-        ops.executor.submit(ops.logging("critical as well").withPriority(Priority.CRITICAL));
+        ops.submitAndAwaitEntry(uninterruptible.withPriority(Priority.CRITICAL));
+        ops.executor.submit(ops.loggingOperation("critical as well").withPriority(Priority.CRITICAL));
         assertThat(ops.executor.counts().blocked()).isFalse();
         ops.time.advance(SECOND);
         ops.time.advance(SECOND);

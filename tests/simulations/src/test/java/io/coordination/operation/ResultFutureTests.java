@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,7 +28,7 @@ class ResultFutureTests {
 
     @Test
     void callersCannotCompleteTheFuture() throws Exception {
-        OperationHandle<String> handle = ops.occupy();
+        OperationHandle<String> handle = ops.occupySlot();
         List<Consumer<CompletableFuture<String>>> attempts = List.of(
                 future -> future.complete("forged"),
                 future -> future.completeExceptionally(new IllegalStateException("forged")),
@@ -47,7 +47,7 @@ class ResultFutureTests {
 
     @Test
     void copyCanBeCompletedIndependently() throws Exception {
-        OperationHandle<String> handle = ops.occupy();
+        OperationHandle<String> handle = ops.occupySlot();
         CompletableFuture<String> copy = handle.result().copy();
         assertThat(copy.complete("mine")).isTrue();
         assertThat(handle.result()).isNotDone();
@@ -56,7 +56,7 @@ class ResultFutureTests {
     /** Callers of a method that returns such a future may apply timeouts without knowing about operations. */
     @Test
     void timeoutMethodsApplyToACopy() throws Exception {
-        OperationHandle<String> handle = ops.occupy();
+        OperationHandle<String> handle = ops.occupySlot();
         CompletableFuture<String> withFallback = handle.result().completeOnTimeout("fallback", 1, TimeUnit.NANOSECONDS);
         assertThat(withFallback.get(30, TimeUnit.SECONDS)).isEqualTo("fallback");
         CompletableFuture<String> late = handle.result().orTimeout(1, TimeUnit.NANOSECONDS);
@@ -77,7 +77,7 @@ class ResultFutureTests {
         ops.time.advance(OperationsUnderTest.SECOND);
         assertThat(handle.result()).isCompletedExceptionally();
         ops.release();
-        report(handle);
+        awaitReport(handle);
         assertThat(stage).isNotDone();
         while (!callbacks.isEmpty()) {
             callbacks.remove().run();
@@ -90,7 +90,7 @@ class ResultFutureTests {
      */
     @Test
     void resultNowAndExceptionNowReflectTheState() throws Exception {
-        ResultFuture<String> done = (ResultFuture<String>) ops.occupy().result();
+        ResultFuture<String> done = (ResultFuture<String>) ops.occupySlot().result();
         ResultFuture<Object> failed = (ResultFuture<Object>) ops.executor
                 .submit(Operation.of("fails", context -> {
                     throw new IllegalStateException("broken");

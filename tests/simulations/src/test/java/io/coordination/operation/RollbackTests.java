@@ -1,7 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,14 +28,14 @@ class RollbackTests {
         ops.close();
     }
 
-    private Operation<Boolean> undoable(String name) {
-        return ops.logging(name)
+    private Operation<Boolean> operationWithRollback(String name) {
+        return ops.loggingOperation(name)
                 .withRollback(rollbackContext ->
                         ops.log.add("undo " + name + " " + rollbackContext.reason() + " " + rollbackContext.body()));
     }
 
     /** Runs due tasks, such as zero-length backoffs, until the result is available. Does not advance the time. */
-    private void runPausesUntilDone(OperationHandle<?> handle) {
+    private void runDueTasksUntilDone(OperationHandle<?> handle) {
         while (!handle.result().isDone()) {
             ops.time.advance(Duration.ZERO);
         }
@@ -44,7 +44,7 @@ class RollbackTests {
     @Test
     void nestedOperationsAreUndoneBeforeARetry() throws Exception {
         OperationHandle<Integer> handle = ops.executor.submit(Operation.of("outer", context -> {
-                    context.execute(undoable("step " + context.attempt()));
+                    context.execute(operationWithRollback("step " + context.attempt()));
                     if (context.attempt() < 3) {
                         throw new IllegalStateException("attempt " + context.attempt());
                     }
@@ -53,9 +53,9 @@ class RollbackTests {
                 .withTimeout(null)
                 .withOptions(options -> options.withRetries(2, Duration.ZERO))
                 .withRollback(rollbackContext -> ops.log.add("never")));
-        runPausesUntilDone(handle);
+        runDueTasksUntilDone(handle);
         assertThat(handle.await()).isEqualTo(3);
-        assertThat(report(handle).attempts()).isEqualTo(3);
+        assertThat(awaitReport(handle).attempts()).isEqualTo(3);
         assertThat(ops.log)
                 .containsExactly(
                         "step 1",
@@ -74,7 +74,7 @@ class RollbackTests {
                 .withOptions(options -> options.withRetries(1, Duration.ZERO))
                 .withRollback(rollbackContext ->
                         ops.log.add("undo " + rollbackContext.cause().getMessage())));
-        runPausesUntilDone(handle);
+        runDueTasksUntilDone(handle);
         assertThatThrownBy(handle::await).hasMessage("attempt 2");
         assertThat(ops.log).containsExactly("undo attempt 2");
     }
@@ -92,13 +92,13 @@ class RollbackTests {
     @Test
     void failingRollbackDoesNotStopTheOthers() throws Exception {
         OperationHandle<String> handle = ops.executor.submit(Operation.<String>of("outer", context -> {
-                    context.execute(undoable("a"));
+                    context.execute(operationWithRollback("a"));
                     context.execute(Operation.of("b", nested -> ops.log.add("b"))
                             .withOptions(options -> options.withRollbackAttempts(1))
                             .withRollback(rollbackContext -> {
                                 throw new StackOverflowError();
                             }));
-                    context.execute(undoable("c"));
+                    context.execute(operationWithRollback("c"));
                     throw new IllegalStateException("broken");
                 })
                 .withRollback(rollbackContext -> ops.log.add("undo outer")));
@@ -106,7 +106,7 @@ class RollbackTests {
                 .hasMessage("broken")
                 .satisfies(failure ->
                         assertThat(failure.getSuppressed()).hasExactlyElementsOfTypes(StackOverflowError.class));
-        OperationReport report = report(handle);
+        OperationReport report = awaitReport(handle);
         assertThat(report.rollbacks()).extracting(RollbackReport::name).containsExactly("outer", "c", "b", "a");
         assertThat(report.rollbacks())
                 .extracting(rollback -> rollback.failure() == null)
@@ -125,14 +125,14 @@ class RollbackTests {
                 .withOptions(options -> options.withRollbackTimeout(SECOND).withRollbackAttempts(10))
                 .withRollback(rollbackContext -> {
                     attempts.incrementAndGet();
-                    ops.waitForInterrupt();
+                    ops.blockUntilInterrupted();
                 }));
         OperationHandle<Boolean> next = ops.executor.submit(
                 Operation.of("next", context -> Thread.currentThread().isInterrupted()));
         ops.time.advance(Duration.ofMillis(999));
         assertThat(handle.settled()).isNotDone();
         ops.time.advance(Duration.ofMillis(1));
-        assertThat(report(handle).rollbacks()).singleElement().satisfies(rollback -> {
+        assertThat(awaitReport(handle).rollbacks()).singleElement().satisfies(rollback -> {
             assertThat(rollback.timedOut()).isTrue();
             assertThat(rollback.failure()).isInstanceOf(InterruptedException.class);
         });
@@ -148,9 +148,9 @@ class RollbackTests {
                 })
                 .withOptions(options -> options.withRollbackTimeout(SECOND).withCancelGrace(SECOND))
                 .withRollback(rollbackContext -> ops.blockUntilReleased()));
-        CompletableFuture<Thread> waiting = new CompletableFuture<>();
+        CompletableFuture<Thread> waiterThread = new CompletableFuture<>();
         OperationHandle<String> waiter = ops.executor.submit(Operation.of("waits", context -> {
-                    waiting.complete(Thread.currentThread());
+                    waiterThread.complete(Thread.currentThread());
                     try {
                         return failing.await();
                     } catch (IllegalStateException failure) {
@@ -158,7 +158,7 @@ class RollbackTests {
                     }
                 })
                 .withTimeout(null));
-        while (waiting.get(30, TimeUnit.SECONDS).getState() == Thread.State.RUNNABLE) {
+        while (waiterThread.get(30, TimeUnit.SECONDS).getState() == Thread.State.RUNNABLE) {
             Thread.onSpinWait();
         }
         ops.time.advance(SECOND);
@@ -177,7 +177,7 @@ class RollbackTests {
                 .withRollback(rollbackContext -> ops.log.add("undo " + rollbackContext.body())));
         ops.time.advance(SECOND);
         ops.release();
-        assertThat(report(handle).failure())
+        assertThat(awaitReport(handle).failure())
                 .isInstanceOf(OperationTimeoutException.class)
                 .satisfies(failure ->
                         assertThat(failure.getSuppressed()).hasExactlyElementsOfTypes(CancellationException.class));
@@ -187,7 +187,7 @@ class RollbackTests {
     @Test
     void groupIsUndoneInReverseOrder() {
         assertThatThrownBy(() -> ops.executor.execute(Operation.group(
-                        "group", List.of(undoable("a"), undoable("b"), Operation.of("c", context -> {
+                        "group", List.of(operationWithRollback("a"), operationWithRollback("b"), Operation.of("c", context -> {
                             throw new IllegalStateException("broken");
                         })))))
                 .hasMessage("broken");
@@ -197,7 +197,7 @@ class RollbackTests {
     @Test
     void rollbackRetryUsesBackoffAfterATimeout() throws Exception {
         List<Long> attempts = Collections.synchronizedList(new ArrayList<>());
-        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("slow", context -> ops.waitForInterrupt())
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("slow", context -> ops.blockUntilInterrupted())
                 .withTimeout(SECOND)
                 .withOptions(options -> options.withRetries(0, Duration.ofHours(1))
                         .withRollbackTimeout(Duration.ofDays(300))
@@ -235,7 +235,7 @@ class RollbackTests {
         while (!handle.result().isDone()) {
             ops.time.advance(Duration.ZERO);
         }
-        assertThat(report(handle).rollbacks())
+        assertThat(awaitReport(handle).rollbacks())
                 .singleElement()
                 .satisfies(rollback -> assertThat(rollback.took()).isZero());
     }

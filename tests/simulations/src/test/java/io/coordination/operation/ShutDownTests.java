@@ -1,7 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,40 +33,40 @@ class ShutDownTests {
     @Test
     void queuedOperationsRunIfConfigured() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().runQueuedAtShutDown(true));
-        ops.occupy();
-        OperationHandle<Boolean> queued = ops.executor.submit(ops.logging("queued"));
+        ops.occupySlot();
+        OperationHandle<Boolean> queued = ops.executor.submit(ops.loggingOperation("queued"));
         CompletableFuture<?> terminated = ops.executor.shutDown();
         ops.release();
         assertThat(queued.await()).isTrue();
         terminated.get(30, TimeUnit.SECONDS);
-        assertThat(report(queued).outcome()).isEqualTo(OperationOutcome.SUCCEEDED);
+        assertThat(awaitReport(queued).outcome()).isEqualTo(OperationOutcome.SUCCEEDED);
     }
 
     @Test
     void finishDrainsButKeepsAcceptingOperations() throws Exception {
-        OperationHandle<String> running = ops.occupy();
-        OperationHandle<Boolean> queued = ops.executor.submit(ops.logging("queued"));
-        CompletableFuture<?> first = ops.executor.finish();
-        assertThat(report(queued).outcome()).isEqualTo(OperationOutcome.CANCELLED);
-        OperationHandle<Boolean> late = ops.executor.submit(ops.logging("late"));
-        assertThat(first).isNotDone();
+        OperationHandle<String> running = ops.occupySlot();
+        OperationHandle<Boolean> queued = ops.executor.submit(ops.loggingOperation("queued"));
+        CompletableFuture<?> firstFinish = ops.executor.finish();
+        assertThat(awaitReport(queued).outcome()).isEqualTo(OperationOutcome.CANCELLED);
+        OperationHandle<Boolean> lateHandle = ops.executor.submit(ops.loggingOperation("late"));
+        assertThat(firstFinish).isNotDone();
         ops.release();
 
-        first.get(30, TimeUnit.SECONDS);
+        firstFinish.get(30, TimeUnit.SECONDS);
         assertThat(running.await()).isEqualTo("done");
-        assertThat(late.await()).isTrue();
-        assertThat(ops.executor.execute(ops.logging("later"))).isTrue();
+        assertThat(lateHandle.await()).isTrue();
+        assertThat(ops.executor.execute(ops.loggingOperation("later"))).isTrue();
         ops.executor.finish().get(30, TimeUnit.SECONDS);
         ops.executor.shutDown().get(30, TimeUnit.SECONDS);
-        assertThatThrownBy(() -> ops.executor.submit(ops.logging("too late")))
+        assertThatThrownBy(() -> ops.executor.submit(ops.loggingOperation("too late")))
                 .isInstanceOf(OperationRejectedException.class);
     }
 
     @Test
-    void runningOperationCanStillStartNestedOnes() throws Exception {
+    void runningOperationCanStillStartNestedOperations() throws Exception {
         OperationHandle<Boolean> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
             ops.blockUntilReleased();
-            return context.execute(ops.logging("nested"));
+            return context.execute(ops.loggingOperation("nested"));
         }));
         CompletableFuture<?> terminated = ops.executor.shutDown();
         ops.release();
@@ -78,7 +78,7 @@ class ShutDownTests {
     void shutdownTimeoutCancelsAndUndoesOperations() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().shutDownTimeout(SECOND));
         OperationHandle<String> running =
-                ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt())
+                ops.submitAndAwaitEntry(Operation.of("running", context -> ops.blockUntilInterrupted())
                         .withTimeout(null)
                         .withRollback(context -> ops.log.add("undone " + context.reason())));
         CompletableFuture<?> terminated = ops.executor.shutDown();
@@ -91,7 +91,7 @@ class ShutDownTests {
     }
 
     @Test
-    void shutdownTimeoutSparesOperationsOfARollback() throws Exception {
+    void shutdownTimeoutDoesNotCancelOperationsOfARollback() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().shutDownTimeout(SECOND));
         OperationHandle<String> running = ops.submitAndAwaitEntry(Operation.<String>of("running", context -> {
                     throw new IllegalStateException("broken");
@@ -102,7 +102,7 @@ class ShutDownTests {
         ops.time.advance(SECOND);
         ops.release();
         terminated.get(30, TimeUnit.SECONDS);
-        assertThat(report(running).rollbackFailed()).isFalse();
+        assertThat(awaitReport(running).rollbackFailed()).isFalse();
         assertThat(ops.log).isEmpty();
     }
 
@@ -113,14 +113,14 @@ class ShutDownTests {
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
                 .offerTimeout(Duration.ofDays(1)));
-        ops.occupy();
-        ops.executor.submit(ops.logging("queued").withPriority(Priority.CRITICAL));
+        ops.occupySlot();
+        ops.executor.submit(ops.loggingOperation("queued").withPriority(Priority.CRITICAL));
         CompletableFuture<Throwable> rejection = new CompletableFuture<>();
         Thread submitter = new Thread(() -> {
             try {
-                ops.executor.submit(ops.logging("too many"));
-            } catch (OperationRejectedException refused) {
-                rejection.complete(refused);
+                ops.executor.submit(ops.loggingOperation("too many"));
+            } catch (OperationRejectedException rejected) {
+                rejection.complete(rejected);
             }
         });
         submitter.start();
@@ -131,19 +131,19 @@ class ShutDownTests {
         assertThat(rejection.get(30, TimeUnit.SECONDS))
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(Reason.SHUT_DOWN));
+                        rejected -> assertThat(rejected.reason()).isEqualTo(Reason.SHUT_DOWN));
     }
 
     @Test
     void closeUndoesBodiesThatRespondToInterrupts() throws Exception {
         OperationHandle<String> running =
-                ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt())
+                ops.submitAndAwaitEntry(Operation.of("running", context -> ops.blockUntilInterrupted())
                         .withRollback(context -> ops.log.add("undone")));
         OperationHandle<Boolean> critical =
-                ops.executor.submit(ops.logging("critical").withPriority(Priority.CRITICAL));
+                ops.executor.submit(ops.loggingOperation("critical").withPriority(Priority.CRITICAL));
         ops.executor.close();
-        assertThat(report(running).body()).isEqualTo(BodyOutcome.FAILED);
-        assertThat(report(critical).outcome()).isEqualTo(OperationOutcome.CANCELLED);
+        assertThat(awaitReport(running).body()).isEqualTo(BodyOutcome.FAILED);
+        assertThat(awaitReport(critical).outcome()).isEqualTo(OperationOutcome.CANCELLED);
         assertThat(ops.log).containsExactly("undone");
     }
 
@@ -153,7 +153,7 @@ class ShutDownTests {
         ops = new OperationsUnderTest(
                 new OperationExecutorBuilder().defaultOptions(BRIEF_GRACE).workers(workers));
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
-                    context.execute(ops.logging("first").withRollback(rollbackContext -> ops.log.add("undo first")));
+                    context.execute(ops.loggingOperation("first").withRollback(rollbackContext -> ops.log.add("undo first")));
                     return context.execute(Operation.of("nested", nested -> ops.blockUntilReleased())
                             .withId("nested")
                             .withRollback(rollbackContext -> ops.log.add("undo nested")));
@@ -161,8 +161,8 @@ class ShutDownTests {
                 .withRollback(rollbackContext -> ops.log.add("undo outer")));
         OperationHandle<?> nested = ops.executor.find("nested").orElseThrow();
         ops.executor.close();
-        assertThat(report(outer).body()).isEqualTo(BodyOutcome.STILL_RUNNING);
-        assertThat(report(nested).body()).isEqualTo(BodyOutcome.STILL_RUNNING);
+        assertThat(awaitReport(outer).body()).isEqualTo(BodyOutcome.STILL_RUNNING);
+        assertThat(awaitReport(nested).body()).isEqualTo(BodyOutcome.STILL_RUNNING);
         assertThat(ops.executor.operations()).isEmpty();
         ops.release();
         workers.shutdown();
@@ -179,7 +179,7 @@ class ShutDownTests {
                 .withRollback(rollbackContext -> ops.blockUntilReleased()));
         ops.executor.close();
         assertThatThrownBy(handle::await).hasMessage("broken");
-        OperationReport report = report(handle);
+        OperationReport report = awaitReport(handle);
         assertThat(report.outcome()).isEqualTo(OperationOutcome.FAILED);
         assertThat(report.rollbackFailed()).isTrue();
         assertThat(report.rollbacks())
@@ -192,10 +192,10 @@ class ShutDownTests {
         // If close waited for its own caller, it would block for the whole grace period
         ops = new OperationsUnderTest(new OperationExecutorBuilder()
                 .defaultOptions(OperationOptions.defaults().withCancelGrace(Duration.ofMinutes(1))));
-        AtomicReference<OperationHandle<String>> self = new AtomicReference<>();
+        AtomicReference<OperationHandle<String>> nestedHandle = new AtomicReference<>();
         String result = ops.executor
                 .submit(Operation.of("closes", context -> {
-                    self.set(ops.executor.start(Operation.of("nested", nested -> "ran")));
+                    nestedHandle.set(ops.executor.start(Operation.of("nested", nested -> "ran")));
                     ops.executor.close();
                     return ops.log.add("left") ? "left" : "";
                 }))
@@ -208,13 +208,13 @@ class ShutDownTests {
     @Test
     void closeIsIdempotent() throws Exception {
         OperationHandle<String> running =
-                ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt()));
+                ops.submitAndAwaitEntry(Operation.of("running", context -> ops.blockUntilInterrupted()));
         ops.executor.close();
-        OperationReport report = report(running);
+        OperationReport report = awaitReport(running);
         ops.executor.close();
         ops.executor.shutDown().get(30, TimeUnit.SECONDS);
-        assertThat(report(running)).isSameAs(report);
-        assertThatThrownBy(() -> ops.executor.execute(ops.logging("late")))
+        assertThat(awaitReport(running)).isSameAs(report);
+        assertThatThrownBy(() -> ops.executor.execute(ops.loggingOperation("late")))
                 .isInstanceOf(OperationRejectedException.class);
     }
 }

@@ -1,7 +1,7 @@
 package io.coordination.operation;
 
 import static io.coordination.operation.OperationsUnderTest.SECOND;
-import static io.coordination.operation.OperationsUnderTest.report;
+import static io.coordination.operation.OperationsUnderTest.awaitReport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,15 +29,15 @@ class TimeoutTests {
 
     @Test
     void deadlineStartsAtSubmissionAndLimitsTheBody() throws Exception {
-        OperationHandle<String> before = ops.submitAndAwaitEntry(
-                Operation.of("before", context -> ops.waitForInterrupt()).withTimeout(null));
+        OperationHandle<String> blocker = ops.submitAndAwaitEntry(
+                Operation.of("before", context -> ops.blockUntilInterrupted()).withTimeout(null));
         OperationHandle<String> handle = ops.executor.submit(Operation.of("limited", context -> {
                     ops.log.add("left " + context.remaining().orElseThrow());
-                    return ops.waitForInterrupt();
+                    return ops.blockUntilInterrupted();
                 })
                 .withOptions(options -> options.withDeadline(Duration.ofSeconds(3))));
         ops.time.advance(Duration.ofSeconds(2));
-        before.cancel("frees the slot");
+        blocker.cancel("frees the slot");
         ops.awaitEntry();
         ops.time.advance(Duration.ofMillis(999));
         assertThat(handle.result()).isNotDone();
@@ -46,7 +46,7 @@ class TimeoutTests {
             assertThat(timeout.phase()).isEqualTo(Phase.RUNNING);
             assertThat(timeout.elapsed()).isEqualTo(SECOND);
         });
-        OperationReport report = report(handle);
+        OperationReport report = awaitReport(handle);
         assertThat(report.waited()).isEqualTo(Duration.ofSeconds(2));
         assertThat(report.ran()).isEqualTo(SECOND);
         assertThat(ops.log).containsExactly("left PT1S");
@@ -55,16 +55,16 @@ class TimeoutTests {
     @Test
     void timeoutMessageStatesWhetherARollbackRuns() throws Exception {
         Operation<String> slow =
-                Operation.of("slow", context -> ops.waitForInterrupt()).withTimeout(SECOND);
+                Operation.of("slow", context -> ops.blockUntilInterrupted()).withTimeout(SECOND);
         OperationHandle<String> withoutRollback = ops.submitAndAwaitEntry(slow);
         ops.time.advance(SECOND);
         assertThatThrownBy(withoutRollback::await).hasMessageContaining("has no rollback, so its changes remain");
-        assertThat(report(withoutRollback).rollbacks()).isEmpty();
+        assertThat(awaitReport(withoutRollback).rollbacks()).isEmpty();
 
         OperationHandle<String> withRollback = ops.submitAndAwaitEntry(slow.withRollback(rollbackContext -> {}));
         ops.time.advance(SECOND);
         assertThatThrownBy(withRollback::await).hasMessageContaining("its rollback runs after it has returned");
-        assertThat(report(withRollback).rollbacks()).hasSize(1);
+        assertThat(awaitReport(withRollback).rollbacks()).hasSize(1);
     }
 
     @Test
@@ -74,12 +74,12 @@ class TimeoutTests {
                         ops.signalEntry();
                         throw new IllegalStateException("first");
                     }
-                    return ops.waitForInterrupt();
+                    return ops.blockUntilInterrupted();
                 })
                 .withTimeout(SECOND)
                 .withOptions(options -> options.withRetries(1, Duration.ZERO))
                 .withRollback(rollbackContext -> ops.log.add("undone " + rollbackContext.reason())));
-        while (!ops.hasEntered()) {
+        while (!ops.tryConsumeEntrySignal()) {
             ops.time.advance(Duration.ZERO);
         }
         ops.time.advance(Duration.ofMillis(999));
@@ -89,7 +89,7 @@ class TimeoutTests {
                 .isInstanceOfSatisfying(
                         OperationTimeoutException.class,
                         timeout -> assertThat(timeout.elapsed()).isEqualTo(SECOND));
-        assertThat(report(handle).attempts()).isEqualTo(2);
+        assertThat(awaitReport(handle).attempts()).isEqualTo(2);
         assertThat(ops.log).containsExactly("undone TIMED_OUT");
     }
 
@@ -109,12 +109,12 @@ class TimeoutTests {
 
     @Test
     void queueTimeoutIsThrownFromExecute() throws Exception {
-        ops.occupy();
+        ops.occupySlot();
         CompletableFuture<Throwable> thrown = new CompletableFuture<>();
         Thread caller = new Thread(() -> {
             try {
                 ops.executor.execute(
-                        ops.logging("body").withId("body").withOptions(options -> options.withQueueTimeout(SECOND)));
+                        ops.loggingOperation("body").withId("body").withOptions(options -> options.withQueueTimeout(SECOND)));
             } catch (OperationTimeoutException | InterruptedException failure) {
                 thrown.complete(failure);
             }
@@ -136,15 +136,15 @@ class TimeoutTests {
 
     @Test
     void queueTimeoutIncludesTheWaitForDependencies() throws Exception {
-        ops.occupy();
+        ops.occupySlot();
         OperationHandle<Boolean> waiting = ops.executor.submit(
-                ops.logging("waiting").dependsOn("occupies").withOptions(options -> options.withQueueTimeout(SECOND)));
-        OperationHandle<Boolean> after =
-                ops.executor.submit(ops.logging("after").dependsOn(waiting.id()));
+                ops.loggingOperation("waiting").dependsOn("occupies").withOptions(options -> options.withQueueTimeout(SECOND)));
+        OperationHandle<Boolean> dependent =
+                ops.executor.submit(ops.loggingOperation("after").dependsOn(waiting.id()));
         ops.time.advance(SECOND);
-        assertThat(report(waiting).outcome()).isEqualTo(OperationOutcome.EXPIRED);
-        assertThat(report(waiting).waited()).isEqualTo(SECOND);
-        assertThatThrownBy(after::await)
+        assertThat(awaitReport(waiting).outcome()).isEqualTo(OperationOutcome.EXPIRED);
+        assertThat(awaitReport(waiting).waited()).isEqualTo(SECOND);
+        assertThatThrownBy(dependent::await)
                 .isInstanceOfSatisfying(
                         DependencyFailedException.class,
                         skipped -> assertThat(skipped).hasMessageContaining("EXPIRED"));
@@ -152,18 +152,18 @@ class TimeoutTests {
 
     @Test
     void externalInterruptIsNotATimeout() throws Exception {
-        CompletableFuture<Thread> body = new CompletableFuture<>();
+        CompletableFuture<Thread> bodyThread = new CompletableFuture<>();
         OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("waits", context -> {
-            body.complete(Thread.currentThread());
-            return ops.waitForInterrupt();
+            bodyThread.complete(Thread.currentThread());
+            return ops.blockUntilInterrupted();
         }));
         OperationHandle<Boolean> next = ops.executor.submit(
                 Operation.of("next", context -> Thread.currentThread().isInterrupted()));
-        body.get(30, TimeUnit.SECONDS).interrupt();
+        bodyThread.get(30, TimeUnit.SECONDS).interrupt();
         assertThatThrownBy(handle::await)
                 .isInstanceOf(OperationFailedException.class)
                 .hasCauseInstanceOf(InterruptedException.class);
-        assertThat(report(handle).outcome()).isEqualTo(OperationOutcome.FAILED);
+        assertThat(awaitReport(handle).outcome()).isEqualTo(OperationOutcome.FAILED);
         assertThat(next.await()).isFalse();
     }
 

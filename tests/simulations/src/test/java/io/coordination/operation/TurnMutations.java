@@ -14,12 +14,12 @@ final class TurnMutations {
                 new Mutation(
                         "the concurrency limit is exceeded by one",
                         "more operations are running than there are slots.*|the slot for critical.*",
-                        Mutant.of(TurnScheduler.class, "slots < rules.concurrency()", "$0 + 1")
-                                .and(TurnScheduler.class, "nonCriticalSlots < rules.nonCriticalSlots()", "$0 + 1")),
+                        Mutant.of(TurnScheduler.class, "occupiedSlots < rules.concurrency()", "$0 + 1")
+                                .and(TurnScheduler.class, "occupiedNonCriticalSlots < rules.nonCriticalSlots()", "$0 + 1")),
                 new Mutation(
                         "any operation can take the slot reserved for critical operations",
                         "the slot for critical.*",
-                        Mutant.of(TurnScheduler.class, "nonCriticalSlots < rules.nonCriticalSlots()", "true")),
+                        Mutant.of(TurnScheduler.class, "occupiedNonCriticalSlots < rules.nonCriticalSlots()", "true")),
                 new Mutation(
                         "the queue capacity is exceeded by one",
                         "the queue capacity is exceeded.*|queue capacity reserved for critical.*",
@@ -39,11 +39,11 @@ final class TurnMutations {
                 new Mutation(
                         "a dependency is evicted by its dependent",
                         ".*was evicted by an operation that depends on it",
-                        Mutant.of(QueueCapacity.class, "prerequisitesOf(turns)", "new HashSet<>()")),
+                        Mutant.of(QueueCapacity.class, "collectPrerequisites(turns)", "new HashSet<>()")),
                 new Mutation(
                         "only one free slot is granted per step",
                         "a slot is free.*|.*never finished",
-                        Mutant.of(Lifecycle.class, "begin(next, Alarm.NEVER, now, out);", "$0 break;")),
+                        Mutant.of(OperationLifecycle.class, "begin(next, Alarm.NEVER, now, effects);", "$0 break;")),
                 new Mutation(
                         "a key is not released",
                         "k. is still held.*|.*never finished",
@@ -55,11 +55,11 @@ final class TurnMutations {
                 new Mutation(
                         "the slot is released as soon as the caller is notified",
                         "more operations are running than there are slots|the slot for critical.*",
-                        Mutant.of(TurnScheduler.class, "dependents.failed(turn, ending);", "$0 releaseSlot(turn);")),
+                        Mutant.of(TurnScheduler.class, "dependents.onFailure(turn, ending);", "$0 releaseSlot(turn);")),
                 new Mutation(
                         "the key is released as soon as the caller is notified",
                         "two operations hold the key.*",
-                        Mutant.of(TurnScheduler.class, "dependents.failed(turn, ending);", "$0 releaseKeys(turn);")),
+                        Mutant.of(TurnScheduler.class, "dependents.onFailure(turn, ending);", "$0 releaseKeys(turn);")),
                 new Mutation(
                         "the key is released while the caller's transaction is open",
                         "two operations hold the key.*",
@@ -80,26 +80,26 @@ final class TurnMutations {
                         "dependents are skipped even if they do not require success",
                         ".*does not require any dependency to succeed",
                         Mutant.of(
-                                Dependents.class,
-                                "kept.removeIf(",
-                                "for (Turn.Edge each : edges) skip(each, turn, ending); $0")),
+                                DependencyResolver.class,
+                                "remainingEdges.removeIf(",
+                                "for (Turn.DependencyEdge each : edges) skip(each, turn, ending); $0")),
                 new Mutation(
                         "only direct dependents of a failed operation are skipped",
                         ".* waits for .*",
                         Mutant.of(
-                                Dependents.class,
+                                DependencyResolver.class,
                                 "pending.add(new SkipCause(edge.waiting(), next, next.cause(), next.ending()));",
                                 "")),
                 new Mutation(
                         "one finished dependency is enough to start",
                         ".* began before .*|.* began although .*",
-                        Mutant.of(Dependents.class, "--turn.unmetDependencies == 0", "true")),
+                        Mutant.of(DependencyResolver.class, "--turn.unmetDependencies == 0", "true")),
                 new Mutation(
                         "a nested success is visible before the outer operation has finished",
                         ".* began before .*|.*did not succeed",
                         Mutant.of(
                                 TurnScheduler.class,
-                                "turn.leave(); if (isAdopted(turn, ending))",
+                                "turn.leave(); if (tryAdopt(turn, ending))",
                                 "turn.leave(); if (false)")),
                 new Mutation(
                         "an operation waits for itself",
@@ -109,14 +109,14 @@ final class TurnMutations {
                 new Mutation(
                         "no execution slot is lent",
                         ".*never finished",
-                        Mutant.of(WaitGraph.class, "new WaitResolution.Lend(lendTo)", "new WaitResolution.Await()")),
+                        Mutant.of(WaitGraph.class, "new WaitResolution.Lend(borrower)", "new WaitResolution.Await()")),
                 new Mutation(
                         "nested operations are undone in forward order",
                         ".*is undone out of order",
                         Mutant.of(
                                 OperationRun.class,
-                                "toUndo.forEach(",
-                                "java.util.Collections.reverse(toUndo = new ArrayList<>(toUndo)); $0")),
+                                "compensations.forEach(",
+                                "java.util.Collections.reverse(compensations = new ArrayList<>(compensations)); $0")),
                 new Mutation(
                         "nested operations are not awaited",
                         ".+",
@@ -137,7 +137,7 @@ final class TurnMutations {
                         Mutant.of(
                                 OperationRun.class,
                                 "Throwable thrown = bodyFailure;",
-                                "$0 if (outcome != null && attempt <= options.retries()) return nextAttempt();")),
+                                "$0 if (outcome != null && attempt <= options.retries()) return startNextAttempt();")),
                 new Mutation(
                         "a timeout aborts a commit",
                         ".*was TIMED_OUT during its commit",
@@ -156,7 +156,7 @@ final class TurnMutations {
                 new Mutation(
                         "a failed operation is not undone",
                         ".*was not undone",
-                        Mutant.of(OperationRun.class, "void add(Compensation compensation) {", "$0 if (true) return;")),
+                        Mutant.of(OperationRun.class, "void addCompensation(Compensation compensation) {", "$0 if (true) return;")),
                 new Mutation(
                         "the rollback runs in the caller's transaction",
                         "a rollback runs in the transaction.*",
@@ -175,6 +175,6 @@ final class TurnMutations {
                         Mutant.of(
                                 OperationRun.class,
                                 "return List.of(DueAction.NOTIFY_CALLER, DueAction.STOP_BODY);",
-                                "((WalkOperation) turn).earlyStep = bodyExited(attempt, true, null, new IllegalStateException(), now); $0")));
+                                "((WalkOperation) turn).earlyStep = onBodyExited(attempt, true, null, new IllegalStateException(), now); $0")));
     }
 }

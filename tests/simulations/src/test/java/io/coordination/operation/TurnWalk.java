@@ -20,22 +20,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A random walk: a seeded, randomized history of operations in virtual time. The walk simulates callers, bodies,
- * rollbacks, transactions and the timer. The production {@link Lifecycle} makes all other decisions, and the walk
+ * rollbacks, transactions and the timer. The production {@link OperationLifecycle} makes all other decisions, and the walk
  * executes its effects. A single seed determines the whole run.
  */
-final class TurnWalk implements Effects {
+final class TurnWalk implements LifecycleEffects {
 
     private record Event(long at, long number, Runnable action) {}
 
-    private static final long MILLISECOND = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int STEPS = 120;
 
     final Random random;
     final TurnRules rules;
-    final TurnScheduler turns;
-    private final Lifecycle lifecycle;
+    final TurnScheduler scheduler;
+    private final OperationLifecycle lifecycle;
     final List<WalkOperation> operations = new ArrayList<>();
-    final Set<WalkOperation> begun = new LinkedHashSet<>();
+    final Set<WalkOperation> startedOperations = new LinkedHashSet<>();
     final Map<String, WalkOperation> latestById = new HashMap<>();
     final Map<String, Integer> counts;
 
@@ -43,7 +43,7 @@ final class TurnWalk implements Effects {
     private final @Nullable StringBuilder trace;
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::number));
-    private final boolean shouldGiveUp;
+    private final boolean shouldForceEnd;
     /** The effects of the current step. */
     private final Queue<Runnable> pendingEffects = new ArrayDeque<>();
 
@@ -51,13 +51,13 @@ final class TurnWalk implements Effects {
     private long eventSequence;
     private long idSequence;
     long now;
-    private boolean healed;
+    private boolean isHealed;
     private List<WalkOperation> currentBatch = List.of();
 
-    TurnWalk(long seed, Map<String, Integer> counts, boolean traced) {
+    TurnWalk(long seed, Map<String, Integer> counts, boolean isTraced) {
         this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
         this.counts = counts;
-        this.trace = traced ? new StringBuilder() : null;
+        this.trace = isTraced ? new StringBuilder() : null;
         int concurrency = 1 + random.nextInt(4);
         int capacity = 3 + random.nextInt(12);
         this.rules = new TurnRules(
@@ -66,12 +66,12 @@ final class TurnWalk implements Effects {
                 capacity,
                 random.nextInt(3),
                 random.nextInt(3) == 0,
-                random.nextInt(4) == 0 ? 0 : 30 * MILLISECOND,
+                random.nextInt(4) == 0 ? 0 : 30 * NANOS_PER_MILLI,
                 20 + random.nextInt(200),
-                2_000 * MILLISECOND);
-        this.turns = new TurnScheduler(rules);
-        this.lifecycle = new Lifecycle(turns, Duration.ofDays(1));
-        this.shouldGiveUp = random.nextInt(4) == 0;
+                2_000 * NANOS_PER_MILLI);
+        this.scheduler = new TurnScheduler(rules);
+        this.lifecycle = new OperationLifecycle(scheduler, Duration.ofDays(1));
+        this.shouldForceEnd = random.nextInt(4) == 0;
         this.invariants = new WalkInvariants(this);
     }
 
@@ -82,7 +82,7 @@ final class TurnWalk implements Effects {
             } else if (random.nextInt(12) == 0) {
                 cancelRandom();
             } else {
-                proceed();
+                advanceRandomly();
             }
             invariants.check();
         }
@@ -91,30 +91,30 @@ final class TurnWalk implements Effects {
 
     /** Stops submitting and releases everything that hangs, after which all operations must finish. */
     private void heal() {
-        healed = true;
-        List.copyOf(begun).forEach(this::exitIfHanging);
+        isHealed = true;
+        List.copyOf(startedOperations).forEach(this::exitIfHanging);
         for (int i = 0; i < 100_000 && !events.isEmpty(); i++) {
-            proceed();
+            advanceRandomly();
             invariants.check();
         }
-        if (shouldGiveUp) {
-            List.copyOf(begun).forEach(this::giveUp);
+        if (shouldForceEnd) {
+            List.copyOf(startedOperations).forEach(this::forceEnd);
         }
         // Only queue timeouts, body timeouts and open transactions may remain.
         for (int i = 0; i < 2_000 && !isIdle(); i++) {
-            proceed();
-            advanceTo(now + 100 * MILLISECOND);
+            advanceRandomly();
+            advanceTo(now + 100 * NANOS_PER_MILLI);
             invariants.check();
         }
         invariants.checkEnd();
     }
 
     private boolean isIdle() {
-        return begun.isEmpty() && turns.registry.unstartedCount() == 0 && events.isEmpty();
+        return startedOperations.isEmpty() && scheduler.registry.unstartedCount() == 0 && events.isEmpty();
     }
 
-    private void giveUp(WalkOperation operation) {
-        if (operation.run != null && operation.settled == 0) {
+    private void forceEnd(WalkOperation operation) {
+        if (operation.run != null && operation.settledCount == 0) {
             operation.isBodyRunning = false;
             operation.isRollingBack = false;
             operation.isCommitting = false;
@@ -123,7 +123,7 @@ final class TurnWalk implements Effects {
                 lifecycle.forceEnd(operation, moment, this);
                 return operation;
             });
-            ended(operation);
+            onEnded(operation);
         }
     }
 
@@ -140,7 +140,7 @@ final class TurnWalk implements Effects {
                 next.run();
             }
             isInStep = false;
-            invariants.checkNoTurnIsLost();
+            invariants.checkNoSlotIsIdle();
         }
         return result;
     }
@@ -151,30 +151,30 @@ final class TurnWalk implements Effects {
         int size = random.nextInt(6) == 0 ? 2 + random.nextInt(4) : 1;
         List<WalkOperation> batch = new ArrayList<>();
         for (int i = 0; i < size; i++) {
-            batch.add(create(batch, 0, size > 1));
+            batch.add(createOperation(batch, 0, size > 1));
         }
         currentBatch = batch;
         boolean expectsCycle = invariants.hasCycle(batch);
         boolean expectsUnknown = batch.stream().anyMatch(operation -> invariants.dependsOnUnknown(operation, batch));
-        int before = turns.registry.unstartedCount();
+        int before = scheduler.registry.unstartedCount();
         Admission admission = step(moment -> {
-            Admission decision = turns.admit(batch, null, now);
+            Admission decision = scheduler.admit(batch, null, now);
             if (decision instanceof Admission.Refused refused) {
                 count("refused " + refused.reason());
                 log("refused %s %s", batch, refused.reason());
                 invariants.require(
-                        turns.registry.unstartedCount() == before, "a rejected submission changed the queue");
+                        scheduler.registry.unstartedCount() == before, "a rejected submission changed the queue");
             } else {
                 invariants.require(!expectsCycle, "a cycle was accepted");
                 invariants.require(!expectsUnknown, "an unknown dependency was accepted");
                 batch.forEach(operation -> count("submitted"));
                 batch.forEach(this::register);
-                batch.forEach(this::resolve);
+                batch.forEach(this::resolveDependencies);
                 log("submitted %s", batch);
             }
             return decision;
         });
-        if (admission instanceof Admission.Entered) {
+        if (admission instanceof Admission.Accepted) {
             invariants.checkCapacity(batch);
         }
     }
@@ -184,13 +184,13 @@ final class TurnWalk implements Effects {
         latestById.put(operation.id, operation);
     }
 
-    private void resolve(WalkOperation operation) {
+    private void resolveDependencies(WalkOperation operation) {
         for (Dependency dependency : operation.operation.dependencies()) {
             operation.prerequisites.put(dependency, Objects.requireNonNull(latestById.get(dependency.id())));
         }
     }
 
-    WalkOperation create(List<WalkOperation> batch, int depth, boolean inBatch) {
+    WalkOperation createOperation(List<WalkOperation> batch, int depth, boolean inBatch) {
         String id = random.nextInt(8) == 0 && !operations.isEmpty()
                 ? operations.get(random.nextInt(operations.size())).id
                 : "o" + (++idSequence);
@@ -245,18 +245,18 @@ final class TurnWalk implements Effects {
             int kind = random.nextInt(10);
             if (kind < 2 && depth < 3) {
                 // Admitted only when the body reaches this action, by which time its dependencies are known.
-                randomActions.add(new Action.Nest(create(List.of(), depth + 1, false), random.nextInt(3) > 0));
+                randomActions.add(new Action.Nest(createOperation(List.of(), depth + 1, false), random.nextInt(3) > 0));
             } else if (kind == 3 && random.nextInt(8) == 0) {
                 randomActions.add(new Action.AwaitSelf());
             } else if (kind == 2 && !operations.isEmpty()) {
                 randomActions.add(new Action.Await(
                         operations.get(operations.size() - 1 - random.nextInt(Math.min(6, operations.size())))));
             } else {
-                randomActions.add(new Action.Work(random.nextInt(30) * MILLISECOND));
+                randomActions.add(new Action.Work(random.nextInt(30) * NANOS_PER_MILLI));
             }
         }
         if (depth == 0 && random.nextInt(4) == 0) {
-            randomActions.add(new Action.Commit(random.nextInt(30) * MILLISECOND));
+            randomActions.add(new Action.Commit(random.nextInt(30) * NANOS_PER_MILLI));
         }
         randomActions.add(random.nextInt(25) == 0 ? new Action.Hang() : new Action.End(random.nextInt(3) > 0));
         return randomActions;
@@ -269,7 +269,7 @@ final class TurnWalk implements Effects {
         WalkOperation operation =
                 operations.get(operations.size() - 1 - random.nextInt(Math.min(10, operations.size())));
         log("cancel %s", operation.id);
-        if (operation.settled == 0) {
+        if (operation.settledCount == 0) {
             boolean isQueued = operation.isPending();
             boolean isCancelled =
                     step(moment -> lifecycle.cancel(operation, new IllegalStateException("cancelled"), moment, this));
@@ -281,13 +281,13 @@ final class TurnWalk implements Effects {
 
     // ---------------------------------------------------------------- time
 
-    private void proceed() {
+    private void advanceRandomly() {
         if (!events.isEmpty() && random.nextInt(6) > 0) {
             Event next = events.poll();
             advanceTo(next.at());
             next.action().run();
         } else {
-            advanceTo(now + random.nextInt(10) * MILLISECOND);
+            advanceTo(now + random.nextInt(10) * NANOS_PER_MILLI);
         }
     }
 
@@ -297,11 +297,11 @@ final class TurnWalk implements Effects {
             lifecycle.expire(moment);
             return lifecycle.tick(moment, this);
         });
-        for (WalkOperation operation : List.copyOf(begun)) {
-            Step early = operation.earlyStep;
+        for (WalkOperation operation : List.copyOf(startedOperations)) {
+            Step earlyStep = operation.earlyStep;
             operation.earlyStep = null;
-            if (early != null) {
-                perform(operation, early);
+            if (earlyStep != null) {
+                perform(operation, earlyStep);
             }
         }
     }
@@ -309,23 +309,23 @@ final class TurnWalk implements Effects {
     // ---------------------------------------------------------------- effects
 
     @Override
-    public void started(Turn turn, Moment moment) {
+    public void onStarted(Turn turn, Moment moment) {
         WalkOperation operation = (WalkOperation) turn;
         if (operation.hasSlot) {
             invariants.checkGrant(operation);
             count("turns");
         }
-        begun.add(operation);
+        startedOperations.add(operation);
         pendingEffects.add(() -> begin(operation));
     }
 
     @Override
-    public void notifyCaller(Turn turn, Ending ending, @Nullable Object result) {
+    public void notifyCaller(Turn turn, Completion ending, @Nullable Object result) {
         notifyCaller((WalkOperation) turn, ending.outcome());
     }
 
     private void notifyCaller(WalkOperation operation, OperationOutcome outcome) {
-        operation.notifications++;
+        operation.notificationCount++;
         operation.outcome = outcome;
         invariants.checkNotification(operation);
         log("reported %s %s", operation.id, outcome);
@@ -335,7 +335,7 @@ final class TurnWalk implements Effects {
     @Override
     public void stop(Turn turn, Throwable reason) {
         WalkOperation operation = (WalkOperation) turn;
-        operation.stopped = true;
+        operation.isStopped = true;
         count("stopped");
         if (run(operation).isBodyRunning()) {
             invalidateNested(operation);
@@ -346,15 +346,15 @@ final class TurnWalk implements Effects {
                 && (operation.respondsToStop || operation.awaitedOperation != null || operation.requestedKey != null)) {
             operation.awaitedOperation = null;
             operation.waits = List.of();
-            schedule(MILLISECOND, operation, () -> exitBody(operation, false));
+            schedule(NANOS_PER_MILLI, operation, () -> exitBody(operation, false));
         }
     }
 
     /** Invalidates nested successes that are waiting for their transaction when the enclosing operation is stopped. */
     private void invalidateNested(WalkOperation operation) {
-        for (WalkOperation nested : begun) {
+        for (WalkOperation nested : startedOperations) {
             if (nested.outer == operation) {
-                nested.lost |= run(nested).awaitsTransaction() && nested.hasSucceeded();
+                nested.isSuccessInvalidated |= run(nested).awaitsTransaction() && nested.hasSucceeded();
             }
         }
     }
@@ -365,7 +365,7 @@ final class TurnWalk implements Effects {
         count("stopped rollbacks");
         invalidateNested(operation);
         if (operation.respondsToStop) {
-            schedule(MILLISECOND, operation, () -> undone(operation, false));
+            schedule(NANOS_PER_MILLI, operation, () -> undone(operation, false));
         }
     }
 
@@ -378,42 +378,42 @@ final class TurnWalk implements Effects {
     }
 
     @Override
-    public void awaitsTransaction(Turn turn) {
+    public void onAwaitingTransaction(Turn turn) {
         WalkOperation operation = (WalkOperation) turn;
-        operation.awaitsTransactionEnd = true;
+        operation.isAwaitingTransactionEnd = true;
         operation.slotReleased = true;
         log("awaits its transaction %s", operation.id);
         count("left in a transaction");
         pendingEffects.add(() -> {
             if (!scheduleTransactionEnd(operation, () -> {}) && operation.outer != null) {
-                returned(operation, (WalkOperation) operation.outer);
+                onReturned(operation, (WalkOperation) operation.outer);
             }
         });
     }
 
     @Override
-    public void settled(Turn turn, OperationReport report) {
+    public void onSettled(Turn turn, OperationReport report) {
         WalkOperation operation = (WalkOperation) turn;
         OperationOutcome outcome = report.outcome();
-        if (operation.notifications == 0) {
+        if (operation.notificationCount == 0) {
             notifyCaller(operation, outcome);
         }
-        begun.remove(operation);
-        operation.settled++;
+        startedOperations.remove(operation);
+        operation.settledCount++;
         operation.epoch++;
-        invariants.settled(operation, report);
+        invariants.onSettled(operation, report);
         log("settled %s root %s held %s", operation.id, operation.root.id, operation.root.keys);
         if (operation.run == null) {
             count("unstarted " + outcome);
-            pendingEffects.add(() -> invariants.checkNeverBegun(operation, outcome, currentBatch));
+            pendingEffects.add(() -> invariants.checkNeverStarted(operation, outcome, currentBatch));
         }
     }
 
     @Override
-    public void stalled(Duration since, Moment moment) {}
+    public void onStalled(Duration since, Moment moment) {}
 
     @Override
-    public void slotShortage() {}
+    public void onSlotShortage() {}
 
     @Override
     public void wakeAt(long nanos) {}
@@ -435,7 +435,7 @@ final class TurnWalk implements Effects {
                 operation.root.id,
                 operation.root.keys,
                 operation.outer == null ? "" : " within " + operation.outer.id);
-        perform(operation, Objects.requireNonNull(operation.next));
+        perform(operation, Objects.requireNonNull(operation.firstStep));
     }
 
     private void perform(WalkOperation operation, Step step) {
@@ -444,8 +444,8 @@ final class TurnWalk implements Effects {
             if (attempt.number() == 1 && operation.transaction != null) {
                 operation.transaction.add(operation);
                 operation.joinedTransaction = operation.transaction;
-                Caller thread = operation.transaction.get(0).caller;
-                operation.caller = thread == null ? new Caller() : thread;
+                TransactionalCaller existingCaller = operation.transaction.get(0).caller;
+                operation.caller = existingCaller == null ? new TransactionalCaller() : existingCaller;
                 run(operation).joinTransaction(false);
             }
             operation.isBodyRunning = true;
@@ -457,26 +457,26 @@ final class TurnWalk implements Effects {
             schedule(
                     Math.max(0, pause.until() - now),
                     operation,
-                    () -> perform(operation, step(moment -> lifecycle.pauseElapsed(operation, moment, this))));
+                    () -> perform(operation, step(moment -> lifecycle.onPauseElapsed(operation, moment, this))));
         } else if (step instanceof Step.Undo undo) {
             invariants.checkUndo(operation, undo);
             operation.isRollingBack = true;
             int roll = random.nextInt(10);
             boolean hasNoRollback = undo.target().operation.rollback() == null;
-            if (roll > 0 || healed || hasNoRollback) {
+            if (roll > 0 || isHealed || hasNoRollback) {
                 schedule(
-                        random.nextInt(6) * MILLISECOND, operation, () -> undone(operation, roll > 3 || hasNoRollback));
+                        random.nextInt(6) * NANOS_PER_MILLI, operation, () -> undone(operation, roll > 3 || hasNoRollback));
             } else {
                 count("hanging rollbacks");
             }
         } else if (step instanceof Step.AwaitNested) {
-            operation.awaitsNested = true;
+            operation.isAwaitingNested = true;
         } else if (step instanceof Step.Done) {
             step(moment -> {
                 lifecycle.end(operation, moment, this);
                 return operation;
             });
-            ended(operation);
+            onEnded(operation);
         }
     }
 
@@ -489,7 +489,7 @@ final class TurnWalk implements Effects {
         boolean commits = random.nextBoolean();
         count(commits ? "committed" : "rolled back");
         events.add(new Event(
-                now + random.nextInt(20) * MILLISECOND,
+                now + random.nextInt(20) * NANOS_PER_MILLI,
                 eventSequence++,
                 () -> endTransaction(transaction, commits, continuation)));
         return true;
@@ -504,13 +504,13 @@ final class TurnWalk implements Effects {
         WalkOperation operation = transaction.remove(transaction.size() - 1);
         log("transaction ends for %s, %s", operation.id, commits);
         operation.transaction = null;
-        if (operation.settled > 0) {
+        if (operation.settledCount > 0) {
             endTransaction(transaction, commits, continuation);
             return;
         }
         operation.afterEnd = () -> endTransaction(transaction, commits, continuation);
-        operation.lost |= !commits && run(operation).awaitsTransaction() && operation.hasSucceeded();
-        perform(operation, step(moment -> lifecycle.transactionEnded(operation, commits, moment, this)));
+        operation.isSuccessInvalidated |= !commits && run(operation).awaitsTransaction() && operation.hasSucceeded();
+        perform(operation, step(moment -> lifecycle.onTransactionEnded(operation, commits, moment, this)));
     }
 
     private static OperationRun run(WalkOperation operation) {
@@ -523,12 +523,12 @@ final class TurnWalk implements Effects {
         }
         operation.isRollingBack = false;
         operation.epoch++;
-        WalkOperation target = invariants.undoing(operation);
+        WalkOperation target = invariants.rollbackTarget(operation);
         Throwable thrown = succeeds ? null : new IllegalStateException("undo");
-        Step step = step(moment -> lifecycle.undone(operation, target, thrown, true, moment, this));
+        Step step = step(moment -> lifecycle.onRollbackExited(operation, target, thrown, true, moment, this));
         count(succeeds ? "undone" : "failed rollbacks");
         if (!(step instanceof Step.Pause pause) || pause.endsEarly()) {
-            invariants.undone(operation, target);
+            invariants.onRolledBack(operation, target);
         }
         perform(operation, step);
     }
@@ -546,7 +546,7 @@ final class TurnWalk implements Effects {
             schedule(0, operation, () -> exitBody(operation, end.succeeds()));
         } else if (nextAction instanceof Action.Hang) {
             count("hanging bodies");
-            if (healed) {
+            if (isHealed) {
                 schedule(0, operation, () -> exitBody(operation, true));
             }
         } else if (nextAction instanceof Action.Nest nest) {
@@ -563,7 +563,7 @@ final class TurnWalk implements Effects {
         if (!operation.hasNested(other -> !other.awaitsTransaction)) {
             operation.isCommitting = run(operation).beginCommit();
             invariants.require(
-                    !operation.isCommitting || operation.notifications == 0,
+                    !operation.isCommitting || operation.notificationCount == 0,
                     "%s commits after its caller was notified",
                     operation);
             count(operation.isCommitting ? "started commits" : "refused commits");
@@ -571,7 +571,7 @@ final class TurnWalk implements Effects {
     }
 
     private void resume(WalkOperation operation) {
-        if (operation.stopped && operation.respondsToStop) {
+        if (operation.isStopped && operation.respondsToStop) {
             exitBody(operation, false);
             return;
         }
@@ -599,7 +599,7 @@ final class TurnWalk implements Effects {
         operation.awaitedOperation = null;
         operation.waits = List.of();
         if (operation.requestedKey != null) {
-            turns.registry.queue.removeWaiter(operation.requestedKey, operation.root);
+            scheduler.registry.queue.removeWaiter(operation.requestedKey, operation.root);
             operation.requestedKey = null;
         }
         log("exits %s %s", operation.id, succeeds);
@@ -610,25 +610,25 @@ final class TurnWalk implements Effects {
         perform(
                 operation,
                 step(moment ->
-                        lifecycle.bodyExited(operation, operation.attempt, true, "result", thrown, moment, this)));
+                        lifecycle.onBodyExited(operation, operation.attempt, true, "result", thrown, moment, this)));
     }
 
     private void nest(WalkOperation outer, WalkOperation template, boolean isAwaited) {
-        if (outer.stopped) {
+        if (outer.isStopped) {
             exitBody(outer, false);
             return;
         }
-        boolean isNew = template.run == null && template.outer == null && template.settled == 0;
-        WalkOperation created = isNew ? template : create(List.of(), 3, false);
+        boolean isNew = template.run == null && template.outer == null && template.settledCount == 0;
+        WalkOperation created = isNew ? template : createOperation(List.of(), 3, false);
         boolean hasKey = created.key != null
                 && outer.transaction != null
                 && outer.transaction.stream()
-                        .anyMatch(earlier -> earlier.awaitsTransactionEnd && created.key.equals(earlier.key));
+                        .anyMatch(earlier -> earlier.isAwaitingTransactionEnd && created.key.equals(earlier.key));
         WalkOperation nested = hasKey ? created.withoutKey() : created;
         Admission admission = step(moment -> {
-            Admission decision = lifecycle.nest(nested, outer, moment, this);
+            Admission decision = lifecycle.startNested(nested, outer, moment, this);
             if (nested.run != null) {
-                resolve(nested);
+                resolveDependencies(nested);
                 register(nested);
                 count("nested");
                 if (isAwaited) {
@@ -662,22 +662,22 @@ final class TurnWalk implements Effects {
         }
         outer.waits = List.of();
         outer.addWait(wait);
-        turns.registry.queue.addWaiter(wait.key(), outer.root);
+        scheduler.registry.queue.addWaiter(wait.key(), outer.root);
         outer.requestedKey = wait.key();
-        poll(outer, wait.key(), nested, isAwaited);
+        pollForKey(outer, wait.key(), nested, isAwaited);
     }
 
     private WaitResolution unblock(WalkOperation blocked, Wait wait) {
         if (blocked.caller != null) {
             blocked.caller.awaits = blocked;
         }
-        return turns.unblock(blocked, wait);
+        return scheduler.resolveWait(blocked, wait);
     }
 
     /** Polls until the key has been granted to the outer operation. */
-    private void poll(WalkOperation outer, String key, WalkOperation nested, boolean isAwaited) {
-        schedule(MILLISECOND, outer, () -> {
-            if (turns.registry.queue.holder(key) == outer.root) {
+    private void pollForKey(WalkOperation outer, String key, WalkOperation nested, boolean isAwaited) {
+        schedule(NANOS_PER_MILLI, outer, () -> {
+            if (scheduler.registry.queue.holder(key) == outer.root) {
                 outer.requestedKey = null;
                 outer.waits = List.of();
                 nest(outer, nested, isAwaited);
@@ -685,17 +685,17 @@ final class TurnWalk implements Effects {
                 count("deadlocks");
                 exitBody(outer, false);
             } else {
-                poll(outer, key, nested, isAwaited);
+                pollForKey(outer, key, nested, isAwaited);
             }
         });
     }
 
     private void await(WalkOperation operation, WalkOperation target) {
-        if (target.notifications > 0 || target.settled > 0) {
+        if (target.notificationCount > 0 || target.settledCount > 0) {
             resume(operation);
             return;
         }
-        if (turns.registry.find(target.id) != target) {
+        if (scheduler.registry.find(target.id) != target) {
             resume(operation);
             return;
         }
@@ -706,24 +706,24 @@ final class TurnWalk implements Effects {
     /** Lends the execution slot, waits, or fails with a deadlock. */
     private void block(WalkOperation operation, Wait wait, Runnable retry) {
         operation.waits = List.of();
-        WaitResolution unblocking = unblock(operation, wait);
-        if (unblocking instanceof WaitResolution.Deadlock) {
+        WaitResolution resolution = unblock(operation, wait);
+        if (resolution instanceof WaitResolution.Deadlock) {
             count("deadlocks");
             exitBody(operation, false);
             return;
         }
         operation.addWait(wait);
-        if (unblocking instanceof WaitResolution.Lend lend) {
-            WalkOperation lent = (WalkOperation) lend.turn();
+        if (resolution instanceof WaitResolution.Lend lend) {
+            WalkOperation borrower = (WalkOperation) lend.turn();
             count("lent");
-            lent.lent = true;
-            operation.lentTo = lent;
+            borrower.isInLentSlot = true;
+            operation.lentTo = borrower;
             step(moment -> {
-                lifecycle.lend(lent, operation, moment, this);
-                return lent;
+                lifecycle.lendSlot(borrower, operation, moment, this);
+                return borrower;
             });
         }
-        schedule(MILLISECOND, operation, retry);
+        schedule(NANOS_PER_MILLI, operation, retry);
     }
 
     /**
@@ -732,12 +732,12 @@ final class TurnWalk implements Effects {
     private void schedule(long delayNanos, WalkOperation operation, Runnable action) {
         int epoch = operation.epoch;
         events.add(new Event(now + delayNanos, eventSequence++, () -> {
-            if (operation.epoch != epoch || operation.settled > 0) {
+            if (operation.epoch != epoch || operation.settledCount > 0) {
                 return;
             }
             if (operation.lentTo != null && isStillBorrowing(operation.lentTo)) {
                 // The operation's thread is still busy with the operation that borrowed its execution slot.
-                schedule(MILLISECOND, operation, action);
+                schedule(NANOS_PER_MILLI, operation, action);
                 return;
             }
             operation.lentTo = null;
@@ -746,22 +746,22 @@ final class TurnWalk implements Effects {
     }
 
     /** Whether the given operation has not yet returned the execution slot that it borrowed. */
-    private static boolean isStillBorrowing(WalkOperation lent) {
-        return lent.settled == 0 && !(lent.awaitsTransactionEnd && !lent.boundToThread);
+    private static boolean isStillBorrowing(WalkOperation borrower) {
+        return borrower.settledCount == 0 && !(borrower.isAwaitingTransactionEnd && !borrower.boundToThread);
     }
 
     // ---------------------------------------------------------------- completion
 
-    private void ended(WalkOperation operation) {
+    private void onEnded(WalkOperation operation) {
         WalkOperation outer = (WalkOperation) operation.outer;
         if (outer != null
                 && run(operation).hasSucceeded()
                 && (run(outer).isBodyRunning() || run(outer).awaitsTransaction())) {
-            outer.toUndo.addAll(operation.toUndo);
-            outer.toUndo.add(operation);
+            outer.nestedToRollBack.addAll(operation.nestedToRollBack);
+            outer.nestedToRollBack.add(operation);
         }
-        Runnable returned = outer == null ? () -> {} : () -> returned(operation, outer);
-        if (operation.awaitsTransactionEnd || !scheduleTransactionEnd(operation, returned)) {
+        Runnable returned = outer == null ? () -> {} : () -> onReturned(operation, outer);
+        if (operation.isAwaitingTransactionEnd || !scheduleTransactionEnd(operation, returned)) {
             returned.run();
         }
         Runnable next = operation.afterEnd;
@@ -772,16 +772,16 @@ final class TurnWalk implements Effects {
     }
 
     /** Called when a nested call has returned to the outer operation. */
-    private void returned(WalkOperation operation, WalkOperation outer) {
-        if (outer.awaitsNested) {
-            outer.awaitsNested = false;
-            perform(outer, step(moment -> lifecycle.nestedExited(outer, moment, this)));
+    private void onReturned(WalkOperation operation, WalkOperation outer) {
+        if (outer.isAwaitingNested) {
+            outer.isAwaitingNested = false;
+            perform(outer, step(moment -> lifecycle.onNestedExited(outer, moment, this)));
         } else if (outer.currentNested == operation) {
             outer.currentNested = null;
             outer.waits = List.of();
             boolean propagates = operation.outcome != OperationOutcome.SUCCEEDED && random.nextBoolean();
             schedule(0, outer, () -> {
-                if (propagates || outer.stopped) {
+                if (propagates || outer.isStopped) {
                     exitBody(outer, false);
                 } else {
                     resume(outer);
@@ -796,7 +796,7 @@ final class TurnWalk implements Effects {
 
     private void log(String format, @Nullable Object... arguments) {
         if (trace != null) {
-            trace.append(now / MILLISECOND)
+            trace.append(now / NANOS_PER_MILLI)
                     .append(' ')
                     .append(String.format(format, arguments))
                     .append('\n');

@@ -27,11 +27,11 @@ class TurnWalkTests {
                 new TurnWalk(seed, counts, false).run();
             } catch (RuntimeException violation) {
                 fail(
-                        "seed " + seed + ": " + violation + "\nReproduce with -Dwalk.seed=" + seed + "\n" + trace(seed),
+                        "seed " + seed + ": " + violation + "\nReproduce with -Dwalk.seed=" + seed + "\n" + runAndTrace(seed),
                         violation);
             }
             if (fixedSeed != null) {
-                System.out.println(trace(seed));
+                System.out.println(runAndTrace(seed));
             }
         }
         System.out.println("operation walks: " + (fixedSeed == null ? SEEDS : 1) + ", " + counts);
@@ -58,11 +58,11 @@ class TurnWalkTests {
     @Test
     void sameSeedProducesTheSameTrace() {
         for (long seed = 0; seed < 20; seed++) {
-            assertThat(trace(seed)).isNotEmpty().isEqualTo(trace(seed));
+            assertThat(runAndTrace(seed)).isNotEmpty().isEqualTo(runAndTrace(seed));
         }
     }
 
-    private static String trace(long seed) {
+    private static String runAndTrace(long seed) {
         TurnWalk walk = new TurnWalk(seed, new TreeMap<>(), true);
         try {
             walk.run();

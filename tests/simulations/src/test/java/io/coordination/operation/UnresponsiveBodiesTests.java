@@ -98,7 +98,7 @@ class UnresponsiveBodiesTests {
 
     @ParameterizedTest
     @EnumSource
-    void turnIsHeldAccordingToOnAbandoned(OnAbandoned policy) throws Exception {
+    void slotAndKeyAreHeldAccordingToOnAbandoned(OnAbandoned policy) throws Exception {
         submitUnresponsive(OperationOptions.defaults()
                 .withTimeout(SECOND)
                 .withCancelGrace(SECOND)
@@ -123,16 +123,16 @@ class UnresponsiveBodiesTests {
     }
 
     @Test
-    void hangingRollbackHoldsTheTurnButNotTheCaller() throws Exception {
-        CountDownLatch undoing = new CountDownLatch(1);
+    void hangingRollbackHoldsTheSlotButNotTheCaller() throws Exception {
+        CountDownLatch rollbackStarted = new CountDownLatch(1);
         OperationHandle<String> handle = executor.submit(Operation.<String>of("fails", context -> {
                     throw new IllegalStateException("broken");
                 })
                 .withOptions(options -> options.withRollbackTimeout(SECOND)
                         .withRollbackAttempts(1)
                         .withCancelGrace(SECOND))
-                .withRollback(context -> blockUntilReleased(undoing)));
-        undoing.await();
+                .withRollback(context -> blockUntilReleased(rollbackStarted)));
+        rollbackStarted.await();
         assertThat(handle.result()).isNotDone();
         time.advance(SECOND);
         assertThat(handle.result()).isNotDone();
@@ -202,13 +202,13 @@ class UnresponsiveBodiesTests {
 
     @Test
     void outerTimeoutDoesNotInterruptANestedRollback() throws Exception {
-        CountDownLatch undoing = new CountDownLatch(1);
+        CountDownLatch rollbackStarted = new CountDownLatch(1);
         OperationHandle<String> handle = executor.submit(Operation.<String>of("outer", context -> {
                     try {
                         context.execute(Operation.of("inner", inner -> {
                                     throw new IllegalStateException("inner");
                                 })
-                                .withRollback(rollback -> blockUntilReleased(undoing)));
+                                .withRollback(rollback -> blockUntilReleased(rollbackStarted)));
                     } catch (IllegalStateException expected) {
                         log.add("interrupted afterwards "
                                 + Thread.currentThread().isInterrupted());
@@ -216,7 +216,7 @@ class UnresponsiveBodiesTests {
                     return "outer";
                 })
                 .withTimeout(SECOND));
-        undoing.await();
+        rollbackStarted.await();
         time.advance(SECOND);
         assertThatThrownBy(handle::await).isInstanceOf(OperationTimeoutException.class);
         released.countDown();
@@ -227,7 +227,7 @@ class UnresponsiveBodiesTests {
     @Test
     void callerReturnsWhileTheRollbackIsStillRunning() throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
-        CountDownLatch undoing = new CountDownLatch(1);
+        CountDownLatch rollbackStarted = new CountDownLatch(1);
         CompletableFuture<Throwable> thrown = new CompletableFuture<>();
         Thread caller = new Thread(() -> {
             try {
@@ -237,7 +237,7 @@ class UnresponsiveBodiesTests {
                             return "never";
                         })
                         .withTimeout(SECOND)
-                        .withRollback(context -> blockUntilReleased(undoing)));
+                        .withRollback(context -> blockUntilReleased(rollbackStarted)));
             } catch (Throwable failure) {
                 thrown.complete(failure);
             }
@@ -245,12 +245,12 @@ class UnresponsiveBodiesTests {
         caller.start();
         entered.await();
         time.advance(SECOND);
-        undoing.await();
+        rollbackStarted.await();
         assertThat(thrown.get(30, TimeUnit.SECONDS)).isInstanceOf(OperationTimeoutException.class);
     }
 
     @Test
-    void operationExpiresIfItsTurnDoesNotStartInTime() throws Exception {
+    void operationExpiresIfItDoesNotStartInTime() throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
         executor.submit(
                 Operation.of("long", context -> blockUntilReleased(entered)).withTimeout(null));
@@ -258,14 +258,14 @@ class UnresponsiveBodiesTests {
         OperationHandle<String> handle = executor.submit(Operation.of("queued", context -> "ran")
                 .withOptions(options -> options.withQueueTimeout(SECOND))
                 .withRollback(context -> log.add("undone")));
-        OperationHandle<String> deadline = executor.submit(
+        OperationHandle<String> handleWithDeadline = executor.submit(
                 Operation.of("queued", context -> "ran").withOptions(options -> options.withDeadline(SECOND)));
         time.advance(SECOND);
         assertThatThrownBy(handle::await)
                 .isInstanceOfSatisfying(
                         OperationTimeoutException.class,
                         timeout -> assertThat(timeout.phase()).isEqualTo(Phase.QUEUED));
-        assertThatThrownBy(deadline::await).isInstanceOf(OperationTimeoutException.class);
+        assertThatThrownBy(handleWithDeadline::await).isInstanceOf(OperationTimeoutException.class);
         assertThat(handle.settled().get(30, TimeUnit.SECONDS).outcome()).isEqualTo(OperationOutcome.EXPIRED);
         assertThat(log).isEmpty();
     }
@@ -275,11 +275,11 @@ class UnresponsiveBodiesTests {
         executor = build(new OperationExecutorBuilder()
                 .defaultOptions(OperationOptions.defaults().withCancelGrace(Duration.ofMillis(1))));
         CountDownLatch started = new CountDownLatch(1);
-        CompletableFuture<String> never = new CompletableFuture<>();
+        CompletableFuture<String> neverCompleting = new CompletableFuture<>();
         OperationHandle<String> handle = executor.submit(Operation.ofAsync("async", context -> {
             context.onCancel(() -> log.add("asked to stop"));
             started.countDown();
-            return never;
+            return neverCompleting;
         }));
         OperationHandle<String> queued = executor.submit(Operation.of("queued", context -> "ran"));
         started.await();
@@ -288,8 +288,8 @@ class UnresponsiveBodiesTests {
         assertThatThrownBy(queued::await).isInstanceOf(OperationCancelledException.class);
         OperationReport report = handle.settled().get(30, TimeUnit.SECONDS);
         assertThat(report.body()).isEqualTo(BodyOutcome.STILL_RUNNING);
-        assertThat(never).isNotDone();
-        never.complete("late");
+        assertThat(neverCompleting).isNotDone();
+        neverCompleting.complete("late");
         assertThat(handle.settled().get(30, TimeUnit.SECONDS)).isSameAs(report);
     }
 
@@ -316,18 +316,18 @@ class UnresponsiveBodiesTests {
     }
 
     @Test
-    void agingLetsLowPriorityOvertakeMuchLaterHigh() throws Exception {
+    void agedLowPriorityOvertakesNewerHighPriority() throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
         executor.submit(
                 Operation.of("long", context -> blockUntilReleased(entered)).withTimeout(null));
         entered.await();
         List<OperationHandle<?>> handles = new ArrayList<>();
-        handles.add(executor.submit(named("low").withPriority(Priority.LOW)));
+        handles.add(executor.submit(loggingOperation("low").withPriority(Priority.LOW)));
         time.advance(Duration.ofSeconds(59));
-        handles.add(executor.submit(named("high in time").withPriority(Priority.HIGH)));
+        handles.add(executor.submit(loggingOperation("high in time").withPriority(Priority.HIGH)));
         time.advance(Duration.ofSeconds(2));
-        handles.add(executor.submit(named("high too late").withPriority(Priority.HIGH)));
-        handles.add(executor.submit(named("critical").withPriority(Priority.CRITICAL)));
+        handles.add(executor.submit(loggingOperation("high too late").withPriority(Priority.HIGH)));
+        handles.add(executor.submit(loggingOperation("critical").withPriority(Priority.CRITICAL)));
         released.countDown();
         for (OperationHandle<?> handle : handles) {
             handle.settled().get(30, TimeUnit.SECONDS);
@@ -335,7 +335,7 @@ class UnresponsiveBodiesTests {
         assertThat(log).containsExactly("critical", "high in time", "low", "high too late");
     }
 
-    private Operation<Boolean> named(String name) {
+    private Operation<Boolean> loggingOperation(String name) {
         return Operation.of(name, context -> log.add(name));
     }
 }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class WalkInvariants {
 
     private final TurnWalk walk;
-    private final Map<WalkOperation, WalkOperation> undoing = new HashMap<>();
-    private final Map<WalkOperation, Boolean> selfUndone = new HashMap<>();
+    private final Map<WalkOperation, WalkOperation> rollbackTarget = new HashMap<>();
+    private final Map<WalkOperation, Boolean> ownRollbackFinished = new HashMap<>();
 
     WalkInvariants(TurnWalk walk) {
         this.walk = walk;
@@ -30,10 +30,10 @@ final class WalkInvariants {
         int slots = 0;
         int nonCriticalSlots = 0;
         Map<String, List<WalkOperation>> keys = new HashMap<>();
-        for (WalkOperation operation : walk.begun) {
-            boolean hasOwnTurn = operation.outer == null && !operation.lent && !operation.slotReleased;
-            slots += hasOwnTurn ? 1 : 0;
-            nonCriticalSlots += hasOwnTurn && !operation.hasCriticalSlot ? 1 : 0;
+        for (WalkOperation operation : walk.startedOperations) {
+            boolean hasOwnSlot = operation.outer == null && !operation.isInLentSlot && !operation.slotReleased;
+            slots += hasOwnSlot ? 1 : 0;
+            nonCriticalSlots += hasOwnSlot && !operation.hasCriticalSlot ? 1 : 0;
             if (operation.key != null && !((WalkOperation) operation.root).keysReleased) {
                 List<WalkOperation> competitors = keys.computeIfAbsent(operation.key, unused -> new ArrayList<>());
                 for (WalkOperation other : competitors) {
@@ -61,7 +61,7 @@ final class WalkInvariants {
         for (WalkOperation operation : walk.operations) {
             if (operation.state == Turn.State.WAITING
                     && operation.outer == null
-                    && walk.turns.registry.find(operation.id) == operation) {
+                    && walk.scheduler.registry.find(operation.id) == operation) {
                 checkWaiting(operation);
             }
         }
@@ -77,18 +77,18 @@ final class WalkInvariants {
     }
 
     private void checkWaiting(WalkOperation operation) {
-        boolean isMissing = false;
+        boolean hasUnfinishedDependency = false;
         for (Map.Entry<Dependency, WalkOperation> entry : operation.prerequisites.entrySet()) {
             WalkOperation other = entry.getValue();
             boolean isFinished = isFinishedFor(operation, other);
-            isMissing |= !isFinished;
+            hasUnfinishedDependency |= !isFinished;
             require(
-                    !(needsSuccess(entry.getKey()) && other.settled > 0 && !other.hasSucceeded()),
+                    !(needsSuccess(entry.getKey()) && other.settledCount > 0 && !other.hasSucceeded()),
                     "%s waits for %s, which did not succeed",
                     operation,
                     other);
         }
-        require(isMissing, "%s waits for nothing", operation);
+        require(hasUnfinishedDependency, "%s waits for nothing", operation);
     }
 
     private static boolean needsSuccess(Dependency dependency) {
@@ -106,20 +106,20 @@ final class WalkInvariants {
                         || sharesOutcome
                         || !other.hasSucceeded()
                         || hasReturned(other.outermost())
-                        || other.undone
-                        || other.lost && other.settled > 0);
+                        || other.isUndone
+                        || other.isSuccessInvalidated && other.settledCount > 0);
     }
 
     /** A dependent may come from the same transaction, so it does not wait for the transaction to complete. */
     private static boolean hasReturned(WalkOperation operation) {
-        return operation.settled > 0 || operation.awaitsTransactionEnd;
+        return operation.settledCount > 0 || operation.isAwaitingTransactionEnd;
     }
 
     void checkGrant(WalkOperation granted) {
-        for (Turn turn : walk.turns.registry.unstarted()) {
+        for (Turn turn : walk.scheduler.registry.listUnstarted()) {
             WalkOperation other = (WalkOperation) turn;
             boolean isReady = other.state == Turn.State.QUEUED
-                    && (other.key == null || walk.turns.registry.queue.holder(other.key) == null);
+                    && (other.key == null || walk.scheduler.registry.queue.holder(other.key) == null);
             if (isReady) {
                 require(mayComeBefore(granted, other), "%s came before %s", granted, other);
             }
@@ -136,27 +136,27 @@ final class WalkInvariants {
                 || other.priority == Priority.CRITICAL) {
             return level < 0 || level == 0 && first.sequence < other.sequence;
         }
-        long overtakes = first.submittedAt - other.submittedAt;
+        long submissionGap = first.submittedAt - other.submittedAt;
         long bound = -(long) level * walk.rules.agingNanos();
-        return overtakes < bound || overtakes == bound && first.sequence < other.sequence;
+        return submissionGap < bound || submissionGap == bound && first.sequence < other.sequence;
     }
 
-    void checkNoTurnIsLost() {
-        for (Turn turn : walk.turns.registry.unstarted()) {
+    void checkNoSlotIsIdle() {
+        for (Turn turn : walk.scheduler.registry.listUnstarted()) {
             if (turn.state == Turn.State.QUEUED
-                    && (turn.key == null || walk.turns.registry.queue.holder(turn.key) == null)
-                    && runningSlots(false) < walk.rules.concurrency()
-                    && (turn.priority == Priority.CRITICAL || runningSlots(true) < walk.rules.nonCriticalSlots())) {
+                    && (turn.key == null || walk.scheduler.registry.queue.holder(turn.key) == null)
+                    && countOccupiedSlots(false) < walk.rules.concurrency()
+                    && (turn.priority == Priority.CRITICAL || countOccupiedSlots(true) < walk.rules.nonCriticalSlots())) {
                 require(false, "a slot is free and %s is ready, but has not started", turn);
             }
         }
     }
 
-    private int runningSlots(boolean nonCriticalOnly) {
+    private int countOccupiedSlots(boolean nonCriticalOnly) {
         int slots = 0;
-        for (WalkOperation operation : walk.begun) {
-            boolean counts = operation.outer == null && !operation.lent && !operation.slotReleased;
-            slots += counts && !(nonCriticalOnly && operation.hasCriticalSlot) ? 1 : 0;
+        for (WalkOperation operation : walk.startedOperations) {
+            boolean isCounted = operation.outer == null && !operation.isInLentSlot && !operation.slotReleased;
+            slots += isCounted && !(nonCriticalOnly && operation.hasCriticalSlot) ? 1 : 0;
         }
         return slots;
     }
@@ -168,79 +168,79 @@ final class WalkInvariants {
                 "a body begins while it is already running: %s",
                 operation);
         require(
-                operation.notifications == 0 && operation.settled == 0,
+                operation.notificationCount == 0 && operation.settledCount == 0,
                 "a body begins after its caller was notified: %s",
                 operation);
         operation.prerequisites.forEach((dependency, other) -> {
             require(isFinishedFor(operation, other), "%s began before %s had finished", operation, other);
             boolean succeeded = other.hasSucceeded()
-                    && (!other.undone || other.outermost().awaitsTransactionEnd)
-                    && (other.outer == null || other.outermost().hasSucceeded() || other.outermost().settled == 0);
+                    && (!other.isUndone || other.outermost().isAwaitingTransactionEnd)
+                    && (other.outer == null || other.outermost().hasSucceeded() || other.outermost().settledCount == 0);
             require(!needsSuccess(dependency) || succeeded, "%s began although %s did not succeed", operation, other);
         });
     }
 
     void checkUndo(WalkOperation operation, Step.Undo undo) {
         WalkOperation target = (WalkOperation) undo.target();
-        undoing.put(operation, target);
+        rollbackTarget.put(operation, target);
         require(!operation.isBodyRunning, "a rollback runs while its body is still running: %s", operation);
         require(
                 operation.transaction == null || operation.attempt <= operation.options.retries(),
                 "a rollback runs in the transaction of its caller: %s",
                 operation);
-        for (WalkOperation other : walk.begun) {
+        for (WalkOperation other : walk.startedOperations) {
             require(
                     !(other.isBodyRunning && other.outer == operation),
                     "a rollback runs while a nested operation is still running: %s",
                     operation);
         }
         if (target == operation) {
-            require(!selfUndone.containsKey(operation), "%s is undone twice", operation);
+            require(!ownRollbackFinished.containsKey(operation), "%s is undone twice", operation);
         } else {
-            int last = operation.toUndo.size() - 1;
-            require(last >= 0 && operation.toUndo.get(last) == target, "%s is undone out of order", target);
+            int last = operation.nestedToRollBack.size() - 1;
+            require(last >= 0 && operation.nestedToRollBack.get(last) == target, "%s is undone out of order", target);
         }
     }
 
-    WalkOperation undoing(WalkOperation operation) {
-        return Objects.requireNonNull(undoing.get(operation));
+    WalkOperation rollbackTarget(WalkOperation operation) {
+        return Objects.requireNonNull(rollbackTarget.get(operation));
     }
 
-    void undone(WalkOperation operation, WalkOperation target) {
+    void onRolledBack(WalkOperation operation, WalkOperation target) {
         if (target == operation) {
-            selfUndone.put(operation, true);
+            ownRollbackFinished.put(operation, true);
         } else {
-            operation.toUndo.remove(operation.toUndo.size() - 1);
-            target.undone = true;
+            operation.nestedToRollBack.remove(operation.nestedToRollBack.size() - 1);
+            target.isUndone = true;
         }
     }
 
     void checkNotification(WalkOperation operation) {
-        require(operation.notifications == 1, "the caller of %s was notified twice", operation);
+        require(operation.notificationCount == 1, "the caller of %s was notified twice", operation);
         require(!operation.isCommitting, "%s was %s during its commit", operation, operation.outcome);
     }
 
-    void settled(WalkOperation operation, OperationReport report) {
-        require(operation.settled == 1, "%s was settled twice", operation);
+    void onSettled(WalkOperation operation, OperationReport report) {
+        require(operation.settledCount == 1, "%s was settled twice", operation);
         require(
                 report.outcome() == operation.outcome,
                 "%s was reported as %s, then %s",
                 operation,
                 operation.outcome,
                 report.outcome());
-        boolean began = report.body() == BodyOutcome.SUCCEEDED || report.body() == BodyOutcome.FAILED;
-        boolean counts = operation.hasSucceeded() && !operation.lost;
+        boolean hasRun = report.body() == BodyOutcome.SUCCEEDED || report.body() == BodyOutcome.FAILED;
+        boolean isCounted = operation.hasSucceeded() && !operation.isSuccessInvalidated;
         require(
-                counts
-                        || !began
+                isCounted
+                        || !hasRun
                         || operation.operation.rollback() == null
-                        || selfUndone.containsKey(operation)
+                        || ownRollbackFinished.containsKey(operation)
                         || !report.rollbacks().isEmpty(),
                 "%s was not undone",
                 operation);
     }
 
-    void checkNeverBegun(WalkOperation operation, OperationOutcome outcome, List<WalkOperation> submitted) {
+    void checkNeverStarted(WalkOperation operation, OperationOutcome outcome, List<WalkOperation> submitted) {
         if (outcome == OperationOutcome.EVICTED) {
             checkEvicted(operation, submitted);
         } else if (outcome == OperationOutcome.SKIPPED) {
@@ -263,7 +263,7 @@ final class WalkInvariants {
 
     private static boolean dependsOn(WalkOperation operation, WalkOperation other) {
         return operation.prerequisites.values().stream()
-                .anyMatch(first -> first == other || first.settled == 0 && dependsOn(first, other));
+                .anyMatch(first -> first == other || first.settledCount == 0 && dependsOn(first, other));
     }
 
     boolean hasCycle(List<WalkOperation> batch) {
@@ -305,12 +305,12 @@ final class WalkInvariants {
      * The number of waiting operations must not exceed the capacity, less the part reserved for critical operations.
      */
     void checkCapacity(List<WalkOperation> batch) {
-        require(walk.turns.registry.unstartedCount() <= walk.rules.capacity(), "the queue capacity is exceeded");
+        require(walk.scheduler.registry.unstartedCount() <= walk.rules.capacity(), "the queue capacity is exceeded");
         boolean hasNonCritical = batch.stream()
                 .anyMatch(operation -> operation.requestedPriority != Priority.CRITICAL
                         && operation.isPending()
-                        && operation.notifications == 0);
-        long competitors = walk.turns.registry.unstarted().stream()
+                        && operation.notificationCount == 0);
+        long competitors = walk.scheduler.registry.listUnstarted().stream()
                 .filter(turn -> ((WalkOperation) turn).requestedPriority != Priority.CRITICAL)
                 .count();
         require(
@@ -321,21 +321,21 @@ final class WalkInvariants {
     /** Checks that every operation has finished and that no state is left behind. */
     void checkEnd() {
         for (WalkOperation operation : walk.operations) {
-            require(operation.notifications == 1 && operation.settled == 1, "%s never finished", operation);
+            require(operation.notificationCount == 1 && operation.settledCount == 1, "%s never finished", operation);
         }
-        require(walk.turns.registry.unstartedCount() == 0, "queued operations are left over");
-        require(walk.turns.slotsTaken() == 0, "a slot was not released");
+        require(walk.scheduler.registry.unstartedCount() == 0, "queued operations are left over");
+        require(walk.scheduler.occupiedSlots() == 0, "a slot was not released");
         for (int i = 0; i < 3; i++) {
             require(
-                    walk.turns.registry.queue.holder("k" + i) == null,
+                    walk.scheduler.registry.queue.holder("k" + i) == null,
                     "k%s is still held by %s",
                     i,
-                    walk.turns.registry.queue.holder("k" + i));
+                    walk.scheduler.registry.queue.holder("k" + i));
         }
-        require(walk.turns.registry.queue.keys() == 0, "a key was not released");
-        require(walk.turns.registry.active.isEmpty(), "an id is still in use");
+        require(walk.scheduler.registry.queue.keys() == 0, "a key was not released");
+        require(walk.scheduler.registry.active.isEmpty(), "an id is still in use");
         require(
-                walk.turns.registry.ended.size() <= walk.rules.maxRetainedIds(),
+                walk.scheduler.registry.endedIds.size() <= walk.rules.maxRetainedIds(),
                 "more ids are remembered than the limit allows");
     }
 }

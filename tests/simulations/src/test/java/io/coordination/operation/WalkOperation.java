@@ -43,14 +43,14 @@ final class WalkOperation extends Turn {
     boolean isRollingBack;
     boolean isCommitting;
     /** Whether it ran nested in another operation, succeeded, and was rolled back with that operation. */
-    boolean undone;
+    boolean isUndone;
 
-    boolean awaitsNested;
-    boolean stopped;
+    boolean isAwaitingNested;
+    boolean isStopped;
     boolean slotReleased;
     boolean keysReleased;
     /** Whether it runs in an execution slot that was lent to it. */
-    boolean lent;
+    boolean isInLentSlot;
 
     /** A step that a mutated state machine has started on its own. */
     @Nullable
@@ -68,15 +68,15 @@ final class WalkOperation extends Turn {
     List<WalkOperation> joinedTransaction;
 
     /** Whether its body has returned and it is waiting for the transaction. */
-    boolean awaitsTransactionEnd;
+    boolean isAwaitingTransactionEnd;
     /** Whether its transaction was rolled back, or an enclosing operation has since failed. */
-    boolean lost;
+    boolean isSuccessInvalidated;
 
     @Nullable
     Runnable afterEnd;
 
-    int notifications;
-    int settled;
+    int notificationCount;
+    int settledCount;
 
     @Nullable
     OperationOutcome outcome;
@@ -100,7 +100,7 @@ final class WalkOperation extends Turn {
     /**
      * The successful operations nested in it, directly or through other successful operations, in order of completion.
      */
-    final List<WalkOperation> toUndo = new ArrayList<>();
+    final List<WalkOperation> nestedToRollBack = new ArrayList<>();
 
     WalkOperation(
             String id,

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 class WarningTests {
 
     private final Logger log = (Logger) LoggerFactory.getLogger("io.coordination.operation");
-    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
-    private final OperationsUnderTest ops = new OperationsUnderTest(new OperationExecutorBuilder()
+    private final ListAppender<ILoggingEvent> logAppender = new ListAppender<>();
+    private final OperationsUnderTest fixture = new OperationsUnderTest(new OperationExecutorBuilder()
             .defaultOptions(OperationOptions.defaults()
                     .withTimeout(SECOND)
                     .withRollbackTimeout(SECOND)
@@ -36,53 +36,53 @@ class WarningTests {
 
     @BeforeEach
     void attachAppender() {
-        logged.start();
-        log.addAppender(logged);
+        logAppender.start();
+        log.addAppender(logAppender);
         log.setAdditive(false);
         log.setLevel(Level.WARN);
     }
 
     @AfterEach
     void detachAppender() {
-        ops.close();
+        fixture.close();
         log.setLevel(null);
         log.setAdditive(true);
-        log.detachAppender(logged);
+        log.detachAppender(logAppender);
     }
 
-    private ILoggingEvent onlyWarning() {
+    private ILoggingEvent singleWarning() {
         assertThat(otherWarnings()).hasSize(1);
         return otherWarnings().get(0);
     }
 
     private List<ILoggingEvent> otherWarnings() {
-        return logged.list.stream()
+        return logAppender.list.stream()
                 .filter(warning -> !slotWarnings().contains(warning.getFormattedMessage()))
                 .toList();
     }
 
     private List<String> slotWarnings() {
-        return logged.list.stream()
+        return logAppender.list.stream()
                 .map(ILoggingEvent::getFormattedMessage)
                 .filter(text -> text.contains("coordination.operations.concurrency"))
                 .toList();
     }
 
     /** Queues an operation behind one with the key "anna", and lets it wait for the given time. */
-    private void queueBehindBlockingOperation(String key, Duration time) throws Exception {
+    private void queueBehindBlockingOperation(String key, Duration waitTime) throws Exception {
         CountDownLatch release = new CountDownLatch(1);
-        ops.submitAndAwaitEntry(Operation.of("first", context -> {
-                    ops.signalEntry();
+        fixture.submitAndAwaitEntry(Operation.of("first", context -> {
+                    fixture.signalEntry();
                     release.await();
                     return "done";
                 })
                 .withKey("anna")
                 .withTimeout(null));
         OperationHandle<Boolean> second =
-                ops.executor.submit(ops.logging("second").withKey(key));
-        ops.time.advance(time);
+                fixture.executor.submit(fixture.loggingOperation("second").withKey(key));
+        fixture.time.advance(waitTime);
         release.countDown();
-        OperationsUnderTest.report(second);
+        OperationsUnderTest.awaitReport(second);
     }
 
     @Test
@@ -113,34 +113,34 @@ class WarningTests {
 
     @Test
     void abandonedBodyIsReportedWithStackTrace() throws Exception {
-        ops.submitAndAwaitEntry(Operation.of("stuck", context -> ops.blockUntilReleased()));
-        ops.time.advance(SECOND.multipliedBy(2));
-        assertThat(onlyWarning().getFormattedMessage())
+        fixture.submitAndAwaitEntry(Operation.of("stuck", context -> fixture.blockUntilReleased()));
+        fixture.time.advance(SECOND.multipliedBy(2));
+        assertThat(singleWarning().getFormattedMessage())
                 .contains("stuck#1", "is still running", "PT1S", "HOLD", "coordination-operations-");
-        assertThat(stackContains(onlyWarning(), "blockUntilReleased")).isTrue();
+        assertThat(stackContains(singleWarning(), "blockUntilReleased")).isTrue();
     }
 
     @Test
     void abandonedRollbackIsReportedWithStackTrace() throws Exception {
-        ops.submitAndAwaitEntry(Operation.of("fails", context -> {
+        fixture.submitAndAwaitEntry(Operation.of("fails", context -> {
                     throw new IllegalStateException("broken");
                 })
-                .withRollback(undo -> ops.blockUntilReleased()));
-        ops.time.advance(SECOND.multipliedBy(2));
-        assertThat(onlyWarning().getFormattedMessage())
+                .withRollback(undo -> fixture.blockUntilReleased()));
+        fixture.time.advance(SECOND.multipliedBy(2));
+        assertThat(singleWarning().getFormattedMessage())
                 .startsWith("The rollback of fails")
                 .contains("is still running");
-        assertThat(stackContains(onlyWarning(), "blockUntilReleased")).isTrue();
+        assertThat(stackContains(singleWarning(), "blockUntilReleased")).isTrue();
     }
 
     @Test
-    void waitThatCannotLendTurnIsReported() throws Exception {
+    void waitThatCannotLendSlotIsReported() throws Exception {
         CompletableFuture<Thread> body = new CompletableFuture<>();
-        OperationHandle<Void> outer = ops.executor.submit(Operation.of("outer", context -> {
+        OperationHandle<Void> outer = fixture.executor.submit(Operation.of("outer", context -> {
                     CompletableFuture<Boolean> first =
-                            ops.executor.submit(ops.logging("one")).result();
+                            fixture.executor.submit(fixture.loggingOperation("one")).result();
                     CompletableFuture<Boolean> second =
-                            ops.executor.submit(ops.logging("other")).result();
+                            fixture.executor.submit(fixture.loggingOperation("other")).result();
                     body.complete(Thread.currentThread());
                     return CompletableFuture.allOf(first, second).get();
                 })
@@ -148,35 +148,35 @@ class WarningTests {
         while (body.get(30, TimeUnit.SECONDS).getState() != Thread.State.WAITING) {
             Thread.onSpinWait();
         }
-        ops.time.advance(SECOND.multipliedBy(5));
-        assertThat(onlyWarning().getFormattedMessage())
+        fixture.time.advance(SECOND.multipliedBy(5));
+        assertThat(singleWarning().getFormattedMessage())
                 .startsWith("The operation outer#1 (outer) seems to wait for one#2 (one)");
-        assertThat(stackContains(onlyWarning(), "get")).isTrue();
+        assertThat(stackContains(singleWarning(), "get")).isTrue();
         assertThat(outer.result()).isNotDone();
         // The timeout frees the execution slot, and both operations run
-        ops.time.advance(SECOND.multipliedBy(5));
-        assertThat(ops.executor.execute(ops.logging("last"))).isTrue();
-        assertThat(ops.log).containsExactly("one", "other", "last");
+        fixture.time.advance(SECOND.multipliedBy(5));
+        assertThat(fixture.executor.execute(fixture.loggingOperation("last"))).isTrue();
+        assertThat(fixture.log).containsExactly("one", "other", "last");
     }
 
     @Test
     void submissionWithoutWaitIsNotReported() throws Exception {
-        OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
-                    ops.executor.submit(ops.logging("afterwards"));
-                    return ops.blockUntilReleased();
+        OperationHandle<String> outer = fixture.submitAndAwaitEntry(Operation.of("outer", context -> {
+                    fixture.executor.submit(fixture.loggingOperation("afterwards"));
+                    return fixture.blockUntilReleased();
                 })
                 .withTimeout(SECOND.multipliedBy(10)));
-        ops.time.advance(SECOND.multipliedBy(9));
-        ops.release();
+        fixture.time.advance(SECOND.multipliedBy(9));
+        fixture.release();
         assertThat(outer.await()).isEqualTo("late");
         assertThat(otherWarnings()).isEmpty();
     }
 
     @Test
     void incompleteStageIsReported() throws Exception {
-        ops.executor.start(Operation.ofAsync("async", context -> new CompletableFuture<>()));
-        ops.time.advance(SECOND.multipliedBy(2));
-        assertThat(onlyWarning().getFormattedMessage()).contains("async#1", "stage");
-        assertThat(onlyWarning().getThrowableProxy()).isNull();
+        fixture.executor.start(Operation.ofAsync("async", context -> new CompletableFuture<>()));
+        fixture.time.advance(SECOND.multipliedBy(2));
+        assertThat(singleWarning().getFormattedMessage()).contains("async#1", "stage");
+        assertThat(singleWarning().getThrowableProxy()).isNull();
     }
 }

@@ -19,36 +19,36 @@ final class ExploreMain {
      *
      * @return whether all explorations of the unmodified code completed without a violation
      */
-    static boolean run(ExecutorService threads) throws InterruptedException {
+    static boolean run(ExecutorService executor) throws InterruptedException {
         long startedAt = System.nanoTime();
         List<Future<Boolean>> unmodified = new ArrayList<>();
-        for (ExploreBounds bounds : ExploreSettings.large()) {
-            unmodified.add(threads.submit(() -> {
-                ExplorationResult result = report("unmodified", bounds);
+        for (ExplorationBounds bounds : ExplorationSettings.largeBounds()) {
+            unmodified.add(executor.submit(() -> {
+                ExplorationResult result = exploreAndReport("unmodified", bounds);
                 return result.complete() && result.violation() == null;
             }));
         }
-        boolean passed = allPassed(unmodified);
+        boolean hasPassed = allPassed(unmodified);
         System.out.printf("total: %,.0f s%n", (System.nanoTime() - startedAt) / 1e9);
         // Run sequentially, because a mutant applies to all threads
-        Stream.concat(ExploreSettings.weakened().stream(), ExploreSettings.rarelyDetected().stream())
-                .forEach(item -> item.mutation().mutant().run(() -> report(item.toString(), item.bounds())));
-        return passed;
+        Stream.concat(ExplorationSettings.weakened().stream(), ExplorationSettings.rarelyDetected().stream())
+                .forEach(item -> item.mutation().mutant().run(() -> exploreAndReport(item.toString(), item.bounds())));
+        return hasPassed;
     }
 
     private static boolean allPassed(List<Future<Boolean>> results) throws InterruptedException {
-        boolean passed = true;
+        boolean hasPassed = true;
         for (Future<Boolean> item : results) {
             try {
-                passed &= item.get();
+                hasPassed &= item.get();
             } catch (ExecutionException failure) {
                 throw new IllegalStateException(failure.getCause());
             }
         }
-        return passed;
+        return hasPassed;
     }
 
-    private static ExplorationResult report(String name, ExploreBounds bounds) {
+    private static ExplorationResult exploreAndReport(String name, ExplorationBounds bounds) {
         long startedAt = System.nanoTime();
         long cpuAtStart = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         ExplorationResult result = new Explorer(bounds, Reduction.ALL).run();

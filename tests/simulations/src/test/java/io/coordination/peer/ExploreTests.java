@@ -2,7 +2,7 @@ package io.coordination.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.peer.ExploreSettings.Weakened;
+import io.coordination.peer.ExplorationSettings.WeakenedRule;
 import io.coordination.peer.Explorer.Reduction;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -13,23 +13,23 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Explores every state within narrow bounds. {@code scripts/simulate --explore} uses wider bounds. */
 class ExploreTests {
 
-    private static final ExploreBounds NO_TIME = new ExploreBounds(1, 1, 0, 2, 0, Recovery.Mode.WAIT);
+    private static final ExplorationBounds NO_TICKS = new ExplorationBounds(1, 1, 0, 2, 0, Recovery.Mode.WAIT);
 
     /** A lease expires and a restarted voter rejoins with the first tick. */
-    private static final ExploreBounds SHORT = new ExploreBounds(1, 1, 1, 1, 1, Recovery.Mode.WAIT);
+    private static final ExplorationBounds SHORT_LEASE = new ExplorationBounds(1, 1, 1, 1, 1, Recovery.Mode.WAIT);
 
     @Test
     @Tag("system")
-    void noViolationWhenRestartedVotersWait() {
-        ExplorationResult result = explore(ExploreSettings.WAITING, Reduction.ALL);
+    void noViolationWhenVotersRecoverByWaiting() {
+        ExplorationResult result = explore(ExplorationSettings.RECOVERY_BY_WAITING, Reduction.ALL);
         assertThat(result.holding()).isGreaterThan(500);
         assertThat(result.handOvers()).isGreaterThan(200);
     }
 
     @Test
     @Tag("system")
-    void noViolationWhenRestartedVoterReads() {
-        ExplorationResult result = explore(ExploreSettings.READING, Reduction.ALL);
+    void noViolationWhenVoterRecoversByReading() {
+        ExplorationResult result = explore(ExplorationSettings.RECOVERY_BY_READING, Reduction.ALL);
         assertThat(result.holding()).isGreaterThan(500);
         assertThat(result.rejoined()).isGreaterThan(100);
     }
@@ -37,7 +37,7 @@ class ExploreTests {
     @Test
     @Tag("system")
     void noViolationAfterLeasesExpireAndVotersRejoin() {
-        ExplorationResult result = explore(ExploreSettings.WAITING.withSends(1).withTicks(2), Reduction.ALL);
+        ExplorationResult result = explore(ExplorationSettings.RECOVERY_BY_WAITING.withSends(1).withTicks(2), Reduction.ALL);
         assertThat(result.ended()).isGreaterThan(20);
         assertThat(result.handOvers()).isGreaterThan(50);
         assertThat(result.rejoined()).isGreaterThan(10);
@@ -45,15 +45,15 @@ class ExploreTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("weakened")
-    void weakenedRuleIsDetected(Weakened weakened) {
+    void weakenedRuleIsDetected(WeakenedRule weakened) {
         ExplorationResult result =
                 weakened.mutation().mutant().run(() -> new Explorer(weakened.bounds(), Reduction.ALL).run());
         assertThat(result.violation()).isNotNull().matches(weakened.mutation().expected());
         assertThat(result.path()).anyMatch(step -> step.contains("Grant"));
     }
 
-    static List<Weakened> weakened() {
-        return ExploreSettings.weakened();
+    static List<WeakenedRule> weakened() {
+        return ExplorationSettings.weakened();
     }
 
     /**
@@ -62,9 +62,9 @@ class ExploreTests {
     @Test
     @Tag("system")
     void stateSetsMatchExhaustiveEnumeration() {
-        PlainExplorer plain = new PlainExplorer(NO_TIME);
+        ExhaustiveExplorer plain = new ExhaustiveExplorer(NO_TICKS);
         plain.run();
-        ExplorationResult result = explore(NO_TIME, Reduction.NONE);
+        ExplorationResult result = explore(NO_TICKS, Reduction.NONE);
         assertThat(result.pairs()).isEqualTo(plain.pairs());
         assertThat(result.seen()).isEqualTo(plain.seen());
     }
@@ -72,7 +72,7 @@ class ExploreTests {
     @Test
     @Tag("system")
     void reductionsMissNoObservableState() {
-        for (ExploreBounds bounds : List.of(SHORT, SHORT.withTicks(0).withRecoveryMode(Recovery.Mode.READ_OR_WAIT))) {
+        for (ExplorationBounds bounds : List.of(SHORT_LEASE, SHORT_LEASE.withTicks(0).withRecoveryMode(Recovery.Mode.READ_OR_WAIT))) {
             ExplorationResult full = explore(bounds, Reduction.NONE);
             for (Reduction reduction : List.of(Reduction.SILENT, Reduction.ALL)) {
                 ExplorationResult reduced = explore(bounds, reduction);
@@ -82,7 +82,7 @@ class ExploreTests {
         }
     }
 
-    private static ExplorationResult explore(ExploreBounds bounds, Reduction reduction) {
+    private static ExplorationResult explore(ExplorationBounds bounds, Reduction reduction) {
         Explorer explorer = new Explorer(bounds, reduction);
         ExplorationResult result = explorer.run();
         assertThat(result.violation())

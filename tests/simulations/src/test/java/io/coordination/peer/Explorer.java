@@ -1,6 +1,6 @@
 package io.coordination.peer;
 
-import io.coordination.peer.Moves.Move;
+import io.coordination.peer.MoveGenerator.Move;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -9,12 +9,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explores, tick by tick, every state that three voters and two requesters can reach within {@link ExploreBounds}, and
+ * Explores, tick by tick, every state that three voters and two requesters can reach within {@link ExplorationBounds}, and
  * searches for two simultaneous holders and for a token that does not increase. Messages arrive in any order, at any
  * time, any number of times, or never.
  *
  * <p>A row represents a set of cluster states. If two rows have the same requester states, one is omitted if every
- * state reachable from it is also reachable from the other; see {@link Ensemble#covers}. Rows that differ only in the
+ * state reachable from it is also reachable from the other; see {@link ClusterStates#covers}. Rows that differ only in the
  * names of the voters are merged too.
  */
 final class Explorer {
@@ -23,14 +23,14 @@ final class Explorer {
     enum Reduction {
         /** Omits only the rows that other rows cover. */
         NONE,
-        /** Also stores no rows for silent events, which are defined in {@link Moves}. */
+        /** Also stores no rows for silent events, which are defined in {@link MoveGenerator}. */
         SILENT,
         /** Also treats the voters as interchangeable. */
         ALL
     }
 
     // Additional columns that are stored with each row
-    private static final int NEXT = Ensemble.WIDTH;
+    private static final int NEXT = ClusterStates.WIDTH;
     private static final int PARENT = NEXT + 1;
     private static final int NODE = NEXT + 2;
     private static final int EVENTS = NEXT + 3;
@@ -44,13 +44,13 @@ final class Explorer {
 
     private static final int[][] NO_EVENTS = {};
 
-    private final Ensemble ensemble;
-    private final ExploreBounds bounds;
+    private final ClusterStates ensemble;
+    private final ExplorationBounds bounds;
     private final Reduction reduction;
-    private final Moves moves;
-    private final Rows rows = new Rows(WIDTH);
+    private final MoveGenerator moves;
+    private final IntTable rows = new IntTable(WIDTH);
     private final List<int[][]> events = new ArrayList<>();
-    private final Set<List<Long>> seen = new HashSet<>();
+    private final Set<List<Long>> observedStates = new HashSet<>();
 
     /** The rows of the current tick, indexed by the states of the individually tracked nodes. */
     private LongMap index = new LongMap();
@@ -58,21 +58,21 @@ final class Explorer {
     private final List<Integer> heads = new ArrayList<>();
     private int tick;
     private long pairs;
-    private long kept;
+    private long retainedRows;
     private double states;
     private long moveCount;
     private long grants;
     private long handOvers;
     private long losses;
-    private long holding;
-    private long ended;
+    private long rowsWithHolder;
+    private long rowsWithExpiredLease;
     private @Nullable String violation;
 
-    Explorer(ExploreBounds bounds, Reduction reduction) {
+    Explorer(ExplorationBounds bounds, Reduction reduction) {
         this.bounds = bounds;
-        this.ensemble = new Ensemble(bounds);
+        this.ensemble = new ClusterStates(bounds);
         this.reduction = reduction;
-        this.moves = new Moves(ensemble, reduction == Reduction.NONE);
+        this.moves = new MoveGenerator(ensemble, reduction == Reduction.NONE);
     }
 
     ExplorationResult run() {
@@ -81,7 +81,7 @@ final class Explorer {
         boolean complete = false;
         while (exploreRows(begin)) {
             int end = rows.size();
-            count(begin, end);
+            collectStatistics(begin, end);
             if (tick == bounds.ticks()) {
                 complete = true;
                 break;
@@ -100,17 +100,17 @@ final class Explorer {
         return new ExplorationResult(
                 rows.size(),
                 pairs,
-                kept,
+                retainedRows,
                 states,
                 moveCount,
                 grants,
                 handOvers,
                 losses,
-                holding,
-                ended,
-                ensemble.node(Ensemble.RESTARTED).rejoinedStates(),
-                ensemble.nodeStates(),
-                seen,
+                rowsWithHolder,
+                rowsWithExpiredLease,
+                ensemble.node(ClusterStates.RESTARTED).rejoinedStateCount(),
+                ensemble.nodeStateCount(),
+                observedStates,
                 complete,
                 violation,
                 path);
@@ -120,7 +120,7 @@ final class Explorer {
     long verifyDigests() {
         return (long) ensemble.node(0).verifyDigests()
                 + ensemble.node(1).verifyDigests()
-                + ensemble.node(Ensemble.RESTARTED).verifyDigests();
+                + ensemble.node(ClusterStates.RESTARTED).verifyDigests();
     }
 
     private boolean exploreRows(int begin) {
@@ -134,8 +134,8 @@ final class Explorer {
 
     private void expand(int number) {
         int[] row = row(number);
-        for (int nodeIndex = 0; nodeIndex <= Ensemble.RESTARTED; nodeIndex++) {
-            if (nodeIndex == Ensemble.RESTARTED && row[nodeIndex] == Ensemble.NONE) {
+        for (int nodeIndex = 0; nodeIndex <= ClusterStates.RESTARTED; nodeIndex++) {
+            if (nodeIndex == ClusterStates.RESTARTED && row[nodeIndex] == ClusterStates.NONE) {
                 int[] restarted = ensemble.afterRestart(row, tick);
                 if (restarted != null) {
                     add(restarted, number, nodeIndex, new int[][] {{LocalStates.RESTART}});
@@ -155,13 +155,13 @@ final class Explorer {
         int[] row = move.row();
         if (move.heldBase() != 0) {
             grants++;
-            handOvers += row[Ensemble.HELD_BY] == 2 - nodeIndex ? 1 : 0;
-            int token = (int) (move.heldBase() - ExploreBounds.at(0).micros());
-            if (token <= row[Ensemble.TOKEN]) {
+            handOvers += row[ClusterStates.HELD_BY] == 2 - nodeIndex ? 1 : 0;
+            int token = (int) (move.heldBase() - ExplorationBounds.at(0).micros());
+            if (token <= row[ClusterStates.TOKEN]) {
                 violation = "the token does not rise";
             }
-            row[Ensemble.TOKEN] = Math.max(token, row[Ensemble.TOKEN]);
-            row[Ensemble.HELD_BY] = nodeIndex + 1;
+            row[ClusterStates.TOKEN] = Math.max(token, row[ClusterStates.TOKEN]);
+            row[ClusterStates.HELD_BY] = nodeIndex + 1;
         }
         losses += move.lost() ? 1 : 0;
         add(row, number, nodeIndex, move.events());
@@ -169,10 +169,10 @@ final class Explorer {
 
     private void add(int[] found, int parent, int nodeIndex, int[][] moveEvents) {
         moveCount++;
-        if (holds(found, 0) && holds(found, 1)) {
+        if (isHolding(found, 0) && isHolding(found, 1)) {
             violation = "two holders";
         }
-        int renaming = reduction == Reduction.ALL ? canonicalRenaming(found) : Envelopes.IDENTITY;
+        int renaming = reduction == Reduction.ALL ? canonicalRenaming(found) : EnvelopeTable.IDENTITY;
         int[] row = ensemble.renamed(found, renaming);
         int head = head(row);
         if (violation == null && isCovered(row, head)) {
@@ -188,15 +188,15 @@ final class Explorer {
         heads.set(head, rows.add(extended));
     }
 
-    private boolean holds(int[] row, int index) {
-        return ensemble.node(index).isHeld(row[Ensemble.REQUESTER + index], tick);
+    private boolean isHolding(int[] row, int index) {
+        return ensemble.node(index).isHeld(row[ClusterStates.REQUESTER + index], tick);
     }
 
     /** Returns the renaming that produces the lexicographically smallest row. */
     private int canonicalRenaming(int[] row) {
-        int canonicalRenaming = Envelopes.IDENTITY;
+        int canonicalRenaming = EnvelopeTable.IDENTITY;
         int[] best = row;
-        for (int renaming = 1; renaming < ensemble.renamings(); renaming++) {
+        for (int renaming = 1; renaming < ensemble.renamingCount(); renaming++) {
             int[] other = ensemble.renamed(row, renaming);
             if (Arrays.compare(other, best) < 0) {
                 best = other;
@@ -207,7 +207,7 @@ final class Explorer {
     }
 
     private int head(int[] row) {
-        long key = ((long) row[0] << 22 | row[1]) << 20 | row[Ensemble.RESTARTED] + 1;
+        long key = ((long) row[0] << 22 | row[1]) << 20 | row[ClusterStates.RESTARTED] + 1;
         int head = index.get(key);
         if (head == LongMap.NONE) {
             head = heads.size();
@@ -242,30 +242,30 @@ final class Explorer {
         return false;
     }
 
-    private void count(int begin, int end) {
+    private void collectStatistics(int begin, int end) {
         pairs += heads.size();
         for (int number = begin; number < end; number++) {
             if (rows.get(number, NEXT) != COVERED) {
                 int[] row = row(number);
-                kept++;
-                states += ensemble.combinations(row);
-                holding += holds(row, 0) || holds(row, 1) ? 1 : 0;
-                ended += hasEnded(row, 0) || hasEnded(row, 1) ? 1 : 0;
-                seen.add(List.of((long) tick, base(row, 0), base(row, 1), (long) row[Ensemble.TOKEN]));
+                retainedRows++;
+                states += ensemble.combinationCount(row);
+                rowsWithHolder += isHolding(row, 0) || isHolding(row, 1) ? 1 : 0;
+                rowsWithExpiredLease += hasEnded(row, 0) || hasEnded(row, 1) ? 1 : 0;
+                observedStates.add(List.of((long) tick, tokenBase(row, 0), tokenBase(row, 1), (long) row[ClusterStates.TOKEN]));
             }
         }
     }
 
     private boolean hasEnded(int[] row, int index) {
-        return ensemble.node(index).tenure(row[index]) != 0 && !holds(row, index);
+        return ensemble.node(index).tenure(row[index]) != 0 && !isHolding(row, index);
     }
 
-    private long base(int[] row, int index) {
-        return holds(row, index) ? ensemble.node(index).base(row[index]) : 0;
+    private long tokenBase(int[] row, int index) {
+        return isHolding(row, index) ? ensemble.node(index).tokenBase(row[index]) : 0;
     }
 
     private int[] row(int number) {
-        int[] row = new int[Ensemble.WIDTH];
+        int[] row = new int[ClusterStates.WIDTH];
         rows.copy(number, row);
         return row;
     }
@@ -280,7 +280,7 @@ final class Explorer {
             rowPath.add(0, current);
         }
         List<String> lines = new ArrayList<>();
-        int naming = Envelopes.IDENTITY;
+        int naming = EnvelopeTable.IDENTITY;
         int time = 0;
         for (int current : rowPath.subList(1, rowPath.size())) {
             int nodeIndex = rows.get(current, NODE);
@@ -290,16 +290,16 @@ final class Explorer {
             for (int[] event : events.get(rows.get(current, EVENTS))) {
                 lines.add(describe(nodeIndex, event[0], naming));
             }
-            naming = Envelopes.composed(Envelopes.inverse(rows.get(current, RENAMING)), naming);
+            naming = EnvelopeTable.compose(EnvelopeTable.inverse(rows.get(current, RENAMING)), naming);
         }
         return lines;
     }
 
     private String describe(int nodeIndex, int event, int naming) {
         String name =
-                nodeIndex == Ensemble.RESTARTED ? ExploreBounds.VOTERS.get(0) : ExploreBounds.REQUESTERS.get(nodeIndex);
+                nodeIndex == ClusterStates.RESTARTED ? ExplorationBounds.VOTERS.get(0) : ExplorationBounds.REQUESTERS.get(nodeIndex);
         if (event < 0) {
-            return name + " " + LocalStates.EVENTS.get(-1 - event);
+            return name + " " + LocalStates.EVENT_DESCRIPTIONS.get(-1 - event);
         }
         Envelope envelope = ensemble.envelopes().get(ensemble.envelopes().renamed(event, naming));
         return name + " receives from " + envelope.from() + " " + envelope.message();

@@ -20,30 +20,30 @@ final class LiveNode {
 
     private final String name;
     private final boolean isVoter;
-    private final ExploreBounds bounds;
-    private final Envelopes envelopes;
+    private final ExplorationBounds bounds;
+    private final EnvelopeTable envelopes;
     private final PeerGroup group;
     private final PeerTimes times;
-    private final List<Envelope> sent = new ArrayList<>();
+    private final List<Envelope> sentEnvelopes = new ArrayList<>();
     private HybridClock clock = new HybridClock();
     private PeerNode node;
     private @Nullable Ticket ticket;
     private boolean isWoken;
     private int requestCount;
     private int sendCount;
-    private int crashes;
+    private int crashCount;
 
-    LiveNode(String name, ExploreBounds bounds, Envelopes envelopes) {
+    LiveNode(String name, ExplorationBounds bounds, EnvelopeTable envelopes) {
         this.name = name;
-        this.isVoter = ExploreBounds.VOTERS.contains(name);
+        this.isVoter = ExplorationBounds.VOTERS.contains(name);
         this.bounds = bounds;
         this.envelopes = envelopes;
         this.group = bounds.group();
         this.times = bounds.times();
         // Start early enough that the voters have already joined
         node = start(Recovery.Mode.WAIT, -bounds.leaseTicks() - 1);
-        node.tick(ExploreBounds.at(0));
-        sent.clear();
+        node.tick(ExplorationBounds.at(0));
+        sentEnvelopes.clear();
     }
 
     private PeerNode start(Recovery.Mode recoveryMode, int tick) {
@@ -52,21 +52,21 @@ final class LiveNode {
             // Drop release confirmations, because no grant depends on them. PeerSimulation tests their delivery under
             // faults.
             if (!(message instanceof PeerMessage.OfVoter response && response.confirmsFree())) {
-                sent.add(new Envelope(
-                        self, to, incarnation, envelopes.fingerprint(), Envelopes.withoutIrrelevantFields(message)));
+                sentEnvelopes.add(new Envelope(
+                        self, to, incarnation, envelopes.fingerprint(), EnvelopeTable.withoutIrrelevantFields(message)));
             }
         });
         return new PeerNode(
-                membership, clock, recoveryMode, Ceiling.none(), resource -> isWoken = true, ExploreBounds.at(tick));
+                membership, clock, recoveryMode, Ceiling.unbounded(), resource -> isWoken = true, ExplorationBounds.at(tick));
     }
 
     private ProcessId process() {
-        return new ProcessId(name, 1 + crashes);
+        return new ProcessId(name, 1 + crashCount);
     }
 
     /** Applies an event, and returns whether it is possible within the bounds. */
     boolean apply(int event, int tick) {
-        int before = sent.size();
+        int before = sentEnvelopes.size();
         if (!tryApply(event, tick)) {
             return false;
         }
@@ -75,10 +75,10 @@ final class LiveNode {
             isWoken = false;
             Ticket currentTicket = ticket;
             if (currentTicket != null && node.requester().claim(SEAT) != null) {
-                node.acquire(request(currentTicket, tick), response -> {}, ExploreBounds.at(tick));
+                node.acquire(request(currentTicket, tick), response -> {}, ExplorationBounds.at(tick));
             }
         }
-        if (!isVoter && sent.size() > before) {
+        if (!isVoter && sentEnvelopes.size() > before) {
             sendCount++;
         }
         return sendCount <= bounds.sends();
@@ -88,20 +88,20 @@ final class LiveNode {
         Claim claim = node.requester().claim(SEAT);
         Ticket currentTicket = ticket;
         if (event >= 0) {
-            node.receive(envelopes.get(event), ExploreBounds.at(tick));
+            node.receive(envelopes.get(event), ExplorationBounds.at(tick));
         } else if (event == LocalStates.TICK) {
-            node.tick(ExploreBounds.at(tick));
+            node.tick(ExplorationBounds.at(tick));
         } else if (event == LocalStates.ACQUIRE && !isVoter && claim == null && requestCount < bounds.requests()) {
             requestCount++;
-            currentTicket = new Ticket(clock.next(ExploreBounds.at(tick).micros()), process());
+            currentTicket = new Ticket(clock.next(ExplorationBounds.at(tick).micros()), process());
             ticket = currentTicket;
-            node.acquire(request(currentTicket, tick), response -> {}, ExploreBounds.at(tick));
+            node.acquire(request(currentTicket, tick), response -> {}, ExplorationBounds.at(tick));
         } else if (event == LocalStates.RELEASE && claim != null && currentTicket != null) {
-            node.release(SEAT, currentTicket, null, () -> {}, ExploreBounds.at(tick));
+            node.release(SEAT, currentTicket, null, () -> {}, ExplorationBounds.at(tick));
         } else if (event == LocalStates.RENEW && claim != null && currentTicket != null && claim.isHeld()) {
-            node.renew(request(currentTicket, tick), response -> {}, ExploreBounds.at(tick));
-        } else if (event == LocalStates.RESTART && isVoter && crashes < bounds.crashes()) {
-            crashes++;
+            node.renew(request(currentTicket, tick), response -> {}, ExplorationBounds.at(tick));
+        } else if (event == LocalStates.RESTART && isVoter && crashCount < bounds.crashes()) {
+            crashCount++;
             clock = new HybridClock();
             node = start(bounds.recoveryMode(), tick);
         } else {
@@ -116,16 +116,16 @@ final class LiveNode {
                 currentTicket,
                 group.longestGrant(),
                 new Holder(currentTicket.owner(), "explore"),
-                ExploreBounds.at(tick));
+                ExplorationBounds.at(tick));
     }
 
-    Digest.Value digest() {
-        return new Digest()
+    StateDigest.Value digest() {
+        return new StateDigest()
                 .add(node)
                 .add(clock)
                 .add(requestCount)
                 .add(sendCount)
-                .add(crashes)
+                .add(crashCount)
                 .value();
     }
 
@@ -136,22 +136,22 @@ final class LiveNode {
     }
 
     boolean hasRestarted() {
-        return crashes > 0;
+        return crashCount > 0;
     }
 
     /** Returns a bit for each tick at which the node holds the lease unless another event occurs. */
-    long heldAt() {
+    long heldAtTicks() {
         Claim claim = node.requester().claim(SEAT);
-        long heldAt = 0;
+        long heldAtTicks = 0;
         for (int at = 0; claim != null && at <= bounds.ticks(); at++) {
-            heldAt |= PeerInternals.isHeld(claim, ExploreBounds.at(at)) ? 1L << at : 0;
+            heldAtTicks |= PeerInternals.isHeld(claim, ExplorationBounds.at(at)) ? 1L << at : 0;
         }
-        return heldAt;
+        return heldAtTicks;
     }
 
-    long base() {
+    long tokenBase() {
         Claim claim = node.requester().claim(SEAT);
-        return claim == null ? 0 : claim.base;
+        return claim == null ? 0 : claim.tokenBase;
     }
 
     long tenure() {
@@ -162,8 +162,8 @@ final class LiveNode {
     /** Returns the messages that the node has sent since the last call. */
     int[] takeSent() {
         int[] numbers =
-                sent.stream().mapToInt(envelopes::number).sorted().distinct().toArray();
-        sent.clear();
+                sentEnvelopes.stream().mapToInt(envelopes::number).sorted().distinct().toArray();
+        sentEnvelopes.clear();
         return numbers;
     }
 }

@@ -24,14 +24,14 @@ final class LocalStates {
     static final int RESTART = -5;
 
     /** The descriptions of these events, in the same order. */
-    static final List<String> EVENTS = List.of("ticks", "wants", "releases", "renews", "restarts");
+    static final List<String> EVENT_DESCRIPTIONS = List.of("ticks", "wants", "releases", "renews", "restarts");
 
     /** The initial state. */
-    static final int FIRST = 0;
+    static final int INITIAL_STATE = 0;
 
     static final int[] NO_MESSAGES = {};
 
-    private static final int FIRST_EVENT = 8;
+    private static final int EVENT_OFFSET = 8;
     private static final int EVENT_BITS = 20;
     private static final int TICK_BITS = 8;
 
@@ -56,15 +56,15 @@ final class LocalStates {
             int event,
             int tick,
             long heldAt,
-            long base,
+            long tokenBase,
             long tenure,
             boolean hasJoined,
             boolean hasRestarted) {}
 
     private final String name;
-    private final ExploreBounds bounds;
-    private final Envelopes envelopes;
-    private final Map<Digest.Value, Integer> numbers = new HashMap<>();
+    private final ExplorationBounds bounds;
+    private final EnvelopeTable envelopes;
+    private final Map<StateDigest.Value, Integer> numbers = new HashMap<>();
     private final List<KnownState> known = new ArrayList<>();
 
     /**
@@ -76,20 +76,20 @@ final class LocalStates {
     private final Map<List<Integer>, Integer> stepNumbers = new HashMap<>();
     private final List<Step> steps = new ArrayList<>();
     private final LongMap renamed = new LongMap();
-    private @Nullable LiveNode latest;
-    private int latestState;
+    private @Nullable LiveNode cachedNode;
+    private int cachedNodeState;
 
-    LocalStates(String name, ExploreBounds bounds, Envelopes envelopes) {
+    LocalStates(String name, ExplorationBounds bounds, EnvelopeTable envelopes) {
         this.name = name;
         this.bounds = bounds;
         this.envelopes = envelopes;
-        number(fresh(), -1, TICK, 0);
+        number(createNode(), -1, TICK, 0);
     }
 
     /** Returns the step, or null if the event is impossible in this state or exceeds the bounds. */
     @Nullable
     Step step(int state, int event, int tick) {
-        long key = ((long) state << TICK_BITS | tick) << EVENT_BITS | event + FIRST_EVENT;
+        long key = ((long) state << TICK_BITS | tick) << EVENT_BITS | event + EVENT_OFFSET;
         int position = stepPositions.get(key);
         if (position == LongMap.NONE) {
             position = computeStep(state, event, tick);
@@ -103,7 +103,7 @@ final class LocalStates {
      * order in which a node iterates over them, and no message depends on that order.
      */
     int renamed(int state, int renaming) {
-        if (state == FIRST || renaming == Envelopes.IDENTITY) {
+        if (state == INITIAL_STATE || renaming == EnvelopeTable.IDENTITY) {
             return state;
         }
         long key = (long) state << 3 | renaming;
@@ -128,8 +128,8 @@ final class LocalStates {
     }
 
     /** Returns the fencing token base of the lease that is currently held, or of the pending request. */
-    long base(int state) {
-        return known.get(state).base;
+    long tokenBase(int state) {
+        return known.get(state).tokenBase;
     }
 
     /**
@@ -149,7 +149,7 @@ final class LocalStates {
     }
 
     /** Returns the number of states in which the voter has restarted and votes again. */
-    long rejoinedStates() {
+    long rejoinedStateCount() {
         return known.stream()
                 .filter(entry -> entry.hasJoined && entry.hasRestarted)
                 .count();
@@ -168,7 +168,7 @@ final class LocalStates {
     int verifyDigests() {
         int[] compared = {0};
         stepPositions.keys().forEach(key -> {
-            int event = (int) (key & (1 << EVENT_BITS) - 1) - FIRST_EVENT;
+            int event = (int) (key & (1 << EVENT_BITS) - 1) - EVENT_OFFSET;
             int tick = (int) (key >> EVENT_BITS & (1 << TICK_BITS) - 1);
             int state = (int) (key >> EVENT_BITS + TICK_BITS);
             int[] path = alternativePaths.get(state);
@@ -194,7 +194,7 @@ final class LocalStates {
 
     private List<Integer> eventsLeadingTo(int state) {
         List<Integer> events = new ArrayList<>();
-        for (int current = state; current != FIRST; current = known.get(current).before) {
+        for (int current = state; current != INITIAL_STATE; current = known.get(current).before) {
             events.add(0, known.get(current).event);
         }
         return events;
@@ -203,16 +203,16 @@ final class LocalStates {
     // ---- Steps
 
     private int computeStep(int state, int event, int tick) {
-        LiveNode live = latest != null && latestState == state ? latest : live(state);
-        latest = null;
+        LiveNode live = cachedNode != null && cachedNodeState == state ? cachedNode : live(state);
+        cachedNode = null;
         live.takeSent();
         if (!live.apply(event, tick)) {
             return 0;
         }
         int next = number(live, state, event, tick);
         // Most events change nothing, so keep the node to avoid replaying its history for the next event
-        latest = live;
-        latestState = next;
+        cachedNode = live;
+        cachedNodeState = next;
         List<Integer> key = new ArrayList<>(List.of(next));
         Arrays.stream(live.takeSent()).forEach(key::add);
         return stepNumbers.computeIfAbsent(key, stepKey -> {
@@ -223,9 +223,9 @@ final class LocalStates {
     }
 
     private LiveNode live(int state) {
-        LiveNode live = fresh();
+        LiveNode live = createNode();
         Deque<KnownState> history = new ArrayDeque<>();
-        for (int current = state; current != FIRST; current = known.get(current).before) {
+        for (int current = state; current != INITIAL_STATE; current = known.get(current).before) {
             history.push(known.get(current));
         }
         history.forEach(entry -> live.apply(entry.event, entry.tick));
@@ -233,26 +233,26 @@ final class LocalStates {
         return live;
     }
 
-    private LiveNode fresh() {
+    private LiveNode createNode() {
         return new LiveNode(name, bounds, envelopes);
     }
 
     private int number(LiveNode live, int before, int event, int tick) {
-        Digest.Value digest = live.digest();
+        StateDigest.Value digest = live.digest();
         Integer number = numbers.putIfAbsent(digest, known.size());
         if (number == null) {
             known.add(new KnownState(
                     before,
                     event,
                     tick,
-                    live.heldAt(),
-                    live.base(),
+                    live.heldAtTicks(),
+                    live.tokenBase(),
                     live.tenure(),
                     live.hasJoined(),
                     live.hasRestarted()));
             return known.size() - 1;
         }
-        if (number != before && number != FIRST) {
+        if (number != before && number != INITIAL_STATE) {
             alternativePaths.put(number, new int[] {before, event, tick});
         }
         return number;

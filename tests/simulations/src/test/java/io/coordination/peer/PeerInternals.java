@@ -10,22 +10,22 @@ public final class PeerInternals {
     private PeerInternals() {}
 
     /** Returns the number of processes that are waiting for the resource at this store's voter. */
-    public static int waiting(PeerLeaseStore member, Resource resource) {
-        Voter voter = node(member).voter();
+    public static int waiterCount(PeerLeaseStore store, Resource resource) {
+        Voter voter = node(store).voter();
         VoterRecord record = voter == null ? null : voter.record(resource);
-        return record == null ? 0 : record.waiting();
+        return record == null ? 0 : record.waiterCount();
     }
 
     /** Whether the process may act as the holder, according to whichever of its two clocks has advanced more. */
     static boolean isHeld(Claim claim, Moment now) {
-        return !claim.ended && claim.validFrom != null && now.nanosSince(claim.validFrom) < claim.heldDuration();
+        return !claim.ended && claim.validFrom != null && now.nanosSince(claim.validFrom) < claim.heldDurationNanos();
     }
 
-    private static PeerNode node(PeerLeaseStore member) {
+    private static PeerNode node(PeerLeaseStore store) {
         try {
             Field node = PeerLeaseStore.class.getDeclaredField("node");
             node.setAccessible(true);
-            return (PeerNode) node.get(member);
+            return (PeerNode) node.get(store);
         } catch (ReflectiveOperationException failure) {
             throw new LinkageError(failure.getMessage(), failure);
         }

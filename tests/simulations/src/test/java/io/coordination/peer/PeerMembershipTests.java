@@ -25,12 +25,12 @@ import org.junit.jupiter.api.Test;
 class PeerMembershipTests {
 
     private static final Resource SEAT = Resource.named("seat");
-    private static final Duration GRANT = Duration.ofSeconds(2);
+    private static final Duration MAX_GRANT = Duration.ofSeconds(2);
     private static final List<String> VOTERS = List.of("a", "b", "c");
 
     private final VirtualTime time = new VirtualTime();
     private final Map<String, PeerLeaseStore> members = new HashMap<>();
-    private final List<AcquireAnswer> answers = new ArrayList<>();
+    private final List<AcquireAnswer> acquireResponses = new ArrayList<>();
 
     @Test
     void groupMismatchErrorDescribesTheOtherGroup() {
@@ -38,12 +38,12 @@ class PeerMembershipTests {
         start("b", group(VOTERS), 1);
         start("c", group(VOTERS), 1);
         PeerLeaseStore other = start("p", group(List.of("a", "b", "c", "d")), 1);
-        time.advance(GRANT.multipliedBy(2));
-        acquire(other, "p", 1, GRANT);
+        time.advance(MAX_GRANT.multipliedBy(2));
+        acquire(other, "p", 1, MAX_GRANT);
         time.advance(Duration.ofSeconds(2));
         assertThat(other.refusals()).containsOnlyKeys("a", "b", "c");
         assertThat(other.refusals().get("a")).contains("voters [a, b, c]").contains("coordination.peers");
-        assertThat(answers.get(0))
+        assertThat(acquireResponses.get(0))
                 .isInstanceOfSatisfying(
                         AcquireAnswer.Unknown.class,
                         unknown -> assertThat(unknown.cause())
@@ -56,13 +56,13 @@ class PeerMembershipTests {
     void refusalIsClearedOnceVoterAcceptsAgain() {
         VOTERS.forEach(voter -> start(voter, group(VOTERS), 1));
         PeerLeaseStore member = start("p", group(VOTERS), 1);
-        time.advance(GRANT.multipliedBy(2));
-        acquire(member, "p", 1, GRANT.multipliedBy(5));
+        time.advance(MAX_GRANT.multipliedBy(2));
+        acquire(member, "p", 1, MAX_GRANT.multipliedBy(5));
         assertThat(member.refusals().get("a")).contains("exceeds the maximum of PT2S");
         member.release(SEAT, ticket("p", 1), answer -> {});
         assertThat(member.refusals()).as("after the confirmations").containsOnlyKeys(VOTERS);
-        acquire(member, "p", 1, GRANT);
-        assertThat(answers.get(answers.size() - 1)).isInstanceOf(AcquireAnswer.Granted.class);
+        acquire(member, "p", 1, MAX_GRANT);
+        assertThat(acquireResponses.get(acquireResponses.size() - 1)).isInstanceOf(AcquireAnswer.Granted.class);
         assertThat(member.refusals()).isEmpty();
     }
 
@@ -70,33 +70,33 @@ class PeerMembershipTests {
     void voterRejectsTicketOfAnotherProcess() {
         VOTERS.forEach(voter -> start(voter, group(VOTERS), 1));
         PeerLeaseStore member = start("p", group(VOTERS), 1);
-        time.advance(GRANT.multipliedBy(2));
+        time.advance(MAX_GRANT.multipliedBy(2));
         PeerMessage foreignTicketRequest =
-                new Ask(SEAT, time.now(), ticket("q", 1), time.now().micros(), GRANT, false, false);
+                new Ask(SEAT, time.now(), ticket("q", 1), time.now().micros(), MAX_GRANT, false, false);
         deliver(new Envelope(
                 new ProcessId("p", 1), "a", Envelope.ANY, group(VOTERS).fingerprint(), foreignTicketRequest));
         assertThat(member.refusals().get("a")).contains("a ticket of q/1");
     }
 
     @Test
-    void supersededProcessStopsAndReportsWhy() {
+    void supersededProcessStopsAndReportsReason() {
         start("b", group(VOTERS), 1);
         start("c", group(VOTERS), 1);
-        PeerLeaseStore old = start("a", group(VOTERS), 1);
-        time.advance(GRANT.multipliedBy(2));
-        acquire(old, "a", 1, GRANT);
-        assertThat(answers.get(0)).isInstanceOf(AcquireAnswer.Granted.class);
-        PeerLeaseStore newer = start("a", group(VOTERS), 2);
-        assertThat(newer.state()).isEqualTo(PeerState.READY);
-        old.receive(new Envelope(
+        PeerLeaseStore supersededStore = start("a", group(VOTERS), 1);
+        time.advance(MAX_GRANT.multipliedBy(2));
+        acquire(supersededStore, "a", 1, MAX_GRANT);
+        assertThat(acquireResponses.get(0)).isInstanceOf(AcquireAnswer.Granted.class);
+        PeerLeaseStore newerStore = start("a", group(VOTERS), 2);
+        assertThat(newerStore.state()).isEqualTo(PeerState.READY);
+        supersededStore.receive(new Envelope(
                 new ProcessId("a", 2), "a", Envelope.ANY, group(VOTERS).fingerprint(), new PeerMessage.Read(1)));
-        assertThat(old.state()).isEqualTo(PeerState.SUPERSEDED);
+        assertThat(supersededStore.state()).isEqualTo(PeerState.SUPERSEDED);
 
-        List<RenewAnswer> renewed = new ArrayList<>();
-        old.renew(request("a", 1, GRANT), renewed::add);
-        assertThat(renewed).containsExactly(new RenewAnswer.NotHeld());
-        acquire(old, "a", 1, GRANT);
-        assertThat(answers.get(1))
+        List<RenewAnswer> renewResponses = new ArrayList<>();
+        supersededStore.renew(request("a", 1, MAX_GRANT), renewResponses::add);
+        assertThat(renewResponses).containsExactly(new RenewAnswer.NotHeld());
+        acquire(supersededStore, "a", 1, MAX_GRANT);
+        assertThat(acquireResponses.get(1))
                 .isInstanceOfSatisfying(
                         AcquireAnswer.Unknown.class,
                         unknown -> assertThat(unknown.cause())
@@ -111,17 +111,17 @@ class PeerMembershipTests {
     void leaseHeldAcrossSuspensionIsNotGrantedAgainLocally() {
         VOTERS.forEach(voter -> start(voter, group(VOTERS), 1));
         PeerLeaseStore member = start("p", group(VOTERS), 1);
-        time.advance(GRANT.multipliedBy(2));
-        acquire(member, "p", 1, GRANT);
+        time.advance(MAX_GRANT.multipliedBy(2));
+        acquire(member, "p", 1, MAX_GRANT);
         time.suspend(Duration.ofMillis(1_500));
-        Ticket another = new Ticket(2_000_000, new ProcessId("p", 1));
+        Ticket otherTicket = new Ticket(2_000_000, new ProcessId("p", 1));
         member.acquire(
-                new LeaseRequest(SEAT, another, GRANT, new Holder(another.owner(), "test"), time.now()), answers::add);
-        assertThat(answers.get(1)).isInstanceOf(AcquireAnswer.Busy.class);
+                new LeaseRequest(SEAT, otherTicket, MAX_GRANT, new Holder(otherTicket.owner(), "test"), time.now()), acquireResponses::add);
+        assertThat(acquireResponses.get(1)).isInstanceOf(AcquireAnswer.Busy.class);
         assertThat(member.claims()).isEqualTo(1);
-        List<RenewAnswer> renewed = new ArrayList<>();
-        member.renew(request("p", 1, GRANT), renewed::add);
-        assertThat(renewed).containsExactly(new RenewAnswer.NotHeld());
+        List<RenewAnswer> renewResponses = new ArrayList<>();
+        member.renew(request("p", 1, MAX_GRANT), renewResponses::add);
+        assertThat(renewResponses).containsExactly(new RenewAnswer.NotHeld());
         assertThat(member.claims()).isZero();
     }
 
@@ -129,29 +129,29 @@ class PeerMembershipTests {
     void closedStoreReportsShutdown() {
         PeerLeaseStore member = start("p", group(VOTERS), 1);
         member.close();
-        acquire(member, "p", 1, GRANT);
-        List<RenewAnswer> renewed = new ArrayList<>();
-        member.renew(request("p", 1, GRANT), renewed::add);
-        assertThat(answers)
+        acquire(member, "p", 1, MAX_GRANT);
+        List<RenewAnswer> renewResponses = new ArrayList<>();
+        member.renew(request("p", 1, MAX_GRANT), renewResponses::add);
+        assertThat(acquireResponses)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         AcquireAnswer.Unknown.class,
                         unknown -> assertThat(unknown.cause()).hasMessageContaining("shutting down"));
-        assertThat(renewed).singleElement().isInstanceOf(RenewAnswer.Unknown.class);
+        assertThat(renewResponses).singleElement().isInstanceOf(RenewAnswer.Unknown.class);
     }
 
     @Test
     void votersMustChangeOneAtATime() {
-        PeerGroup now = group(List.of("a", "b", "d"));
-        assertThatThrownBy(() -> builder("a", now, 1).previousVoters(VOTERS))
+        PeerGroup newGroup = group(List.of("a", "b", "d"));
+        assertThatThrownBy(() -> builder("a", newGroup, 1).previousVoters(VOTERS))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("The voters must change one at a time")
                 .hasMessageContaining("adds 1 [d]")
                 .hasMessageContaining("removes 1 [c]")
                 .hasMessageContaining("previous-members");
-        assertThat(builder("a", now, 1).previousVoters(List.of("a", "b")).recoveryMode())
+        assertThat(builder("a", newGroup, 1).previousVoters(List.of("a", "b")).recoveryMode())
                 .isEqualTo(Recovery.Mode.WAIT);
-        assertThat(builder("a", now, 1).previousVoters(List.of("d", "b", "a")).recoveryMode())
+        assertThat(builder("a", newGroup, 1).previousVoters(List.of("d", "b", "a")).recoveryMode())
                 .isEqualTo(Recovery.Mode.READ_OR_WAIT);
     }
 
@@ -160,7 +160,7 @@ class PeerMembershipTests {
         assertThatThrownBy(() -> builder("a", group(VOTERS), 1).fresh(true))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("coordination.peers.workers=false");
-        PeerGroup votersOnly = new PeerGroup(VOTERS, GRANT, Duration.ofSeconds(1), false);
+        PeerGroup votersOnly = new PeerGroup(VOTERS, MAX_GRANT, Duration.ofSeconds(1), false);
         assertThat(builder("a", votersOnly, 1).fresh(true).recoveryMode()).isEqualTo(Recovery.Mode.FRESH);
     }
 
@@ -187,8 +187,8 @@ class PeerMembershipTests {
             member.start();
         }
         PeerLeaseStore requester = start("p", group(VOTERS), 1);
-        time.advance(GRANT.multipliedBy(2));
-        acquire(requester, "p", 1, GRANT);
+        time.advance(MAX_GRANT.multipliedBy(2));
+        acquire(requester, "p", 1, MAX_GRANT);
         time.advance(Duration.ofMillis(300));
         assertThat(requester.refusals().get("a"))
                 .contains("a refuses: it cannot store its token ceiling: no space left")
@@ -196,8 +196,8 @@ class PeerMembershipTests {
         diskWorks[0] = true;
         // The request must be granted right after the disk write, without also waiting for the retry interval.
         requester.release(SEAT, ticket("p", 1), answer -> {});
-        acquire(requester, "p", 1, GRANT);
-        assertThat(answers.get(answers.size() - 1)).isInstanceOf(AcquireAnswer.Granted.class);
+        acquire(requester, "p", 1, MAX_GRANT);
+        assertThat(acquireResponses.get(acquireResponses.size() - 1)).isInstanceOf(AcquireAnswer.Granted.class);
     }
 
     private PeerLeaseStore start(String node, PeerGroup group, long incarnation) {
@@ -212,14 +212,14 @@ class PeerMembershipTests {
     }
 
     private void deliver(Envelope envelope) {
-        PeerLeaseStore to = members.get(envelope.to());
-        if (to != null) {
-            to.receive(envelope);
+        PeerLeaseStore recipient = members.get(envelope.to());
+        if (recipient != null) {
+            recipient.receive(envelope);
         }
     }
 
     private void acquire(PeerLeaseStore member, String node, long incarnation, Duration lease) {
-        member.acquire(request(node, incarnation, lease), answers::add);
+        member.acquire(request(node, incarnation, lease), acquireResponses::add);
     }
 
     private LeaseRequest request(String node, long incarnation, Duration lease) {
@@ -232,6 +232,6 @@ class PeerMembershipTests {
     }
 
     private static PeerGroup group(List<String> voters) {
-        return new PeerGroup(voters, GRANT, Duration.ofSeconds(1), true);
+        return new PeerGroup(voters, MAX_GRANT, Duration.ofSeconds(1), true);
     }
 }

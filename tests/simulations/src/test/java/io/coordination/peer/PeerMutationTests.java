@@ -18,11 +18,11 @@ class PeerMutationTests {
     @ParameterizedTest(name = "{0}")
     @MethodSource("common")
     void weakenedRuleIsDetected(Mutation mutation) {
-        Violation found = mutation.mutant()
+        Violation violation = mutation.mutant()
                 .run(() -> WalkSearch.search(
                         0, PeerWalkTests.SEEDS, mutation.setting(), mutation.healInterval(), new TreeMap<>()));
-        assertThat(found).as("the violation caused by the mutation").isNotNull();
-        assertThat(found.message()).matches(mutation.expected());
+        assertThat(violation).as("the violation caused by the mutation").isNotNull();
+        assertThat(violation.message()).matches(mutation.expected());
     }
 
     /** The build runs no walks for the rare mutations, so this test checks that they still apply to the code. */

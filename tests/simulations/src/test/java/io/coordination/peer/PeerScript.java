@@ -56,7 +56,7 @@ final class PeerScript {
 
     /** Sets the number of ticks by which the instance's wall clock is ahead. */
     void setClockAhead(String node, int ticks) {
-        member(node).skew = ticks;
+        member(node).clockSkewTicks = ticks;
     }
 
     void restart(String node) {
@@ -84,7 +84,7 @@ final class PeerScript {
         Member member = member(node);
         WalkDisk disk = member.disk;
         if (disk != null) {
-            disk.flush().forEach(bound -> member.node().ceilingRaised(bound, member.now()));
+            disk.flush().forEach(bound -> member.node().onCeilingRaised(bound, member.now()));
         }
     }
 
@@ -114,8 +114,8 @@ final class PeerScript {
     }
 
     /** Delivers the oldest message of this kind on this link. */
-    void deliver(String from, String to, Class<? extends PeerMessage> kind) {
-        Envelope envelope = take(from, to, kind);
+    void deliver(String from, String to, Class<? extends PeerMessage> messageType) {
+        Envelope envelope = takeMessage(from, to, messageType);
         member(to).receive(envelope);
     }
 
@@ -133,14 +133,14 @@ final class PeerScript {
     }
 
     /** Delivers a message, and keeps a duplicate for later delivery. */
-    void deliverAndKeep(String from, String to, Class<? extends PeerMessage> kind) {
-        Envelope envelope = take(from, to, kind);
+    void deliverAndKeepDuplicate(String from, String to, Class<? extends PeerMessage> messageType) {
+        Envelope envelope = takeMessage(from, to, messageType);
         messages.add(envelope);
         member(to).receive(envelope);
     }
 
     /** Delivers all messages on this link in both directions, until none remain. */
-    void exchange(String first, String second) {
+    void exchangeMessages(String first, String second) {
         for (int i = 0; i < messages.size(); i++) {
             Envelope envelope = messages.get(i);
             boolean isForward =
@@ -156,11 +156,11 @@ final class PeerScript {
     }
 
     /** Drops all messages in flight. */
-    void loseAll() {
+    void dropAllMessages() {
         messages.clear();
     }
 
-    void lose(String from, String to) {
+    void dropMessages(String from, String to) {
         messages.removeIf(
                 message -> message.from().nodeId().equals(from) && message.to().equals(to));
     }
@@ -182,16 +182,16 @@ final class PeerScript {
         return tokenDecreased;
     }
 
-    private Envelope take(String from, String to, Class<? extends PeerMessage> kind) {
+    private Envelope takeMessage(String from, String to, Class<? extends PeerMessage> messageType) {
         for (int i = 0; i < messages.size(); i++) {
             Envelope envelope = messages.get(i);
             if (envelope.from().nodeId().equals(from)
                     && envelope.to().equals(to)
-                    && kind.isInstance(envelope.message())) {
+                    && messageType.isInstance(envelope.message())) {
                 return messages.remove(i);
             }
         }
-        throw new AssertionError("no " + kind.getSimpleName() + " from " + from + " to " + to + " among " + messages);
+        throw new AssertionError("no " + messageType.getSimpleName() + " from " + from + " to " + to + " among " + messages);
     }
 
     private Member member(String node) {
@@ -209,7 +209,7 @@ final class PeerScript {
         private PeerGroup group = setting.group();
         private HybridClock clock = new HybridClock();
         private long incarnation;
-        private long skew;
+        private long clockSkewTicks;
         private @Nullable PeerNode node;
         private @Nullable Claim lastSeenClaim;
         private @Nullable Ticket ticket;
@@ -228,7 +228,7 @@ final class PeerScript {
         }
 
         Moment now() {
-            return new Moment(tick * PeerWalk.TICK, (tick + skew) * 1_000);
+            return new Moment(tick * PeerWalk.NANOS_PER_TICK, (tick + clockSkewTicks) * 1_000);
         }
 
         void start(Recovery.Mode mode) {
@@ -247,7 +247,7 @@ final class PeerScript {
                                     new Envelope(self, to, recipientIncarnation, group.fingerprint(), message))),
                     clock,
                     mode,
-                    disk == null ? Ceiling.none() : disk.ceiling(),
+                    disk == null ? Ceiling.unbounded() : disk.ceiling(),
                     hinted -> {},
                     now());
             node.tick(now());
@@ -294,8 +294,8 @@ final class PeerScript {
             Claim claim = node().requester().claim(SEAT);
             if (claim != null && claim != lastSeenClaim && PeerInternals.isHeld(claim, now())) {
                 lastSeenClaim = claim;
-                tokenDecreased |= claim.base <= lastToken;
-                lastToken = claim.base;
+                tokenDecreased |= claim.tokenBase <= lastToken;
+                lastToken = claim.tokenBase;
             }
         }
 
@@ -303,7 +303,7 @@ final class PeerScript {
             return new LeaseRequest(
                     SEAT,
                     requestTicket,
-                    Duration.ofNanos(leaseTicks * PeerWalk.TICK),
+                    Duration.ofNanos(leaseTicks * PeerWalk.NANOS_PER_TICK),
                     new Holder(requestTicket.owner(), "script"),
                     now());
         }

@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerWalk {
 
-    static final long TICK = 1_000_000;
+    static final long NANOS_PER_TICK = 1_000_000;
 
-    private static final long MICROS = 1_000;
+    private static final long MICROS_PER_TICK = 1_000;
 
     /** Larger than the number of fencing token bases that are issued in one tick. */
-    private static final long LEAD = 200;
+    private static final long MAX_CLOCK_LEAD_MICROS = 200;
 
     private static final Resource SEAT = Resource.named("seat");
     private static final int MAX_MESSAGES = 60;
@@ -45,7 +45,7 @@ final class PeerWalk {
     private final @Nullable StringBuilder trace;
     private final List<Member> members = new ArrayList<>();
     private final List<Envelope> messages = new ArrayList<>();
-    private final int[] active;
+    private final int[] activeMemberIndexes;
     private final int timeWeight;
     private final int crashWeight;
     private final int newestWeight;
@@ -67,12 +67,12 @@ final class PeerWalk {
         this.counts = counts;
         this.trace = traced ? new StringBuilder() : null;
         for (String node : setting.nodes()) {
-            members.add(new Member(node, random.nextInt(1_000) * TICK, skewMicros()));
+            members.add(new Member(node, random.nextInt(1_000) * NANOS_PER_TICK, skewMicros()));
         }
         // Randomize the event weights for each walk, because uniform weights find fewer violations.
-        this.active = new int[2 + random.nextInt(2)];
-        for (int i = 0; i < active.length; i++) {
-            active[i] = random.nextInt(members.size());
+        this.activeMemberIndexes = new int[2 + random.nextInt(2)];
+        for (int i = 0; i < activeMemberIndexes.length; i++) {
+            activeMemberIndexes[i] = random.nextInt(members.size());
         }
         this.timeWeight = 20 + random.nextInt(120);
         this.crashWeight = random.nextInt(25);
@@ -84,8 +84,8 @@ final class PeerWalk {
     /** The configured clock difference must also cover the lead of a hybrid clock over its wall clock. */
     private long skewMicros() {
         int ticks = setting.clockTicks() + setting.excessSkewTicks();
-        long max = ticks * MICROS - LEAD;
-        return Math.max(0, Math.min(max, random.nextInt(ticks + 1) * MICROS));
+        long max = ticks * MICROS_PER_TICK - MAX_CLOCK_LEAD_MICROS;
+        return Math.max(0, Math.min(max, random.nextInt(ticks + 1) * MICROS_PER_TICK));
     }
 
     String trace() {
@@ -96,7 +96,7 @@ final class PeerWalk {
         members.forEach(Member::start);
         for (int i = 0; i < steps; i++) {
             event();
-            check();
+            checkInvariants();
         }
     }
 
@@ -104,7 +104,7 @@ final class PeerWalk {
      * Stops all faults: every message arrives exactly once, and every holder releases its lease. All instances must
      * then be served, and no state may remain.
      */
-    void heal() {
+    void runWithoutFaults() {
         healed = true;
         log("healed");
         members.stream()
@@ -112,7 +112,7 @@ final class PeerWalk {
                 .forEach(Member::start);
         members.forEach(member -> member.served = false);
         members.forEach(Member::acquire);
-        long end = tick + setting.healTicks();
+        long end = tick + setting.maxFaultFreeTicks();
         while (!members.stream().allMatch(Member::isServed) || !isDrained()) {
             if (tick > end) {
                 throw new PeerViolation("an instance was not served, or state remains, after the faults have stopped: "
@@ -120,14 +120,14 @@ final class PeerWalk {
             }
             for (int i = 0; i < MAX_MESSAGES_PER_TICK && !messages.isEmpty(); i++) {
                 deliver(messages.remove(0));
-                check();
+                checkInvariants();
             }
             members.forEach(Member::releaseIfServed);
             tick++;
             count("simulated ms");
-            members.forEach(Member::store);
+            members.forEach(Member::flushDisk);
             members.forEach(Member::tick);
-            check();
+            checkInvariants();
         }
     }
 
@@ -141,7 +141,7 @@ final class PeerWalk {
     }
 
     private void event() {
-        Member member = members.get(active[random.nextInt(active.length)]);
+        Member member = members.get(activeMemberIndexes[random.nextInt(activeMemberIndexes.length)]);
         if (random.nextInt(1_000) < rolloutWeight) {
             rollOut();
             return;
@@ -166,7 +166,7 @@ final class PeerWalk {
             if (other.node == null) {
                 other.start();
             } else if (setting.has(Feature.SNAPSHOTS) && random.nextInt(2) == 0) {
-                other.restore();
+                other.restoreSnapshot();
             } else {
                 other.crash();
             }
@@ -178,10 +178,10 @@ final class PeerWalk {
      * have recovered, the list changes.
      */
     private void rollOut() {
-        List<Member> behind =
+        List<Member> outdatedMembers =
                 members.stream().filter(member -> !member.isRolledOut()).toList();
-        if (!behind.isEmpty()) {
-            Member next = behind.get(random.nextInt(behind.size()));
+        if (!outdatedMembers.isEmpty()) {
+            Member next = outdatedMembers.get(random.nextInt(outdatedMembers.size()));
             next.node = null;
             next.start(true);
         } else if (isRolloutComplete()) {
@@ -228,7 +228,7 @@ final class PeerWalk {
             if (member.name.equals(envelope.to()) && member.node != null) {
                 log("%s receives %s", member, envelope);
                 member.step((node, now) -> node.receive(envelope, now));
-                member.retryIfHinted();
+                member.retryIfWokenUp();
             }
         }
     }
@@ -242,14 +242,14 @@ final class PeerWalk {
                 member.tick();
             }
             if (healed || random.nextInt(3) == 0) {
-                member.store();
+                member.flushDisk();
             }
         }
     }
 
     /** Checks the invariants that must hold after every event. */
     @SuppressWarnings("ReferenceEquality") // claims are compared by identity
-    private void check() {
+    private void checkInvariants() {
         Member holder = null;
         for (Member member : members) {
             Claim claim = member.claim();
@@ -261,14 +261,14 @@ final class PeerWalk {
             }
             holder = member;
             requireExclusion(member, claim);
-            if (claim.base < lastToken || claim.base == lastToken && claim != member.lastSeenClaim) {
-                throw new PeerViolation("the token does not rise: " + claim.base + " after " + lastToken);
+            if (claim.tokenBase < lastToken || claim.tokenBase == lastToken && claim != member.lastSeenClaim) {
+                throw new PeerViolation("the token does not rise: " + claim.tokenBase + " after " + lastToken);
             }
             if (claim != member.lastSeenClaim) {
                 member.lastSeenClaim = claim;
                 count("grants");
-                log("%s holds with base %s", member, claim.base);
-                lastToken = claim.base;
+                log("%s holds with base %s", member, claim.tokenBase);
+                lastToken = claim.tokenBase;
                 member.served = true;
             }
         }
@@ -284,11 +284,11 @@ final class PeerWalk {
             if (voter == null || !voter.isVoting() || !holder.group.isVoter(member.name)) {
                 continue;
             }
-            Vote vote = claim.votes.of(member.name);
+            Vote vote = claim.votes.forVoter(member.name);
             if (!claim.isValidGrant(vote)
                     || vote.echo == null
                     || vote.incarnation != member.incarnation
-                    || holder.correctedNow().nanosSince(vote.echo) >= claim.heldDuration()) {
+                    || holder.correctedNow().nanosSince(vote.echo) >= claim.heldDurationNanos()) {
                 continue;
             }
             VoterRecord record = voter.record(SEAT);
@@ -323,7 +323,7 @@ final class PeerWalk {
     private final class Member {
 
         final String name;
-        private final long offset;
+        private final long clockOffsetNanos;
         private final WalkDisk disk = new WalkDisk();
         private long skewMicros;
         private long startedAt;
@@ -343,13 +343,13 @@ final class PeerWalk {
         @Nullable
         Claim lastSeenClaim;
 
-        private boolean hinted;
+        private boolean isWakeUpPending;
         private @Nullable Ticket ticket;
         private boolean served;
 
-        Member(String name, long offset, long skewMicros) {
+        Member(String name, long clockOffsetNanos, long skewMicros) {
             this.name = name;
-            this.offset = offset;
+            this.clockOffsetNanos = clockOffsetNanos;
             this.skewMicros = skewMicros;
         }
 
@@ -358,7 +358,7 @@ final class PeerWalk {
         }
 
         Moment now() {
-            return new Moment(offset + (tick - startedAt - ticksSetBack) * TICK, tick * MICROS + skewMicros);
+            return new Moment(clockOffsetNanos + (tick - startedAt - ticksSetBack) * NANOS_PER_TICK, tick * MICROS_PER_TICK + skewMicros);
         }
 
         Moment correctedNow() {
@@ -412,8 +412,8 @@ final class PeerWalk {
                     }),
                     clock,
                     mode,
-                    setting.has(Feature.DATA_DIRECTORIES) ? disk.ceiling() : Ceiling.none(),
-                    resource -> hinted = true,
+                    setting.has(Feature.DATA_DIRECTORIES) ? disk.ceiling() : Ceiling.unbounded(),
+                    resource -> isWakeUpPending = true,
                     at);
             inputs.add(new Input(at, (node, now) -> {}, mode));
             node = created;
@@ -433,10 +433,10 @@ final class PeerWalk {
          * Simulates a machine that is restored from a snapshot. It loses all later state, and its wall clock reveals
          * how much time has passed.
          */
-        void restore() {
-            long wall = now().micros();
+        void restoreSnapshot() {
+            long wallMicros = now().micros();
             int kept = 0;
-            while (kept < inputs.size() && wall - inputs.get(kept).at.micros() > (setting.clockTicks() + 1) * MICROS) {
+            while (kept < inputs.size() && wallMicros - inputs.get(kept).at.micros() > (setting.clockTicks() + 1) * MICROS_PER_TICK) {
                 kept++;
             }
             if (kept == 0 || !group.isVoter(name)) {
@@ -445,7 +445,7 @@ final class PeerWalk {
             count("snapshots");
             List<Input> replayed = inputs.subList(0, 1 + random.nextInt(kept));
             ticksSetBack +=
-                    (now().nanos() - replayed.get(replayed.size() - 1).at.nanos()) / TICK;
+                    (now().nanos() - replayed.get(replayed.size() - 1).at.nanos()) / NANOS_PER_TICK;
             log("%s is set back by %s ticks", this, ticksSetBack);
             inputs = new ArrayList<>();
             isMuted = true;
@@ -464,9 +464,9 @@ final class PeerWalk {
             }
         }
 
-        void store() {
+        void flushDisk() {
             for (long bound : disk.flush()) {
-                step((node, now) -> node.ceilingRaised(bound, now));
+                step((node, now) -> node.onCeilingRaised(bound, now));
             }
         }
 
@@ -494,12 +494,12 @@ final class PeerWalk {
             }
         }
 
-        void retryIfHinted() {
+        void retryIfWokenUp() {
             Ticket current = ticket;
-            if (hinted && current != null && claim() != null) {
+            if (isWakeUpPending && current != null && claim() != null) {
                 step((node, now) -> node.acquire(request(current, now), answer -> {}, now));
             }
-            hinted = false;
+            isWakeUpPending = false;
         }
 
         void renew() {
@@ -550,7 +550,7 @@ final class PeerWalk {
                     + (claim == null
                             ? ""
                             : ", has a claim that is due at "
-                                    + (claim.due() - correctedNow().nanos()) + (claim.isHeld() ? " held" : " wanted"))
+                                    + (claim.nextDeadline() - correctedNow().nanos()) + (claim.isHeld() ? " held" : " wanted"))
                     + (voter == null ? "" : voter.isVoting() ? ", has " + voter.size() + " records" : ", is recovering")
                     + ", is due at " + (node.nextDeadline() - now().nanos());
         }
@@ -566,7 +566,7 @@ final class PeerWalk {
         }
 
         private LeaseRequest request(Ticket requestTicket, Moment now) {
-            Duration lease = Duration.ofNanos(times.longestGrant() + setting.overlongTicks() * TICK);
+            Duration lease = Duration.ofNanos(times.longestGrant() + setting.overlongTicks() * NANOS_PER_TICK);
             return new LeaseRequest(SEAT, requestTicket, lease, new Holder(requestTicket.owner(), "walk"), now);
         }
 

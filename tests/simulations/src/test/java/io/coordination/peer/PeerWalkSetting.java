@@ -39,8 +39,8 @@ final class PeerWalkSetting {
         SNAPSHOTS
     }
 
-    private static final String VOTERS = "abcde";
-    private static final String WORKERS = "pq";
+    private static final String VOTER_NAMES = "abcde";
+    private static final String WORKER_NAMES = "pq";
 
     static final PeerWalkSetting WAITING = of("WAITING", 2, Recovery.Mode.WAIT);
     static final PeerWalkSetting READING = of("READING", 2, Recovery.Mode.READ_OR_WAIT);
@@ -52,7 +52,7 @@ final class PeerWalkSetting {
         return setting;
     }
 
-    private PeerWalkSetting derive(String call, Consumer<PeerWalkSetting> change) {
+    private PeerWalkSetting copyWith(String call, Consumer<PeerWalkSetting> change) {
         PeerWalkSetting copy = new PeerWalkSetting(expression + "." + call, mode);
         copy.voters = voters;
         copy.workers = workers;
@@ -66,37 +66,37 @@ final class PeerWalkSetting {
     }
 
     PeerWalkSetting withVoters(int count) {
-        return derive("withVoters(" + count + ")", copy -> copy.voters = count);
+        return copyWith("withVoters(" + count + ")", copy -> copy.voters = count);
     }
 
     /** Sets the number of instances without a vote. */
     PeerWalkSetting withWorkers(int count) {
-        return derive("withWorkers(" + count + ")", copy -> copy.workers = count);
+        return copyWith("withWorkers(" + count + ")", copy -> copy.workers = count);
     }
 
     PeerWalkSetting withLeaseTicks(int ticks) {
-        return derive("withLeaseTicks(" + ticks + ")", copy -> copy.leaseTicks = ticks);
+        return copyWith("withLeaseTicks(" + ticks + ")", copy -> copy.leaseTicks = ticks);
     }
 
     /** Sets by how much some requests exceed the maximum lease. */
     PeerWalkSetting withOverlongTicks(int ticks) {
-        return derive("withOverlongTicks(" + ticks + ")", copy -> copy.overlongTicks = ticks);
+        return copyWith("withOverlongTicks(" + ticks + ")", copy -> copy.overlongTicks = ticks);
     }
 
     /** Sets the configured maximum difference between wall clocks. */
     PeerWalkSetting withClockTicks(int ticks) {
-        return derive("withClockTicks(" + ticks + ")", copy -> copy.clockTicks = ticks);
+        return copyWith("withClockTicks(" + ticks + ")", copy -> copy.clockTicks = ticks);
     }
 
     /** Sets by how much the wall clocks actually exceed the configured maximum difference. */
     PeerWalkSetting withExcessSkewTicks(int ticks) {
-        return derive("withExcessSkewTicks(" + ticks + ")", copy -> copy.excessSkewTicks = ticks);
+        return copyWith("withExcessSkewTicks(" + ticks + ")", copy -> copy.excessSkewTicks = ticks);
     }
 
     PeerWalkSetting with(Feature feature) {
         List<Feature> features = new ArrayList<>(with);
         features.add(feature);
-        return derive("with(PeerWalkSetting.Feature." + feature + ")", copy -> copy.with = List.copyOf(features));
+        return copyWith("with(PeerWalkSetting.Feature." + feature + ")", copy -> copy.with = List.copyOf(features));
     }
 
     Recovery.Mode mode() {
@@ -127,23 +127,23 @@ final class PeerWalkSetting {
     List<String> nodes() {
         List<String> nodes = new ArrayList<>(allVoters());
         for (int i = 0; i < workers; i++) {
-            nodes.add(WORKERS.substring(i, i + 1));
+            nodes.add(WORKER_NAMES.substring(i, i + 1));
         }
         return nodes;
     }
 
     /** Returns all instances that vote at some time. */
     List<String> allVoters() {
-        return names(has(Feature.ROLLOUTS) ? VOTERS.length() : voters);
+        return voterNames(has(Feature.ROLLOUTS) ? VOTER_NAMES.length() : voters);
     }
 
     PeerGroup group() {
-        return group(names(voters));
+        return group(voterNames(voters));
     }
 
-    PeerGroup group(List<String> names) {
+    PeerGroup group(List<String> voterNames) {
         return new PeerGroup(
-                names,
+                voterNames,
                 Duration.ofNanos(ticks(leaseTicks)),
                 Duration.ofNanos(ticks(Math.max(1, clockTicks))),
                 workers > 0);
@@ -158,13 +158,13 @@ final class PeerWalkSetting {
                 ticks(leaseTicks),
                 ticks(Math.max(1, clockTicks)),
                 1_000,
-                PeerWalk.TICK - 100,
+                PeerWalk.NANOS_PER_TICK - 100,
                 ticks(2),
                 ticks(2),
                 ticks(4));
     }
 
-    int healTicks() {
+    int maxFaultFreeTicks() {
         return 400;
     }
 
@@ -173,15 +173,15 @@ final class PeerWalkSetting {
         return expression;
     }
 
-    private static List<String> names(int count) {
-        List<String> names = new ArrayList<>();
+    private static List<String> voterNames(int count) {
+        List<String> voterNames = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            names.add(VOTERS.substring(i, i + 1));
+            voterNames.add(VOTER_NAMES.substring(i, i + 1));
         }
-        return names;
+        return voterNames;
     }
 
     private static long ticks(int count) {
-        return count * PeerWalk.TICK;
+        return count * PeerWalk.NANOS_PER_TICK;
     }
 }

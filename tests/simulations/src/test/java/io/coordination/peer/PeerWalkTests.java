@@ -24,8 +24,8 @@ class PeerWalkTests {
     @MethodSource("settings")
     void noInterleavingBreaksTheRules(String name, PeerWalkSetting setting) {
         Map<String, Integer> counts = new TreeMap<>();
-        Violation found = WalkSearch.search(0, SEEDS, setting, WalkSearch.HEALS_ONE_IN, counts);
-        assertThat(found).as(() -> found == null ? "" : found.describe(setting)).isNull();
+        Violation violation = WalkSearch.search(0, SEEDS, setting, WalkSearch.FAULT_FREE_PHASE_INTERVAL, counts);
+        assertThat(violation).as(() -> violation == null ? "" : violation.describe(setting)).isNull();
         // A search in which nothing is granted cannot find a violation.
         assertThat(counts.get("grants")).isGreaterThan((int) SEEDS);
         assertThat(counts.get("crashes")).isGreaterThan((int) SEEDS);
@@ -52,7 +52,7 @@ class PeerWalkTests {
     private static String trace(long seed) {
         PeerWalk walk = new PeerWalk(seed, PeerWalkSetting.READING, new TreeMap<>(), true);
         walk.run(WalkSearch.STEPS);
-        walk.heal();
+        walk.runWithoutFaults();
         return walk.trace();
     }
 }

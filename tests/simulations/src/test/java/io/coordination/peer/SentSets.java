@@ -26,9 +26,9 @@ final class SentSets {
         }
     }
 
-    private final Map<Bits, Integer> numbers = new HashMap<>();
+    private final Map<Bits, Integer> idsByBits = new HashMap<>();
     private final List<long[]> sets = new ArrayList<>();
-    private final Map<Integer, Integer> bitOf = new HashMap<>();
+    private final Map<Integer, Integer> bitByEnvelope = new HashMap<>();
     private final List<Integer> envelopes = new ArrayList<>();
     private final LongMap unions = new LongMap();
     private final LongMap inclusions = new LongMap();
@@ -42,21 +42,21 @@ final class SentSets {
      *
      * @param step the unique number of the step that adds them
      */
-    int with(int set, int step, int[] more) {
-        if (more.length == 0) {
+    int with(int set, int step, int[] otherValues) {
+        if (otherValues.length == 0) {
             return set;
         }
         long key = (long) set << 32 | step;
         int union = unions.get(key);
         if (union == LongMap.NONE) {
-            union = number(with(sets.get(set), Arrays.stream(more)));
+            union = number(with(sets.get(set), Arrays.stream(otherValues)));
             unions.put(key, union);
         }
         return union;
     }
 
     boolean contains(int set, int envelope) {
-        Integer bit = bitOf.get(envelope);
+        Integer bit = bitByEnvelope.get(envelope);
         long[] words = sets.get(set);
         return bit != null && bit / 64 < words.length && (words[bit / 64] >> bit % 64 & 1) != 0;
     }
@@ -69,7 +69,7 @@ final class SentSets {
 
     /** Returns the union of the given sets. */
     int[] unionOf(IntStream setIds) {
-        long[] union = new long[bitOf.size() / 64 + 1];
+        long[] union = new long[bitByEnvelope.size() / 64 + 1];
         setIds.distinct().forEach(set -> {
             long[] words = sets.get(set);
             for (int i = 0; i < words.length; i++) {
@@ -83,17 +83,17 @@ final class SentSets {
                 .toArray();
     }
 
-    private static boolean isSubset(long[] subset, long[] more) {
+    private static boolean isSubset(long[] subset, long[] otherValues) {
         for (int i = 0; i < subset.length; i++) {
-            if ((subset[i] & ~(i < more.length ? more[i] : 0)) != 0) {
+            if ((subset[i] & ~(i < otherValues.length ? otherValues[i] : 0)) != 0) {
                 return false;
             }
         }
         return true;
     }
 
-    private long[] with(long[] words, IntStream more) {
-        int[] bits = more.map(this::bit).toArray();
+    private long[] with(long[] words, IntStream otherValues) {
+        int[] bits = otherValues.map(this::bit).toArray();
         int highest = Arrays.stream(bits).max().orElse(0);
         long[] union = Arrays.copyOf(words, Math.max(words.length, highest / 64 + 1));
         for (int bit : bits) {
@@ -103,7 +103,7 @@ final class SentSets {
     }
 
     private int number(long[] words) {
-        Integer number = numbers.putIfAbsent(new Bits(words), sets.size());
+        Integer number = idsByBits.putIfAbsent(new Bits(words), sets.size());
         if (number == null) {
             sets.add(words);
             return sets.size() - 1;
@@ -112,7 +112,7 @@ final class SentSets {
     }
 
     private int bit(int envelope) {
-        Integer bit = bitOf.putIfAbsent(envelope, envelopes.size());
+        Integer bit = bitByEnvelope.putIfAbsent(envelope, envelopes.size());
         if (bit == null) {
             envelopes.add(envelope);
             return envelopes.size() - 1;

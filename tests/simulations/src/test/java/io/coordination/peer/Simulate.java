@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** Runs longer searches for protocol violations than fit into a regular build. Started by {@code scripts/simulate}. */
 public final class Simulate {
 
-    private static final int BATCH = 1_000;
+    private static final int BATCH_SIZE = 1_000;
 
-    private final ExecutorService threads =
+    private final ExecutorService executor =
             Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     private boolean failed;
 
@@ -29,47 +29,47 @@ public final class Simulate {
 
     public static void main(String[] arguments) throws InterruptedException {
         List<String> options = Arrays.asList(arguments);
-        long seeds = number(options, "--seeds", 100_000);
-        long first = number(options, "--seed", 0);
+        long seedCount = longOption(options, "--seeds", 100_000);
+        long firstSeed = longOption(options, "--seed", 0);
         Simulate simulate = new Simulate();
         try {
             if (options.contains("--mutations")) {
-                simulate.mutations(seeds);
+                simulate.runMutations(seedCount);
             } else if (options.contains("--explore")) {
-                simulate.failed = !ExploreMain.run(simulate.threads);
+                simulate.failed = !ExploreMain.run(simulate.executor);
             } else if (options.contains("--chaos")) {
-                simulate.chaos(first, seeds);
+                simulate.runChaos(firstSeed, seedCount);
             } else {
-                simulate.walks(first, seeds);
+                simulate.runWalks(firstSeed, seedCount);
             }
         } finally {
-            simulate.threads.shutdownNow();
+            simulate.executor.shutdownNow();
         }
         System.exit(simulate.failed ? 1 : 0);
     }
 
-    private void walks(long first, long seeds) throws InterruptedException {
-        long seedsPerSetting = seeds / settings().size();
+    private void runWalks(long firstSeed, long seedCount) throws InterruptedException {
+        long seedsPerSetting = seedCount / settings().size();
         for (Map.Entry<String, PeerWalkSetting> setting : settings().entrySet()) {
             Map<String, Integer> counts = new TreeMap<>();
             long startedAt = System.nanoTime();
-            Violation found = search(first, seedsPerSetting, setting.getValue(), WalkSearch.HEALS_ONE_IN, counts);
+            Violation firstViolation = search(firstSeed, seedsPerSetting, setting.getValue(), WalkSearch.FAULT_FREE_PHASE_INTERVAL, counts);
             double seconds = (System.nanoTime() - startedAt) / 1e9;
             System.out.printf(
                     "%-24s %,d walks in %,.0f s (%,.0f a second): %s%n",
                     setting.getKey(), seedsPerSetting, seconds, seedsPerSetting / seconds, counts);
-            if (found != null) {
+            if (firstViolation != null) {
                 failed = true;
-                System.out.println(found.describe(setting.getValue()));
+                System.out.println(firstViolation.describe(setting.getValue()));
             }
         }
     }
 
-    private void chaos(long first, long seeds) {
+    private void runChaos(long firstSeed, long seedCount) {
         Map<String, Integer> counts = new TreeMap<>();
         long startedAt = System.nanoTime();
-        for (long seed = first; seed < first + seeds; seed++) {
-            PeerSimulation simulation = new PeerSimulation(seed, seeds == 1);
+        for (long seed = firstSeed; seed < firstSeed + seedCount; seed++) {
+            PeerSimulation simulation = new PeerSimulation(seed, seedCount == 1);
             try {
                 simulation.run();
             } catch (SimulationViolation violation) {
@@ -82,22 +82,22 @@ public final class Simulate {
             simulation.counts().forEach((label, count) -> counts.merge(label, count, Integer::sum));
         }
         double seconds = (System.nanoTime() - startedAt) / 1e9;
-        System.out.printf("%,d runs in %,.0f s (%,.1f a second): %s%n", seeds, seconds, seeds / seconds, counts);
+        System.out.printf("%,d runs in %,.0f s (%,.1f a second): %s%n", seedCount, seconds, seedCount / seconds, counts);
     }
 
     /** Prints the median number of walks until the first violation, over several disjoint ranges of seeds. */
-    private void mutations(long seeds) throws InterruptedException {
+    private void runMutations(long seedCount) throws InterruptedException {
         System.out.printf("| rule removed | found | walks until found, median of 5 |%n|---|---|---:|%n");
         for (Mutation mutation : Mutations.all().toList()) {
             long[] walksNeeded = new long[5];
             @Nullable String label = null;
             for (int i = 0; i < walksNeeded.length; i++) {
-                long start = i * seeds;
-                Violation found = mutation.mutant()
-                        .run(() -> search(start, seeds, mutation.setting(), mutation.healInterval(), new TreeMap<>()));
-                walksNeeded[i] = found == null ? Long.MAX_VALUE : found.seed() - start;
-                label = found == null ? label : found.message().replaceAll("[:,].*", "");
-                if (found == null && i == 0) {
+                long start = i * seedCount;
+                Violation firstViolation = mutation.mutant()
+                        .run(() -> search(start, seedCount, mutation.setting(), mutation.healInterval(), new TreeMap<>()));
+                walksNeeded[i] = firstViolation == null ? Long.MAX_VALUE : firstViolation.seed() - start;
+                label = firstViolation == null ? label : firstViolation.message().replaceAll("[:,].*", "");
+                if (firstViolation == null && i == 0) {
                     break;
                 }
             }
@@ -105,41 +105,41 @@ public final class Simulate {
             System.out.printf(
                     "| %s | %s | %s |%n",
                     mutation.rule(),
-                    label == null ? "not in " + seeds + " walks" : label,
+                    label == null ? "not in " + seedCount + " walks" : label,
                     label == null || walksNeeded[2] == Long.MAX_VALUE ? "-" : String.format("%,d", walksNeeded[2] + 1));
         }
     }
 
     private @Nullable Violation search(
-            long first, long seeds, PeerWalkSetting setting, int healsOneIn, Map<String, Integer> counts)
+            long firstSeed, long seedCount, PeerWalkSetting setting, int healsOneIn, Map<String, Integer> counts)
             throws InterruptedException {
-        int parallel = Runtime.getRuntime().availableProcessors();
-        for (long startedAt = first; startedAt < first + seeds; startedAt += (long) parallel * BATCH) {
+        int parallelism = Runtime.getRuntime().availableProcessors();
+        for (long startedAt = firstSeed; startedAt < firstSeed + seedCount; startedAt += (long) parallelism * BATCH_SIZE) {
             List<Future<@Nullable Violation>> batches = new ArrayList<>();
-            List<Map<String, Integer>> counted = new ArrayList<>();
-            for (int i = 0; i < parallel; i++) {
-                long start = startedAt + (long) i * BATCH;
-                long batchSize = Math.min(BATCH, first + seeds - start);
+            List<Map<String, Integer>> countsPerBatch = new ArrayList<>();
+            for (int i = 0; i < parallelism; i++) {
+                long start = startedAt + (long) i * BATCH_SIZE;
+                long batchSize = Math.min(BATCH_SIZE, firstSeed + seedCount - start);
                 Map<String, Integer> batchCounts = new TreeMap<>();
-                counted.add(batchCounts);
+                countsPerBatch.add(batchCounts);
                 batches.add(
-                        threads.submit(() -> WalkSearch.search(start, batchSize, setting, healsOneIn, batchCounts)));
+                        executor.submit(() -> WalkSearch.search(start, batchSize, setting, healsOneIn, batchCounts)));
             }
-            Violation found = null;
+            Violation firstViolation = null;
             for (Future<@Nullable Violation> batch : batches) {
-                Violation batchResult = result(batch);
-                found = found == null ? batchResult : found;
+                Violation batchResult = awaitResult(batch);
+                firstViolation = firstViolation == null ? batchResult : firstViolation;
             }
-            counted.forEach(
+            countsPerBatch.forEach(
                     batchCounts -> batchCounts.forEach((label, count) -> counts.merge(label, count, Integer::sum)));
-            if (found != null) {
-                return found;
+            if (firstViolation != null) {
+                return firstViolation;
             }
         }
         return null;
     }
 
-    private static @Nullable Violation result(Future<@Nullable Violation> batch) throws InterruptedException {
+    private static @Nullable Violation awaitResult(Future<@Nullable Violation> batch) throws InterruptedException {
         try {
             return batch.get();
         } catch (ExecutionException failure) {
@@ -165,7 +165,7 @@ public final class Simulate {
         return settings;
     }
 
-    private static long number(List<String> options, String name, long defaultValue) {
+    private static long longOption(List<String> options, String name, long defaultValue) {
         int index = options.indexOf(name);
         return index < 0 ? defaultValue : Long.parseLong(options.get(index + 1).replace("_", ""));
     }

@@ -27,13 +27,13 @@ final class VoterSets {
      * @param inputs all messages ever sent to the voter, sorted
      */
     @SuppressWarnings("ArrayRecordComponent") // arrays save memory, and there are many instances
-    private record Value(int tick, boolean gone, int[] inputs, long[] states) {
+    private record Value(int tick, boolean isTerminated, int[] inputs, long[] states) {
 
         @Override
         public boolean equals(Object other) {
             return other instanceof Value value
                     && tick == value.tick
-                    && gone == value.gone
+                    && isTerminated == value.isTerminated
                     && Arrays.equals(inputs, value.inputs)
                     && Arrays.equals(states, value.states);
         }
@@ -45,7 +45,7 @@ final class VoterSets {
     }
 
     /** The state of a voter that has terminated, but whose messages may still arrive. */
-    private static final int GONE = Integer.MAX_VALUE;
+    private static final int TERMINATED = Integer.MAX_VALUE;
 
     private final LocalStates voter;
     private final boolean restarts;
@@ -53,11 +53,11 @@ final class VoterSets {
     private final Map<Value, Integer> numbers = new HashMap<>();
     private final List<Value> sets = new ArrayList<>();
     private final List<int[]> messages = new ArrayList<>();
-    private final Map<List<Integer>, Integer> additions = new HashMap<>();
-    private final Map<List<Integer>, Integer> filtered = new HashMap<>();
-    private final LongMap ticked = new LongMap();
-    private final LongMap restarted = new LongMap();
-    private final LongMap successors = new LongMap();
+    private final Map<List<Integer>, Integer> additionCache = new HashMap<>();
+    private final Map<List<Integer>, Integer> filterCache = new HashMap<>();
+    private final LongMap tickCache = new LongMap();
+    private final LongMap restartCache = new LongMap();
+    private final LongMap successorCache = new LongMap();
     private final LongMap covers = new LongMap();
 
     /**
@@ -70,24 +70,24 @@ final class VoterSets {
         this.restarts = restarts;
     }
 
-    int first() {
-        return closure(0, LocalStates.NO_MESSAGES, new long[] {state(LocalStates.FIRST, SentSets.EMPTY)});
+    int initialSet() {
+        return closure(0, LocalStates.NO_MESSAGES, new long[] {state(LocalStates.INITIAL_STATE, SentSets.EMPTY)});
     }
 
     /** Returns the set after further messages have been sent to the voter. */
-    int add(int set, int[] more) {
-        List<Integer> key = key(set, more);
-        Integer result = additions.get(key);
+    int add(int set, int[] other) {
+        List<Integer> key = key(set, other);
+        Integer result = additionCache.get(key);
         if (result == null) {
             Value value = sets.get(set);
-            int[] inputs = IntStream.concat(Arrays.stream(value.inputs), Arrays.stream(more))
+            int[] inputs = IntStream.concat(Arrays.stream(value.inputs), Arrays.stream(other))
                     .sorted()
                     .distinct()
                     .toArray();
-            result = value.gone
+            result = value.isTerminated
                     ? number(new Value(value.tick, true, inputs, value.states))
                     : closure(value.tick, inputs, value.states);
-            additions.put(key, result);
+            additionCache.put(key, result);
         }
         return result;
     }
@@ -95,41 +95,41 @@ final class VoterSets {
     /** Narrows the set to the states in which the voter has sent one of these envelopes. */
     int filter(int set, int[] envelopes) {
         List<Integer> key = key(set, envelopes);
-        Integer result = filtered.get(key);
+        Integer result = filterCache.get(key);
         if (result == null) {
             Value value = sets.get(set);
             long[] remaining = Arrays.stream(value.states)
                     .filter(state -> Arrays.stream(envelopes).anyMatch(item -> sent.contains(sentOf(state), item)))
                     .toArray();
-            result = number(new Value(value.tick, value.gone, value.inputs, remaining));
-            filtered.put(key, result);
+            result = number(new Value(value.tick, value.isTerminated, value.inputs, remaining));
+            filterCache.put(key, result);
         }
         return result;
     }
 
     int tick(int set) {
-        int result = ticked.get(set);
+        int result = tickCache.get(set);
         if (result == LongMap.NONE) {
             Value value = sets.get(set);
-            result = value.gone
+            result = value.isTerminated
                     ? number(new Value(value.tick + 1, true, value.inputs, value.states))
                     : closure(value.tick + 1, value.inputs, value.states);
-            ticked.put(set, result);
+            tickCache.put(set, result);
         }
         return result;
     }
 
     /** Terminates the voter. The messages that it has sent, and those sent to it, remain. */
     int restart(int set) {
-        int result = restarted.get(set);
+        int result = restartCache.get(set);
         if (result == LongMap.NONE) {
             Value value = sets.get(set);
             MaximalStates maximal = new MaximalStates();
             for (long state : value.states) {
-                maximal.add(GONE, sentOf(state));
+                maximal.add(TERMINATED, sentOf(state));
             }
             result = number(new Value(value.tick, true, value.inputs, maximal.states()));
-            restarted.put(set, result);
+            restartCache.put(set, result);
         }
         return result;
     }
@@ -137,14 +137,14 @@ final class VoterSets {
     /** Replaces the voter with a successor in the given state. */
     int replaceWithSuccessor(int set, int local) {
         long key = (long) set << 32 | local;
-        int result = successors.get(key);
+        int result = successorCache.get(key);
         if (result == LongMap.NONE) {
             Value value = sets.get(set);
             long[] states = Arrays.stream(value.states)
                     .map(state -> state(local, sentOf(state)))
                     .toArray();
             result = closure(value.tick, value.inputs, states);
-            successors.put(key, result);
+            successorCache.put(key, result);
         }
         return result;
     }
@@ -158,7 +158,7 @@ final class VoterSets {
 
     boolean hasRestarted(int set) {
         int local = localOf(sets.get(set).states[0]);
-        return local == GONE || voter.hasRestarted(local);
+        return local == TERMINATED || voter.hasRestarted(local);
     }
 
     /** Returns the number of states that the voter can be in. */
@@ -177,19 +177,19 @@ final class VoterSets {
 
     // ---- steps
 
-    private boolean computeCovers(Value smaller, Value more) {
-        if (smaller.gone != more.gone || smaller.tick != more.tick || !isSubset(smaller.inputs, more.inputs)) {
+    private boolean computeCovers(Value subset, Value other) {
+        if (subset.isTerminated != other.isTerminated || subset.tick != other.tick || !isSubset(subset.inputs, other.inputs)) {
             return false;
         }
         int from = 0;
-        for (long state : smaller.states) {
+        for (long state : subset.states) {
             int local = localOf(state);
-            while (from < more.states.length && localOf(more.states[from]) < local) {
+            while (from < other.states.length && localOf(other.states[from]) < local) {
                 from++;
             }
             boolean found = false;
-            for (int i = from; !found && i < more.states.length && localOf(more.states[i]) == local; i++) {
-                found = sent.includes(sentOf(more.states[i]), sentOf(state));
+            for (int i = from; !found && i < other.states.length && localOf(other.states[i]) == local; i++) {
+                found = sent.includes(sentOf(other.states[i]), sentOf(state));
             }
             if (!found) {
                 return false;
@@ -207,13 +207,13 @@ final class VoterSets {
         return key;
     }
 
-    private static boolean isSubset(int[] smaller, int[] more) {
-        int at = 0;
-        for (int item : smaller) {
-            while (at < more.length && more[at] < item) {
-                at++;
+    private static boolean isSubset(int[] subset, int[] other) {
+        int index = 0;
+        for (int item : subset) {
+            while (index < other.length && other[index] < item) {
+                index++;
             }
-            if (at == more.length || more[at] != item) {
+            if (index == other.length || other[index] != item) {
                 return false;
             }
         }
@@ -274,27 +274,27 @@ final class VoterSets {
     /** For each state of the voter, the maximal sets of messages that it has sent. */
     private final class MaximalStates {
 
-        private final Map<Integer, List<Integer>> sentBy = new HashMap<>();
+        private final Map<Integer, List<Integer>> sentSetsByState = new HashMap<>();
         private final ArrayDeque<Long> frontier = new ArrayDeque<>();
 
-        void add(int local, int more) {
-            List<Integer> known = sentBy.computeIfAbsent(local, key -> new ArrayList<>(1));
+        void add(int local, int other) {
+            List<Integer> known = sentSetsByState.computeIfAbsent(local, key -> new ArrayList<>(1));
             for (int item : known) {
-                if (sent.includes(item, more)) {
+                if (sent.includes(item, other)) {
                     return;
                 }
             }
-            known.removeIf(item -> sent.includes(more, item));
-            known.add(more);
-            frontier.push(state(local, more));
+            known.removeIf(item -> sent.includes(other, item));
+            known.add(other);
+            frontier.push(state(local, other));
         }
 
         boolean contains(long state) {
-            return sentBy.getOrDefault(localOf(state), List.of()).contains(sentOf(state));
+            return sentSetsByState.getOrDefault(localOf(state), List.of()).contains(sentOf(state));
         }
 
         long[] states() {
-            return sentBy.entrySet().stream()
+            return sentSetsByState.entrySet().stream()
                     .flatMapToLong(entry -> entry.getValue().stream().mapToLong(item -> state(entry.getKey(), item)))
                     .sorted()
                     .toArray();

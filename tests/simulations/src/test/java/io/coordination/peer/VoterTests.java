@@ -21,102 +21,102 @@ import org.junit.jupiter.api.Test;
 /** Tests behavior of a single voter that simulations of whole processes exercise too rarely. */
 class VoterTests {
 
-    private final VoterFixture a = new VoterFixture();
+    private final VoterFixture fixture = new VoterFixture();
 
     @Test
     void deadWaiterDoesNotHideOtherWaitersFromOwner() {
-        a.request("owner", SEAT, 1, 1, false);
-        a.request("dead", SEAT, 0, 2, false);
+        fixture.request("owner", SEAT, 1, 1, false);
+        fixture.request("dead", SEAT, 0, 2, false);
         for (int i = 0; i < 3; i++) {
-            a.advance(4_000);
-            a.request("owner", SEAT, 1, 1, true);
+            fixture.advance(4_000);
+            fixture.request("owner", SEAT, 1, 1, true);
         }
-        assertThat(a.request("waiter", SEAT, 2, 3, false)).hasAtLeastOneElementOfType(Wanted.class);
+        assertThat(fixture.request("waiter", SEAT, 2, 3, false)).hasAtLeastOneElementOfType(Wanted.class);
     }
 
     @Test
-    void freeCancelsRequestWaitingForDisk() {
+    void releaseCancelsRequestWaitingForDisk() {
         Ceiling ceiling = new Ceiling(0, 2, bound -> {});
-        VoterFixture slow = new VoterFixture(ceiling);
-        slow.request("done", SEAT, 1, 1, false);
-        slow.request("next", SEAT, 2, 2, false);
-        slow.advance(10);
-        slow.release("done");
-        ceiling.onRaised(slow.baseOffset() + 10);
-        assertThat(slow.completeCeilingWrite())
+        VoterFixture slowDiskFixture = new VoterFixture(ceiling);
+        slowDiskFixture.request("done", SEAT, 1, 1, false);
+        slowDiskFixture.request("next", SEAT, 2, 2, false);
+        slowDiskFixture.advance(10);
+        slowDiskFixture.release("done");
+        ceiling.onRaised(slowDiskFixture.tokenBaseOffset() + 10);
+        assertThat(slowDiskFixture.completeCeilingWrite())
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(slow.baseOffset() + 2));
+                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(slowDiskFixture.tokenBaseOffset() + 2));
     }
 
     @Test
-    void ownerWithoutMajorityKeepsBaseWhileEarlierWaits() {
-        a.request("owner", SEAT, 2, 1, false);
-        a.request("earlier", SEAT, 1, 2, false);
-        a.advance(10);
-        assertThat(a.request("owner", SEAT, 2, 3, false))
+    void ownerKeepsTokenBaseWhileEarlierTicketWaits() {
+        fixture.request("owner", SEAT, 2, 1, false);
+        fixture.request("earlier", SEAT, 1, 2, false);
+        fixture.advance(10);
+        assertThat(fixture.request("owner", SEAT, 2, 3, false))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(a.baseOffset() + 1));
-        a.advance(10);
-        a.release("earlier");
-        assertThat(a.request("owner", SEAT, 2, 3, false))
+                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(fixture.tokenBaseOffset() + 1));
+        fixture.advance(10);
+        fixture.release("earlier");
+        assertThat(fixture.request("owner", SEAT, 2, 3, false))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(a.baseOffset() + 3));
+                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(fixture.tokenBaseOffset() + 3));
     }
 
     @Test
     void reservationIsDroppedWhenEarlierTicketArrives() {
-        a.request("owner", SEAT, 3, 5, false);
-        a.request("behind", SEAT, 2, 4, false);
-        a.advance(10);
-        assertThat(a.release("owner"))
+        fixture.request("owner", SEAT, 3, 5, false);
+        fixture.request("behind", SEAT, 2, 4, false);
+        fixture.advance(10);
+        assertThat(fixture.release("owner"))
                 .as("reserved for the waiter whose fencing token base is too low")
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Stale.class, stale -> assertThat(stale.confirmsFree()).isTrue());
-        a.request("earlier", SEAT, 1, 4, false);
-        a.advance(10);
-        assertThat(a.request("behind", SEAT, 2, 6, false)).hasExactlyElementsOfTypes(Queued.class);
-        assertThat(a.request("earlier", SEAT, 1, 6, false)).hasAtLeastOneElementOfType(Grant.class);
+        fixture.request("earlier", SEAT, 1, 4, false);
+        fixture.advance(10);
+        assertThat(fixture.request("behind", SEAT, 2, 6, false)).hasExactlyElementsOfTypes(Queued.class);
+        assertThat(fixture.request("earlier", SEAT, 1, 6, false)).hasAtLeastOneElementOfType(Grant.class);
     }
 
     @Test
     void queueLengthIsBounded() {
-        a.request("owner", SEAT, 0, 1, false);
+        fixture.request("owner", SEAT, 0, 1, false);
         for (int i = 1; i <= VoterRecord.MAX_QUEUE_LENGTH; i++) {
-            assertThat(a.request("waiter-" + i, SEAT, i, 1 + i, false)).hasAtLeastOneElementOfType(Queued.class);
+            assertThat(fixture.request("waiter-" + i, SEAT, i, 1 + i, false)).hasAtLeastOneElementOfType(Queued.class);
         }
         for (int i = 0; i < 3; i++) {
-            List<PeerMessage> answer = a.request("late-" + i, SEAT, 2_000 + i, 2_000 + i, false);
-            assertThat(answer)
+            List<PeerMessage> responses = fixture.request("late-" + i, SEAT, 2_000 + i, 2_000 + i, false);
+            assertThat(responses)
                     .singleElement()
                     .isInstanceOfSatisfying(
                             Refused.class,
                             refused -> assertThat(refused.reason()).contains("full"));
-            assertThat(record().waiting()).isEqualTo(VoterRecord.MAX_QUEUE_LENGTH);
+            assertThat(record().waiterCount()).isEqualTo(VoterRecord.MAX_QUEUE_LENGTH);
         }
-        a.advance(1);
-        assertThat(a.request("waiter-1", SEAT, 1, 2, false))
+        fixture.advance(1);
+        assertThat(fixture.request("waiter-1", SEAT, 1, 2, false))
                 .as("a queued waiter keeps its place")
                 .hasAtLeastOneElementOfType(Queued.class);
-        a.release("waiter-2");
-        assertThat(a.request("late-1", SEAT, 3_000, 3_000, false)).hasAtLeastOneElementOfType(Queued.class);
+        fixture.release("waiter-2");
+        assertThat(fixture.request("late-1", SEAT, 3_000, 3_000, false)).hasAtLeastOneElementOfType(Queued.class);
     }
 
     @Test
     void numberOfResourcesIsBounded() {
-        Mutant.of(Voter.class, "young.size() + old.size()", "$0 + MAX_RESOURCES - 1")
+        Mutant.of(Voter.class, "youngRecords.size() + oldRecords.size()", "$0 + MAX_RESOURCES - 1")
                 .run(() -> {
-                    VoterFixture full = new VoterFixture();
-                    assertThat(full.request("one", SEAT, 1, 1, false)).hasExactlyElementsOfTypes(Grant.class);
+                    VoterFixture fullFixture = new VoterFixture();
+                    assertThat(fullFixture.request("one", SEAT, 1, 1, false)).hasExactlyElementsOfTypes(Grant.class);
                     Resource another = Resource.named("another");
-                    assertThat(full.request("one", another, 2, 2, false)).hasExactlyElementsOfTypes(Refused.class);
-                    full.release("one", another, "two");
-                    assertThat(full.voter.record(another)).isNull();
-                    full.advance(1);
-                    return assertThat(full.request("one", SEAT, 1, 1, true))
+                    assertThat(fullFixture.request("one", another, 2, 2, false)).hasExactlyElementsOfTypes(Refused.class);
+                    fullFixture.release("one", another, "two");
+                    assertThat(fullFixture.voter.record(another)).isNull();
+                    fullFixture.advance(1);
+                    return assertThat(fullFixture.request("one", SEAT, 1, 1, true))
                             .as("known resources are still served")
                             .hasExactlyElementsOfTypes(Grant.class);
                 });
@@ -128,12 +128,12 @@ class VoterTests {
         String owner = "界".repeat(ProcessId.LONGEST_NODE_ID);
         for (int i = 0; i < 100; i++) {
             Resource resource = Resource.of("%03d".formatted(i), "界".repeat(Resource.LONGEST - 3));
-            assertThat(a.request(owner, resource, i, i + 1, false)).hasExactlyElementsOfTypes(Grant.class);
+            assertThat(fixture.request(owner, resource, i, i + 1, false)).hasExactlyElementsOfTypes(Grant.class);
             granted.add(resource);
         }
         ProcessId self = new ProcessId("a", 1);
         Set<Resource> reported = new HashSet<>();
-        List<PeerMessage> parts = a.readState("b");
+        List<PeerMessage> parts = fixture.readState("b");
         for (PeerMessage part : parts) {
             Envelope sent = new Envelope(self, "b", 1, 0, part);
             Envelope arrived = PeerWire.decode(self, "b", PeerWire.encode(sent));
@@ -146,7 +146,7 @@ class VoterTests {
     }
 
     private VoterRecord record() {
-        VoterRecord record = a.voter.record(SEAT);
+        VoterRecord record = fixture.voter.record(SEAT);
         assertThat(record).isNotNull();
         return record;
     }

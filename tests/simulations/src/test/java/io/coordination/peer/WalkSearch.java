@@ -12,7 +12,7 @@ final class WalkSearch {
     /**
      * Only every nth walk ends with a fault-free phase, because that phase takes ten times as long as the walk itself.
      */
-    static final int HEALS_ONE_IN = 8;
+    static final int FAULT_FREE_PHASE_INTERVAL = 8;
 
     private WalkSearch() {}
 
@@ -36,9 +36,9 @@ final class WalkSearch {
     }
 
     static @Nullable Violation search(
-            long first, long seeds, PeerWalkSetting setting, int healsOneIn, Map<String, Integer> counts) {
-        for (long seed = first; seed < first + seeds; seed++) {
-            String message = violation(new PeerWalk(seed, setting, counts, false), seed % healsOneIn == 0);
+            long firstSeed, long seedCount, PeerWalkSetting setting, int faultFreePhaseInterval, Map<String, Integer> counts) {
+        for (long seed = firstSeed; seed < firstSeed + seedCount; seed++) {
+            String message = violation(new PeerWalk(seed, setting, counts, false), seed % faultFreePhaseInterval == 0);
             if (message != null) {
                 return new Violation(seed, message);
             }
@@ -46,11 +46,11 @@ final class WalkSearch {
         return null;
     }
 
-    private static @Nullable String violation(PeerWalk walk, boolean heals) {
+    private static @Nullable String violation(PeerWalk walk, boolean hasFaultFreePhase) {
         try {
             walk.run(STEPS);
-            if (heals) {
-                walk.heal();
+            if (hasFaultFreePhase) {
+                walk.runWithoutFaults();
             }
             return null;
         } catch (PeerViolation violation) {

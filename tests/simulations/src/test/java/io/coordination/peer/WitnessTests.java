@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
  */
 class WitnessTests {
 
-    private static final PeerWalkSetting WAITING = PeerWalkSetting.WAITING;
-    private static final PeerWalkSetting READING = PeerWalkSetting.READING.withLeaseTicks(30);
-    private static final PeerWalkSetting FRESH = PeerWalkSetting.FRESH.withLeaseTicks(30);
+    private static final PeerWalkSetting RECOVERY_BY_WAITING = PeerWalkSetting.WAITING;
+    private static final PeerWalkSetting RECOVERY_BY_READING = PeerWalkSetting.READING.withLeaseTicks(30);
+    private static final PeerWalkSetting COLD_START = PeerWalkSetting.FRESH.withLeaseTicks(30);
 
-    private static final PeerWalkSetting CHANGING = READING.with(PeerWalkSetting.Feature.ROLLOUTS);
-    private static final PeerWalkSetting SKEWED_CLOCKS = WAITING.withLeaseTicks(3)
+    private static final PeerWalkSetting VOTER_LIST_ROLLOUT = RECOVERY_BY_READING.with(PeerWalkSetting.Feature.ROLLOUTS);
+    private static final PeerWalkSetting SKEWED_CLOCKS = RECOVERY_BY_WAITING.withLeaseTicks(3)
             .with(PeerWalkSetting.Feature.DATA_DIRECTORIES)
             .withExcessSkewTicks(20);
 
@@ -35,41 +35,41 @@ class WitnessTests {
 
     @Test
     void duplicateYieldRevokesCountedGrant() {
-        assertTwoHoldersWithout("V4 a yield matches the owner only", WAITING.withLeaseTicks(30), peers -> {
+        assertTwoHoldersWithout("V4 a yield matches the owner only", RECOVERY_BY_WAITING.withLeaseTicks(30), peers -> {
             peers.recoverAllVoters();
             peers.acquire("q");
             peers.advance(1);
             peers.acquire("p");
-            peers.exchange("p", "b");
+            peers.exchangeMessages("p", "b");
             peers.deliver("q", "b", Ask.class);
             peers.deliver("b", "p", Wanted.class);
-            peers.deliverAndKeep("p", "b", Ask.class);
+            peers.deliverAndKeepDuplicate("p", "b", Ask.class);
             peers.release("q");
             peers.deliver("q", "b", Free.class);
             peers.deliver("b", "p", Stale.class);
             peers.deliverNewest("p", "b");
             peers.deliver("b", "p", Grant.class);
-            peers.exchange("p", "a");
-            peers.lose("q", "c");
+            peers.exchangeMessages("p", "a");
+            peers.dropMessages("q", "c");
             peers.acquire("q");
-            peers.exchange("q", "c");
-            peers.exchange("q", "b");
+            peers.exchangeMessages("q", "c");
+            peers.exchangeMessages("q", "b");
             peers.deliver("p", "b", Ask.class);
             peers.advance(3);
             peers.tick("b");
-            peers.exchange("q", "b");
-            peers.exchange("q", "c");
+            peers.exchangeMessages("q", "b");
+            peers.exchangeMessages("q", "c");
         });
     }
 
     @Test
-    void oldAskLetsStaleYieldRevokeCountedGrant() {
-        assertTwoHoldersWithout("V4 an older ASK lowers the echo", WAITING.withLeaseTicks(30), peers -> {
+    void oldRequestLetsStaleYieldRevokeCountedGrant() {
+        assertTwoHoldersWithout("V4 an older ASK lowers the echo", RECOVERY_BY_WAITING.withLeaseTicks(30), peers -> {
             peers.recoverAllVoters();
             peers.acquire("q");
             peers.advance(1);
             peers.acquire("p");
-            peers.deliverAndKeep("p", "b", Ask.class);
+            peers.deliverAndKeepDuplicate("p", "b", Ask.class);
             peers.deliver("b", "p", Grant.class);
             peers.deliver("q", "b", Ask.class);
             peers.deliver("b", "p", Wanted.class);
@@ -77,19 +77,19 @@ class WitnessTests {
             peers.tick("p");
             peers.deliverNewest("p", "b");
             peers.deliver("b", "p", Grant.class);
-            peers.exchange("p", "a");
+            peers.exchangeMessages("p", "a");
             peers.deliver("p", "b", Ask.class);
             peers.deliver("p", "b", Ask.class);
-            peers.exchange("q", "b");
-            peers.exchange("q", "c");
-            peers.exchange("q", "b");
-            peers.exchange("q", "c");
+            peers.exchangeMessages("q", "b");
+            peers.exchangeMessages("q", "c");
+            peers.exchangeMessages("q", "b");
+            peers.exchangeMessages("q", "c");
         });
     }
 
     @Test
     void lateGrantFromBeforeYieldIsCounted() {
-        assertTwoHoldersWithout("R3 grants from before its yield count", WAITING.withLeaseTicks(30), peers -> {
+        assertTwoHoldersWithout("R3 grants from before its yield count", RECOVERY_BY_WAITING.withLeaseTicks(30), peers -> {
             peers.recoverAllVoters();
             peers.acquire("q");
             peers.advance(1);
@@ -98,57 +98,57 @@ class WitnessTests {
             peers.deliver("q", "b", Ask.class);
             peers.deliver("b", "p", Wanted.class);
             peers.deliver("p", "b", Ask.class);
-            peers.exchange("q", "b");
-            peers.exchange("q", "c");
-            peers.exchange("q", "b");
-            peers.exchange("q", "c");
+            peers.exchangeMessages("q", "b");
+            peers.exchangeMessages("q", "c");
+            peers.exchangeMessages("q", "b");
+            peers.exchangeMessages("q", "c");
             peers.deliver("b", "p", Grant.class);
-            peers.exchange("p", "a");
+            peers.exchangeMessages("p", "a");
         });
     }
 
     @Test
     void overlongLeaseOutlivesQuarantine() {
-        assertTwoHoldersWithout("V11 any length is granted", WAITING, peers -> {
+        assertTwoHoldersWithout("V11 any length is granted", RECOVERY_BY_WAITING, peers -> {
             peers.recoverAllVoters();
             peers.acquire("p", 6);
-            peers.exchange("p", "a");
-            peers.exchange("p", "b");
+            peers.exchangeMessages("p", "a");
+            peers.exchangeMessages("p", "b");
             restartByWaiting(peers, "a");
             peers.acquire("q");
-            peers.exchange("q", "a");
-            peers.exchange("q", "c");
+            peers.exchangeMessages("q", "a");
+            peers.exchangeMessages("q", "c");
         });
     }
 
     @Test
     void floorIsLostWithItsRecord() {
         assertTokenDecreasesWithout(
-                "V12 floors are forgotten with their records", WAITING.withClockTicks(20), peers -> {
+                "V12 floors are forgotten with their records", RECOVERY_BY_WAITING.withClockTicks(20), peers -> {
                     peers.setClockAhead("p", 20);
                     peers.recoverAllVoters();
                     peers.acquire("p");
-                    peers.exchange("p", "a");
-                    peers.exchange("p", "b");
+                    peers.exchangeMessages("p", "a");
+                    peers.exchangeMessages("p", "b");
                     peers.release("p");
-                    peers.exchange("p", "a");
-                    peers.exchange("p", "b");
+                    peers.exchangeMessages("p", "a");
+                    peers.exchangeMessages("p", "b");
                     for (int i = 0; i < 3; i++) {
                         peers.advance(5);
                         peers.tick("a");
                         peers.tick("b");
                     }
-                    peers.loseAll();
+                    peers.dropAllMessages();
                     peers.acquire("q");
-                    peers.exchange("q", "a");
-                    peers.exchange("q", "b");
+                    peers.exchangeMessages("q", "a");
+                    peers.exchangeMessages("q", "b");
                 });
     }
 
     @Test
-    void askOvertakingItsFreeJumpsTheQueue() {
-        assertServedWithout("V6 an owner keeps what it gave back", WAITING.withLeaseTicks(30), "p", peers -> {
-            heldWhileQWaits(peers);
+    void requestOvertakingItsReleaseJumpsTheQueue() {
+        assertServedWithout("V6 an owner keeps what it gave back", RECOVERY_BY_WAITING.withLeaseTicks(30), "p", peers -> {
+            acquireWhileQWaits(peers);
             peers.release("p");
             peers.acquire("p");
             for (String voter : new String[] {"a", "b"}) {
@@ -160,20 +160,20 @@ class WitnessTests {
 
     @Test
     void namedSuccessorPrecedesEarlierWaiter() {
-        assertServedWithout("V10 a named successor is passed over", WAITING.withLeaseTicks(30), "q", peers -> {
-            heldWhileQWaits(peers);
+        assertServedWithout("V10 a named successor is passed over", RECOVERY_BY_WAITING.withLeaseTicks(30), "q", peers -> {
+            acquireWhileQWaits(peers);
             requestFrom(peers, "c", "a", "b", "c");
             peers.release("p", "c");
             for (String voter : new String[] {"a", "b", "c"}) {
-                peers.exchange("p", voter);
-                peers.exchange("q", voter);
-                peers.exchange("c", voter);
+                peers.exchangeMessages("p", voter);
+                peers.exchangeMessages("q", voter);
+                peers.exchangeMessages("c", voter);
             }
         });
     }
 
     @Test
-    void grantedBaseIsUnknownAfterRestart() {
+    void grantedTokenBaseIsUnknownAfterRestart() {
         assertTokenDecreasesWithout("V13 bases above what is stored are granted", SKEWED_CLOCKS, peers -> {
             peers.setClockAhead("p", 20);
             peers.recoverAllVoters();
@@ -183,13 +183,13 @@ class WitnessTests {
             peers.deliver("a", "p", Grant.class);
             peers.deliver("b", "p", Grant.class);
             peers.release("p");
-            peers.exchange("p", "a");
+            peers.exchangeMessages("p", "a");
             restartByWaiting(peers, "a");
-            peers.loseAll();
+            peers.dropAllMessages();
             peers.acquire("q");
             for (String voter : new String[] {"a", "c"}) {
                 peers.deliver("q", voter, Ask.class);
-                peers.exchange("q", voter);
+                peers.exchangeMessages("q", voter);
             }
         });
     }
@@ -197,31 +197,31 @@ class WitnessTests {
     // ---- requesters
 
     @Test
-    void grantsWithDifferentBasesAreCountedTogether() {
-        assertTokenDecreasesWithout("R1 bases are mixed", WAITING.withLeaseTicks(30), peers -> {
+    void grantsWithDifferentTokenBasesAreCountedTogether() {
+        assertTokenDecreasesWithout("R1 bases are mixed", RECOVERY_BY_WAITING.withLeaseTicks(30), peers -> {
             peers.recoverAllVoters();
             // Raise the floor of voter a above the first fencing token base that p will use.
             peers.setClockAhead("q", 2);
             peers.acquire("q");
-            peers.exchange("q", "a");
+            peers.exchangeMessages("q", "a");
             peers.release("q");
-            peers.exchange("q", "a");
-            peers.loseAll();
+            peers.exchangeMessages("q", "a");
+            peers.dropAllMessages();
             peers.acquire("p");
-            peers.exchange("p", "b");
+            peers.exchangeMessages("p", "b");
             peers.deliver("p", "a", Ask.class);
             peers.deliver("a", "p", Stale.class);
-            peers.lose("p", "b");
-            peers.exchange("p", "a");
+            peers.dropMessages("p", "b");
+            peers.exchangeMessages("p", "a");
             peers.release("p");
-            peers.exchange("p", "a");
-            peers.exchange("p", "b");
-            peers.loseAll();
+            peers.exchangeMessages("p", "a");
+            peers.exchangeMessages("p", "b");
+            peers.dropAllMessages();
             peers.setClockAhead("q", 1);
             peers.restart("q");
             peers.acquire("q");
-            peers.exchange("q", "b");
-            peers.exchange("q", "c");
+            peers.exchangeMessages("q", "b");
+            peers.exchangeMessages("q", "c");
         });
     }
 
@@ -229,30 +229,30 @@ class WitnessTests {
 
     @Test
     void voterRecoversOneTickTooEarly() {
-        assertTwoHoldersWithout("S5 a tick less of quarantine", WAITING, peers -> {
+        assertTwoHoldersWithout("S5 a tick less of quarantine", RECOVERY_BY_WAITING, peers -> {
             peers.recoverAllVoters();
             peers.acquire("p");
-            peers.exchange("p", "a");
-            peers.exchange("p", "b");
+            peers.exchangeMessages("p", "a");
+            peers.exchangeMessages("p", "b");
             peers.restart("a");
             peers.advance(2);
             peers.tick("a");
             peers.acquire("q");
-            peers.exchange("q", "a");
-            peers.exchange("q", "c");
+            peers.exchangeMessages("q", "a");
+            peers.exchangeMessages("q", "c");
         });
     }
 
     @Test
     void floorAfterWaitingIsBelowEarlierGrant() {
-        assertTokenDecreasesWithout("S7 the floor is not the wall clock", WAITING.withClockTicks(6), peers -> {
+        assertTokenDecreasesWithout("S7 the floor is not the wall clock", RECOVERY_BY_WAITING.withClockTicks(6), peers -> {
             peers.setClockAhead("p", 6);
             peers.recoverAllVoters();
             peers.acquire("p");
-            peers.exchange("p", "a");
-            peers.exchange("p", "b");
+            peers.exchangeMessages("p", "a");
+            peers.exchangeMessages("p", "b");
             peers.restart("a");
-            peers.loseAll();
+            peers.dropAllMessages();
             peers.advance(5);
             // The fencing token base is chosen before the voter has recovered, and arrives afterwards.
             peers.acquire("q");
@@ -260,8 +260,8 @@ class WitnessTests {
             peers.tick("a");
             peers.deliver("q", "a", Ask.class);
             peers.deliver("q", "c", Ask.class);
-            peers.exchange("q", "a");
-            peers.exchange("q", "c");
+            peers.exchangeMessages("q", "a");
+            peers.exchangeMessages("q", "c");
         });
     }
 
@@ -269,81 +269,81 @@ class WitnessTests {
     void quarantineIgnoresClockDifference() {
         assertTokenDecreasesWithout(
                 "S7 less than the difference of clocks",
-                WAITING.withLeaseTicks(2).withClockTicks(9),
+                RECOVERY_BY_WAITING.withLeaseTicks(2).withClockTicks(9),
                 peers -> {
                     peers.setClockAhead("p", 9);
-                    fastClockHolderThenSlowClockHolder(peers, 3);
+                    acquireWithFastThenSlowClock(peers, 3);
                 });
     }
 
-    private static void fastClockHolderThenSlowClockHolder(PeerScript peers, int quarantine) {
+    private static void acquireWithFastThenSlowClock(PeerScript peers, int quarantine) {
         peers.recoverAllVoters();
         peers.acquire("p");
-        peers.exchange("p", "a");
-        peers.exchange("p", "b");
+        peers.exchangeMessages("p", "a");
+        peers.exchangeMessages("p", "b");
         peers.restart("a");
         peers.advance(quarantine);
         peers.tick("a");
-        peers.loseAll();
+        peers.dropAllMessages();
         peers.acquire("q");
-        peers.exchange("q", "a");
-        peers.exchange("q", "c");
+        peers.exchangeMessages("q", "a");
+        peers.exchangeMessages("q", "c");
     }
 
     @Test
     void voterReadsFromTooFewOthers() {
-        assertTwoHoldersWithout("S3 one answer less", READING, peers -> {
-            heldByAAndB(peers);
+        assertTwoHoldersWithout("S3 one answer less", RECOVERY_BY_READING, peers -> {
+            acquireWithVotesOfAAndB(peers);
             peers.restart("a");
-            peers.exchange("a", "c");
+            peers.exchangeMessages("a", "c");
             requestFrom(peers, "q", "a", "c");
         });
     }
 
     @Test
     void voterDiscardsLeasesItReads() {
-        assertTwoHoldersWithout("S4 leases are not adopted", READING, peers -> {
-            heldByAAndB(peers);
+        assertTwoHoldersWithout("S4 leases are not adopted", RECOVERY_BY_READING, peers -> {
+            acquireWithVotesOfAAndB(peers);
             peers.restart("a");
-            peers.exchange("a", "b");
-            peers.exchange("a", "c");
+            peers.exchangeMessages("a", "b");
+            peers.exchangeMessages("a", "c");
             requestFrom(peers, "q", "a", "c");
         });
     }
 
     @Test
     void voterDiscardsFloorsItReads() {
-        assertTokenDecreasesWithout("S4 floors are not adopted", READING.withClockTicks(9), peers -> {
+        assertTokenDecreasesWithout("S4 floors are not adopted", RECOVERY_BY_READING.withClockTicks(9), peers -> {
             peers.setClockAhead("p", 9);
-            heldByAAndB(peers);
+            acquireWithVotesOfAAndB(peers);
             peers.release("p");
-            peers.exchange("p", "a");
-            peers.exchange("p", "b");
+            peers.exchangeMessages("p", "a");
+            peers.exchangeMessages("p", "b");
             peers.restart("a");
-            peers.exchange("a", "b");
-            peers.exchange("a", "c");
+            peers.exchangeMessages("a", "b");
+            peers.exchangeMessages("a", "c");
             requestFrom(peers, "q", "a", "c");
         });
     }
 
     @Test
     void oneOfTwoConflictingOwnersIsAdopted() {
-        assertTwoHoldersWithout("S4 one of two differing owners is adopted", READING, peers -> {
+        assertTwoHoldersWithout("S4 one of two differing owners is adopted", RECOVERY_BY_READING, peers -> {
             peers.recoverAllVoters();
             peers.acquire("q");
-            peers.exchange("q", "a");
-            peers.exchange("q", "c");
+            peers.exchangeMessages("q", "a");
+            peers.exchangeMessages("q", "c");
             peers.acquire("p");
-            peers.exchange("p", "b");
+            peers.exchangeMessages("p", "b");
             peers.restart("a");
-            peers.exchange("a", "b");
-            peers.exchange("a", "c");
+            peers.exchangeMessages("a", "b");
+            peers.exchangeMessages("a", "c");
             peers.advance(3);
             peers.tick("p");
-            peers.exchange("p", "a");
-            peers.exchange("p", "b");
-            peers.exchange("p", "a");
-            peers.exchange("p", "b");
+            peers.exchangeMessages("p", "a");
+            peers.exchangeMessages("p", "b");
+            peers.exchangeMessages("p", "a");
+            peers.exchangeMessages("p", "b");
         });
     }
 
@@ -354,54 +354,54 @@ class WitnessTests {
             peers.acquire("p");
             peers.deliver("p", "a", Ask.class);
             peers.restart("a");
-            peers.exchange("a", "b");
-            peers.exchange("a", "c");
+            peers.exchangeMessages("a", "b");
+            peers.exchangeMessages("a", "c");
             requestFrom(peers, "q", "a", "c");
             peers.deliver("a", "p", Grant.class);
-            peers.exchange("p", "b");
+            peers.exchangeMessages("p", "b");
         };
-        assertTwoHoldersWithout("GRANT without the incarnations it knows", READING, script);
-        assertTwoHoldersWithout("S2 the incarnation of the reader is not noted", READING, script);
+        assertTwoHoldersWithout("GRANT without the incarnations it knows", RECOVERY_BY_READING, script);
+        assertTwoHoldersWithout("S2 the incarnation of the reader is not noted", RECOVERY_BY_READING, script);
     }
 
     @Test
     void twoRestartedVotersVouchForEachOther() {
-        assertTwoHoldersWithout("S2 recovering voters answer like others", READING, peers -> {
-            heldByAAndB(peers);
+        assertTwoHoldersWithout("S2 recovering voters answer like others", RECOVERY_BY_READING, peers -> {
+            acquireWithVotesOfAAndB(peers);
             peers.restart("a");
             peers.restart("b");
-            peers.exchange("a", "b");
-            peers.exchange("a", "c");
+            peers.exchangeMessages("a", "b");
+            peers.exchangeMessages("a", "c");
             requestFrom(peers, "q", "a", "c");
         });
     }
 
     @Test
     void responseOfReplacedProcessIsCounted() {
-        assertTwoHoldersWithout("S3 answers are not checked against each other", READING.withVoters(5), peers -> {
+        assertTwoHoldersWithout("S3 answers are not checked against each other", RECOVERY_BY_READING.withVoters(5), peers -> {
             delayGrantOfBAndRestart(peers);
-            peers.exchange("b", "a");
+            peers.exchangeMessages("b", "a");
             peers.restart("a");
-            peers.exchange("a", "c");
-            peers.exchange("a", "d");
-            peers.exchange("a", "e");
-            peers.exchange("b", "d");
-            peers.exchange("b", "e");
+            peers.exchangeMessages("a", "c");
+            peers.exchangeMessages("a", "d");
+            peers.exchangeMessages("a", "e");
+            peers.exchangeMessages("b", "d");
+            peers.exchangeMessages("b", "e");
             deliverDelayedGrantOfB(peers);
         });
     }
 
     @Test
     void reportedIncarnationsAreNotAdopted() {
-        assertTwoHoldersWithout("S4 incarnations are not adopted", READING.withVoters(5), peers -> {
+        assertTwoHoldersWithout("S4 incarnations are not adopted", RECOVERY_BY_READING.withVoters(5), peers -> {
             delayGrantOfBAndRestart(peers);
-            peers.exchange("b", "a");
-            peers.exchange("b", "d");
-            peers.exchange("b", "e");
+            peers.exchangeMessages("b", "a");
+            peers.exchangeMessages("b", "d");
+            peers.exchangeMessages("b", "e");
             peers.restart("a");
-            peers.exchange("a", "c");
-            peers.exchange("a", "d");
-            peers.exchange("a", "e");
+            peers.exchangeMessages("a", "c");
+            peers.exchangeMessages("a", "d");
+            peers.exchangeMessages("a", "e");
             deliverDelayedGrantOfB(peers);
         });
     }
@@ -416,19 +416,19 @@ class WitnessTests {
     private static void deliverDelayedGrantOfB(PeerScript peers) {
         requestFrom(peers, "q", "b", "d", "e");
         peers.deliver("b", "p", Grant.class);
-        peers.exchange("p", "a");
-        peers.exchange("p", "c");
+        peers.exchangeMessages("p", "a");
+        peers.exchangeMessages("p", "c");
     }
 
     // ---- changes to the list of voters
 
     @Test
     void voterReadsFromNewListAndMissesEarlierGrant() {
-        assertTwoHoldersWithout("C2 a changed list is read from", CHANGING, peers -> {
-            heldUnderPreviousList(peers);
+        assertTwoHoldersWithout("C2 a changed list is read from", VOTER_LIST_ROLLOUT, peers -> {
+            acquireUnderPreviousList(peers);
             peers.rollOut("c", "a", "b", "c", "d");
-            peers.exchange("c", "a");
-            peers.exchange("c", "d");
+            peers.exchangeMessages("c", "a");
+            peers.exchangeMessages("c", "d");
             requestFrom(peers, "q", "a", "c", "d");
         });
     }
@@ -437,14 +437,14 @@ class WitnessTests {
     @Test
     void previousVotersAreRemovedTooSoon() {
         for (Recovery.Mode mode : List.of(Recovery.Mode.WAIT, Recovery.Mode.READ_OR_WAIT)) {
-            PeerScript peers = new PeerScript(CHANGING);
-            heldUnderPreviousList(peers);
+            PeerScript peers = new PeerScript(VOTER_LIST_ROLLOUT);
+            acquireUnderPreviousList(peers);
             peers.rollOut("b", "a", "b", "c", "d");
             peers.rollOut("c", "a", "b", "c", "d");
             // All instances now have the new list, but b and c have not recovered yet.
             peers.restart("c", mode);
-            peers.exchange("c", "a");
-            peers.exchange("c", "d");
+            peers.exchangeMessages("c", "a");
+            peers.exchangeMessages("c", "d");
             requestFrom(peers, "q", "a", "c", "d");
             assertThat(peers.holders()).isEqualTo(mode == Recovery.Mode.WAIT ? List.of("p") : List.of("p", "q"));
         }
@@ -452,7 +452,7 @@ class WitnessTests {
 
     @Test
     void voterGrantsToRequesterWithDifferentList() {
-        assertTwoHoldersWithout("I3 groups that differ talk to each other", CHANGING, peers -> {
+        assertTwoHoldersWithout("I3 groups that differ talk to each other", VOTER_LIST_ROLLOUT, peers -> {
             peers.recoverAllVoters();
             peers.rollOut("d", "a", "c", "d");
             peers.rollOut("q", "a", "c", "d");
@@ -464,7 +464,7 @@ class WitnessTests {
     }
 
     /** Lets p acquire the lease with the votes of b and c, while a, d and q have the new list of voters. */
-    private static void heldUnderPreviousList(PeerScript peers) {
+    private static void acquireUnderPreviousList(PeerScript peers) {
         peers.recoverAllVoters();
         for (String rolledOut : new String[] {"a", "d", "q"}) {
             peers.rollOut(rolledOut, "a", "b", "c", "d");
@@ -472,7 +472,7 @@ class WitnessTests {
         peers.advance(31);
         peers.tick("a");
         peers.tick("d");
-        peers.loseAll();
+        peers.dropAllMessages();
         requestFrom(peers, "p", "b", "c");
         assertThat(peers.holders()).containsExactly("p");
     }
@@ -481,27 +481,27 @@ class WitnessTests {
 
     @Test
     void workerHoldsLeaseThroughColdStart() {
-        assertTwoHoldersWithout("S6 with workers that may hold", FRESH.withWorkers(2), peers -> {
-            heldByAAndB(peers);
-            coldStart(peers, "a", "b", "c");
+        assertTwoHoldersWithout("S6 with workers that may hold", COLD_START.withWorkers(2), peers -> {
+            acquireWithVotesOfAAndB(peers);
+            performColdStart(peers, "a", "b", "c");
             requestFrom(peers, "q", "a", "b");
         });
     }
 
     @Test
     void majorityAloneConfirmsColdStart() {
-        assertTwoHoldersWithout("S6 a majority instead of all", FRESH, peers -> {
+        assertTwoHoldersWithout("S6 a majority instead of all", COLD_START, peers -> {
             peers.recoverAllVoters();
             requestFrom(peers, "a", "b", "c");
-            coldStart(peers, "b", "c");
+            performColdStart(peers, "b", "c");
             requestFrom(peers, "b", "b", "c");
         });
     }
 
     @Test
     void voterFromEarlierColdStartConfirmsAnother() {
-        assertTwoHoldersWithout("S6 the vector is not compared", FRESH, peers -> {
-            coldStart(peers, "a", "b", "c");
+        assertTwoHoldersWithout("S6 the vector is not compared", COLD_START, peers -> {
+            performColdStart(peers, "a", "b", "c");
             requestFrom(peers, "a", "b", "c");
             peers.restart("b");
             peers.restart("c");
@@ -509,18 +509,18 @@ class WitnessTests {
             for (String first : new String[] {"b", "c"}) {
                 peers.tick(first);
             }
-            peers.exchange("b", "c");
-            peers.exchange("a", "b");
-            peers.exchange("a", "c");
+            peers.exchangeMessages("b", "c");
+            peers.exchangeMessages("a", "b");
+            peers.exchangeMessages("a", "c");
             requestFrom(peers, "b", "b", "c");
         });
     }
 
     @Test
     void processHoldsLeaseWhileItsVoterRecovers() {
-        assertTwoHoldersWithout("R10 a process asks while its own voter recovers", FRESH, peers -> {
-            peers.loseAll();
-            partialColdStart(peers, "b", "c", "a");
+        assertTwoHoldersWithout("R10 a process asks while its own voter recovers", COLD_START, peers -> {
+            peers.dropAllMessages();
+            performPartialColdStart(peers, "b", "c", "a");
             requestFrom(peers, "a", "b", "c");
             peers.restart("b");
             peers.restart("c");
@@ -528,37 +528,37 @@ class WitnessTests {
             peers.tick("a");
             peers.tick("b");
             peers.tick("c");
-            peers.exchange("b", "c");
-            peers.exchange("a", "b");
-            peers.exchange("a", "c");
+            peers.exchangeMessages("b", "c");
+            peers.exchangeMessages("a", "b");
+            peers.exchangeMessages("a", "c");
             requestFrom(peers, "b", "b", "c");
         });
     }
 
     @Test
     void coldStartIgnoresClockDifference() {
-        assertTokenDecreasesWithout("S6 without the wait for clocks", FRESH, peers -> {
+        assertTokenDecreasesWithout("S6 without the wait for clocks", COLD_START, peers -> {
             peers.setClockAhead("a", 3);
             peers.recoverAllVoters();
             requestFrom(peers, "a", "a", "b", "c");
-            coldStart(peers, 1, "a", "b", "c");
+            performColdStart(peers, 1, "a", "b", "c");
             requestFrom(peers, "b", "b", "c");
         });
     }
 
     // ---- helpers
 
-    private static void heldByAAndB(PeerScript peers) {
+    private static void acquireWithVotesOfAAndB(PeerScript peers) {
         peers.recoverAllVoters();
         peers.acquire("p");
-        peers.exchange("p", "a");
-        peers.exchange("p", "b");
+        peers.exchangeMessages("p", "a");
+        peers.exchangeMessages("p", "b");
         assertThat(peers.holders()).containsExactly("p");
-        peers.lose("p", "c");
+        peers.dropMessages("p", "c");
     }
 
     /** Lets p acquire the lease with all votes, and then lets q wait for it. */
-    private static void heldWhileQWaits(PeerScript peers) {
+    private static void acquireWhileQWaits(PeerScript peers) {
         peers.recoverAllVoters();
         requestFrom(peers, "p", "a", "b", "c");
         peers.advance(1);
@@ -570,7 +570,7 @@ class WitnessTests {
         peers.acquire(requester);
         for (int round = 0; round < 2; round++) {
             for (String voter : voters) {
-                peers.exchange(requester, voter);
+                peers.exchangeMessages(requester, voter);
             }
         }
     }
@@ -581,11 +581,11 @@ class WitnessTests {
         peers.tick(voter);
     }
 
-    private static void coldStart(PeerScript peers, String... voters) {
-        coldStart(peers, 4, voters);
+    private static void performColdStart(PeerScript peers, String... voters) {
+        performColdStart(peers, 4, voters);
     }
 
-    private static void coldStart(PeerScript peers, int ticks, String... voters) {
+    private static void performColdStart(PeerScript peers, int ticks, String... voters) {
         for (String voter : voters) {
             peers.restart(voter);
         }
@@ -595,22 +595,22 @@ class WitnessTests {
         }
         for (String first : voters) {
             for (String second : voters) {
-                peers.exchange(first, second);
+                peers.exchangeMessages(first, second);
             }
         }
     }
 
     /** Two voters recover, and their messages to the third are lost. */
-    private static void partialColdStart(PeerScript peers, String first, String second, String third) {
+    private static void performPartialColdStart(PeerScript peers, String first, String second, String third) {
         peers.advance(4);
         peers.tick(first);
         peers.tick(second);
-        peers.exchange(first, second);
+        peers.exchangeMessages(first, second);
         for (String voter : new String[] {first, second}) {
             peers.deliver(voter, third, Read.class);
             peers.deliver(third, voter, State.class);
-            peers.lose(third, voter);
-            peers.lose(voter, third);
+            peers.dropMessages(third, voter);
+            peers.dropMessages(voter, third);
         }
     }
 
@@ -621,9 +621,9 @@ class WitnessTests {
 
     /** Asserts that the given instance is served if, and only if, the rule is removed. */
     private static void assertServedWithout(
-            String rule, PeerWalkSetting setting, String served, Consumer<PeerScript> script) {
+            String rule, PeerWalkSetting setting, String expectedHolder, Consumer<PeerScript> script) {
         assertViolatedOnlyWithout(
-                rule, setting, script, peers -> peers.holders().equals(List.of(served)));
+                rule, setting, script, peers -> peers.holders().equals(List.of(expectedHolder)));
     }
 
     private static void assertTokenDecreasesWithout(String rule, PeerWalkSetting setting, Consumer<PeerScript> script) {
@@ -631,20 +631,20 @@ class WitnessTests {
     }
 
     private static void assertViolatedOnlyWithout(
-            String rule, PeerWalkSetting setting, Consumer<PeerScript> script, Function<PeerScript, Boolean> violated) {
+            String rule, PeerWalkSetting setting, Consumer<PeerScript> script, Function<PeerScript, Boolean> isViolation) {
         boolean isViolated = Mutations.named(rule).mutant().run(() -> {
-            PeerScript without = new PeerScript(setting);
-            script.accept(without);
-            return violated.apply(without);
+            PeerScript weakened = new PeerScript(setting);
+            script.accept(weakened);
+            return isViolation.apply(weakened);
         });
         assertThat(isViolated).as("without %s", rule).isTrue();
-        PeerScript shipped = new PeerScript(setting);
+        PeerScript unmodified = new PeerScript(setting);
         try {
-            script.accept(shipped);
+            script.accept(unmodified);
         } catch (AssertionError scriptDiverged) {
             // With the rule in place, a message that the script expects is never sent, so the violation cannot occur.
             assertThat(scriptDiverged).hasMessageStartingWith("no ");
         }
-        assertThat(violated.apply(shipped)).as("with %s", rule).isFalse();
+        assertThat(isViolation.apply(unmodified)).as("with %s", rule).isFalse();
     }
 }

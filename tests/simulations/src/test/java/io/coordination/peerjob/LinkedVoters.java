@@ -29,26 +29,26 @@ import java.util.stream.Collectors;
 final class LinkedVoters {
 
     static final List<String> VOTERS = List.of("a", "b", "c");
-    static final Duration GRANT = Duration.ofSeconds(10);
+    static final Duration GRANT_DURATION = Duration.ofSeconds(10);
 
-    private static final Duration SKEW = Duration.ofMinutes(10);
-    private static final PeerGroup GROUP = new PeerGroup(VOTERS, GRANT, SKEW, true);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
+    private static final PeerGroup GROUP = new PeerGroup(VOTERS, GRANT_DURATION, MAX_CLOCK_SKEW, true);
 
     final VirtualTime time = new VirtualTime();
     final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 100_000_000);
     final Map<String, Duration> clockOffsets = new HashMap<>();
-    final Set<String> unableToLock = new HashSet<>();
+    final Set<String> nodesUnableToLock = new HashSet<>();
 
     private final Map<String, PeerChannel> channels = new HashMap<>();
     private final Map<String, PeerJobStore> stores = new HashMap<>();
-    private long starts;
+    private long lastIncarnation;
 
     void start(String... nodes) {
         for (String node : nodes) {
-            ProcessId id = new ProcessId(node, ++starts);
-            PeerChannel channel = link(id);
+            ProcessId id = new ProcessId(node, ++lastIncarnation);
+            PeerChannel channel = createChannel(id);
             stores.put(
-                    node, new PeerJobStore(id, GROUP, channel, () -> !unableToLock.contains(node), clock(node), time));
+                    node, new PeerJobStore(id, GROUP, channel, () -> !nodesUnableToLock.contains(node), clock(node), time));
             channel.start();
         }
         time.advance(Duration.ofSeconds(1));
@@ -57,15 +57,15 @@ final class LinkedVoters {
     /** Starts instances that behave like release 0.2, which has no receiver for jobs. */
     void startOutdated(String... nodes) {
         for (String node : nodes) {
-            link(new ProcessId(node, ++starts)).start();
+            createChannel(new ProcessId(node, ++lastIncarnation)).start();
         }
     }
 
-    private PeerChannel link(ProcessId id) {
+    private PeerChannel createChannel(ProcessId id) {
         PeerChannel channel = new PeerChannelBuilder(id, network.transport(id.nodeId()), clock(id.nodeId()), time)
                 .members(VOTERS.stream().collect(Collectors.toMap(voter -> voter, InMemoryNetwork::address)))
                 .secret(Secret.of("a secret for tests only"))
-                .maxClockDifference(SKEW)
+                .maxClockDifference(MAX_CLOCK_SKEW)
                 .build();
         channels.put(id.nodeId(), channel);
         return channel;

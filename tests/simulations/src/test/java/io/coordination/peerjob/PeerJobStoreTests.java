@@ -35,7 +35,7 @@ class PeerJobStoreTests {
         cluster.start("a", "b", "c", "worker");
 
         assertThat(cluster.histories("a", List.of("job"))).isEmpty();
-        assertThat(version("a")).isZero();
+        assertThat(readVersion("a")).isZero();
         assertThat(write("worker", 0)).isTrue();
         assertThat(write("a", 0)).isFalse();
         assertThat(write("a", -1)).isFalse();
@@ -54,7 +54,7 @@ class PeerJobStoreTests {
         cluster.start(nodes.toArray(String[]::new));
         List<Proposal> proposals = new ArrayList<>();
         for (String node : nodes) {
-            List<Proposal> claims = names(500).stream()
+            List<Proposal> claims = jobNames(500).stream()
                     .map(job -> new Proposal(job, Kind.READ, new Change(job, 0, new Row(1, node), "")))
                     .toList();
             cluster.store(node).submit(claims);
@@ -67,14 +67,14 @@ class PeerJobStoreTests {
         assertThat(proposals.stream()
                         .filter(claim -> claim.result.join().isWritten())
                         .map(claim -> claim.name))
-                .containsExactlyInAnyOrderElementsOf(names(500));
+                .containsExactlyInAnyOrderElementsOf(jobNames(500));
     }
 
     @Test
     void fullHistoriesSurviveARollingRestartOfVoters() {
         cluster.start("a", "b", "c", "worker");
         String history = "h".repeat(JobStore.HISTORY_LENGTH);
-        List<Change> changes = names(1_000).stream()
+        List<Change> changes = jobNames(1_000).stream()
                 .map(job -> new Change(job, 0, new Row(1, "state"), history + "cut"))
                 .toList();
         assertThat(cluster.replace("worker", changes)).hasSize(1_000);
@@ -84,7 +84,7 @@ class PeerJobStoreTests {
             cluster.start(voter);
         }
 
-        assertThat(cluster.histories("worker", names(1_000)))
+        assertThat(cluster.histories("worker", jobNames(1_000)))
                 .hasSize(1_000)
                 .allSatisfy((job, stored) -> assertThat(stored).isEqualTo(history));
     }
@@ -97,22 +97,22 @@ class PeerJobStoreTests {
 
         assertThat(write("b", 1)).isTrue();
         assertThatThrownBy(() -> write("a", 1)).hasMessageContaining("2 of the voters [a, b, c] must answer");
-        assertThatThrownBy(() -> cluster.read("a", names(500))).hasMessageContaining("Reachable: [a]");
+        assertThatThrownBy(() -> cluster.read("a", jobNames(500))).hasMessageContaining("Reachable: [a]");
 
         cluster.network.plugIn("a");
         cluster.time.advance(Duration.ofSeconds(15));
-        assertThat(version("a")).isEqualTo(2);
+        assertThat(readVersion("a")).isEqualTo(2);
     }
 
     @Test
-    void restartedVoterWaitsForTheGrantIfAnotherIsDown() {
+    void restartedVoterWaitsOneGrantPeriodIfAnotherIsDown() {
         cluster.start("a", "b", "c");
         write("a", 0);
         cluster.stop("b", "c");
         cluster.start("b");
 
-        assertThatThrownBy(() -> version("a")).hasMessageContaining("must answer");
-        cluster.time.advance(LinkedVoters.GRANT);
+        assertThatThrownBy(() -> readVersion("a")).hasMessageContaining("must answer");
+        cluster.time.advance(LinkedVoters.GRANT_DURATION);
 
         assertThat(write("b", 1)).isTrue();
     }
@@ -125,12 +125,12 @@ class PeerJobStoreTests {
         cluster.start("b", "c");
         cluster.stop("a");
 
-        assertThat(version("b")).isOne();
+        assertThat(readVersion("b")).isOne();
     }
 
     @Test
     void instanceThatCannotAcquireLocksClaimsNoJobs() {
-        cluster.unableToLock.add("a");
+        cluster.nodesUnableToLock.add("a");
         cluster.start("a", "b", "c");
 
         assertThatThrownBy(() -> write("a", 0)).hasMessageContaining("until it can acquire locks");
@@ -153,7 +153,7 @@ class PeerJobStoreTests {
 
         cluster.stop("c");
         cluster.start("c");
-        assertThat(version("c")).isEqualTo(3);
+        assertThat(readVersion("c")).isEqualTo(3);
     }
 
     @Test
@@ -162,7 +162,7 @@ class PeerJobStoreTests {
         cluster.start("worker");
 
         assertThat(write("worker", 0)).isTrue();
-        assertThat(version("worker")).isOne();
+        assertThat(readVersion("worker")).isOne();
         assertThat(cluster.store("worker").warning()).contains("[a, b, c]");
     }
 
@@ -175,7 +175,7 @@ class PeerJobStoreTests {
         cluster.time.advance(Duration.ofMinutes(1));
         assertThat(bodies).isEmpty();
 
-        Throwable unused = catchThrowable(() -> version("worker"));
+        Throwable unused = catchThrowable(() -> readVersion("worker"));
         assertThat(bodies).isNotEmpty();
     }
 
@@ -211,7 +211,7 @@ class PeerJobStoreTests {
     void fullVoterRejectsNewJobsButServesExistingOnes() {
         cluster.start("a", "b", "c");
         write("a", 0);
-        List<Change> changes = names(Replica.MAXIMUM_JOBS - 1).stream()
+        List<Change> changes = jobNames(Replica.MAXIMUM_JOBS - 1).stream()
                 .map(job -> new Change(job, 0, new Row(1, ""), ""))
                 .toList();
         cluster.replace("a", changes);
@@ -223,7 +223,7 @@ class PeerJobStoreTests {
 
     @Test
     void corruptedBodyIsRejectedOrRoundTripsExactly() throws MalformedMessageException {
-        StoredJob job = StoredJob.absent("job").changedBy(new Change("job", 0, new Row(7, "state"), "run\n"), 99);
+        StoredJob job = StoredJob.absent("job").withChange(new Change("job", 0, new Row(7, "state"), "run\n"), 99);
         Bundle bundle = new Bundle(Map.of("a", 5L, "b", 6L), List.of(new JobMessage(Kind.ACCEPT, 5, 1, List.of(job))));
         byte[] bytes = JobWire.write(bundle).get(0).bytes();
         assertThat(JobWire.read(Body.of(bytes))).isEqualTo(bundle);
@@ -239,7 +239,7 @@ class PeerJobStoreTests {
         }
     }
 
-    private static List<String> names(int count) {
+    private static List<String> jobNames(int count) {
         return IntStream.range(0, count).mapToObj(i -> "job-" + i).toList();
     }
 
@@ -248,7 +248,7 @@ class PeerJobStoreTests {
         return cluster.replace(node, List.of(change)).equals(Set.of("job"));
     }
 
-    private long version(String node) {
+    private long readVersion(String node) {
         return cluster.read(node, List.of("job"))
                 .rows()
                 .getOrDefault("job", new Row(0, ""))

@@ -21,7 +21,7 @@ class ProposalTests {
      */
     @Test
     void copiedContentDoesNotCountAsChosen() {
-        StoredJob onlyAtA = ABSENT.changedBy(change(0), 1);
+        StoredJob onlyAtA = ABSENT.withChange(change(0), 1);
         Proposal read = new Proposal("job", Kind.READ, null);
         read.begin();
 
@@ -38,9 +38,9 @@ class ProposalTests {
         write.begin();
         respond(write, ABSENT, ABSENT);
         respond(write, ABSENT, ABSENT);
-        StoredJob latest = write.request(0, 0).job();
+        StoredJob latest = write.createRequest(0, 0).job();
         for (int version = 1; version <= StoredJob.MAXIMUM_WRITES; version++) {
-            latest = latest.changedBy(change(version), latest.accepted() + 1);
+            latest = latest.withChange(change(version), latest.accepted() + 1);
         }
 
         write.begin();
@@ -54,9 +54,9 @@ class ProposalTests {
     }
 
     private static void respond(Proposal proposal, StoredJob jobAtA, StoredJob jobAtB) {
-        JobMessage request = proposal.request(0, 0);
+        JobMessage request = proposal.createRequest(0, 0);
         Moment now = new Moment(0, 0);
-        proposal.onResponse(new ProcessId("a", 1), request.response(Kind.YES, jobAtA), 2, voter -> false, now);
-        proposal.onResponse(new ProcessId("b", 1), request.response(Kind.YES, jobAtB), 2, voter -> false, now);
+        proposal.onResponse(new ProcessId("a", 1), request.createResponse(Kind.YES, jobAtA), 2, voter -> false, now);
+        proposal.onResponse(new ProcessId("b", 1), request.createResponse(Kind.YES, jobAtB), 2, voter -> false, now);
     }
 }

@@ -30,11 +30,11 @@ import java.util.function.Consumer;
  */
 final class VoterWalk {
 
-    private static final int EVENTS = 300;
-    private static final long MILLISECOND = 1_000_000;
+    private static final int EVENT_COUNT = 300;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
-    final List<String> written = new ArrayList<>();
-    final List<String> refused = new ArrayList<>();
+    final List<String> writtenChanges = new ArrayList<>();
+    final List<String> rejectedChanges = new ArrayList<>();
     int restarts;
 
     private final Random random;
@@ -42,14 +42,14 @@ final class VoterWalk {
     private final List<String> voters;
     private final Map<String, Node> nodes = new TreeMap<>();
     private final Map<Long, String> writerOfVersion = new HashMap<>();
-    private final Set<String> seen = new TreeSet<>();
+    private final Set<String> confirmedChanges = new TreeSet<>();
     private final List<String> violations = new ArrayList<>();
 
     /** Whether the wall clocks advance. If they do not, writers choose equal ballots. */
     private final boolean clocksAdvance;
 
     private long confirmedVersion;
-    private int changes;
+    private int changeCount;
     private boolean hasFaults = true;
 
     VoterWalk(long seed) {
@@ -61,31 +61,31 @@ final class VoterWalk {
     }
 
     VoterWalk run() {
-        for (int event = 0; event < EVENTS; event++) {
+        for (int event = 0; event < EVENT_COUNT; event++) {
             Node node = List.copyOf(nodes.values()).get(random.nextInt(nodes.size()));
             if (random.nextInt(3) == 0) {
                 restart(node);
             } else if (!node.isCalling) {
-                node.call();
+                node.submitRandomCall();
             }
             time.advance(Duration.ofMillis(random.nextInt(40)));
         }
         hasFaults = false;
         time.advance(Duration.ofSeconds(5));
-        Proposal last = new Proposal("job", Kind.READ_HISTORY, null);
-        node("x").step(node -> node.submit(last, time.nanos()));
+        Proposal finalRead = new Proposal("job", Kind.READ_HISTORY, null);
+        node("x").step(node -> node.submit(finalRead, time.nanos()));
         time.advance(Duration.ofSeconds(5));
 
         assertThat(violations).withFailMessage(() -> violations.get(0)).isEmpty();
-        assertThat(last.result)
+        assertThat(finalRead.result)
                 .withFailMessage("no response after the faults stopped")
                 .isCompleted();
-        List<String> history = List.of(last.result.join().job().history().split(" "));
+        List<String> history = List.of(finalRead.result.join().job().history().split(" "));
         assertThat(history).withFailMessage("a change was written twice").doesNotHaveDuplicates();
-        assertThat(history.containsAll(seen))
+        assertThat(history.containsAll(confirmedChanges))
                 .withFailMessage("a confirmed change is lost")
                 .isTrue();
-        assertThat(refused.stream().noneMatch(history::contains))
+        assertThat(rejectedChanges.stream().noneMatch(history::contains))
                 .withFailMessage("a refused change was written")
                 .isTrue();
         return this;
@@ -95,7 +95,7 @@ final class VoterWalk {
         if (voters.stream().allMatch(voter -> node(voter).hasVoted)) {
             Node next = new Node(node.id.nodeId(), node.id.incarnation() + 1);
             nodes.put(node.id.nodeId(), next);
-            next.step(started -> started.received(next.id, new Bundle(Map.of(), List.of()), next.now()));
+            next.step(started -> started.onReceived(next.id, new Bundle(Map.of(), List.of()), next.now()));
             restarts++;
         }
     }
@@ -112,7 +112,7 @@ final class VoterWalk {
             step(node -> {});
             return Alarm.NEVER;
         });
-        final long skew = random.nextInt(100_000);
+        final long clockSkewMicros = random.nextInt(100_000);
         boolean hasVoted;
         boolean isCalling;
         long version;
@@ -124,7 +124,7 @@ final class VoterWalk {
         }
 
         Moment now() {
-            return new Moment(time.nanos(), clocksAdvance ? time.micros() + skew : 0);
+            return new Moment(time.nanos(), clocksAdvance ? time.micros() + clockSkewMicros : 0);
         }
 
         void step(Consumer<JobNode> step) {
@@ -139,13 +139,13 @@ final class VoterWalk {
             Bundle bundle = new Bundle(Map.copyOf(protocol.incarnations), List.of(message));
             int copies = !hasFaults ? 1 : random.nextInt(8) == 0 ? 2 * random.nextInt(2) : 1;
             for (int i = 0; i < copies; i++) {
-                long delay = random.nextLong(hasFaults && random.nextInt(4) == 0 ? 200 * MILLISECOND : MILLISECOND);
-                time.at(time.nanos() + delay, () -> node(to).step(node -> node.received(id, bundle, node(to).now())));
+                long delay = random.nextLong(hasFaults && random.nextInt(4) == 0 ? 200 * NANOS_PER_MILLI : NANOS_PER_MILLI);
+                time.at(time.nanos() + delay, () -> node(to).step(node -> node.onReceived(id, bundle, node(to).now())));
             }
         }
 
-        void call() {
-            String number = String.valueOf(++changes);
+        void submitRandomCall() {
+            String number = String.valueOf(++changeCount);
             long expected = random.nextBoolean() ? version : confirmedVersion;
             Change change = random.nextInt(4) == 0
                     ? null
@@ -156,31 +156,31 @@ final class VoterWalk {
             var unused = proposal.result.whenComplete((result, failure) -> {
                 isCalling = false;
                 if (failure == null) {
-                    check(result, minVersion);
+                    checkResult(result, minVersion);
                     if (change != null && result.isWritten()) {
-                        written.add(number);
-                        confirm(change.next());
+                        writtenChanges.add(number);
+                        recordConfirmed(change.next());
                     } else if (change != null) {
-                        refused.add(number);
+                        rejectedChanges.add(number);
                     }
                 }
             });
             step(node -> node.submit(proposal, time.nanos()));
         }
 
-        private void check(Result result, long minVersion) {
+        private void checkResult(Result result, long minVersion) {
             version = result.job().row().version();
             if (version < minVersion) {
                 violations.add("a stale read: version " + version + " after " + minVersion);
             }
             if (version > 0) {
-                confirm(result.job().row());
+                recordConfirmed(result.job().row());
             }
         }
 
-        private void confirm(Row row) {
+        private void recordConfirmed(Row row) {
             confirmedVersion = Math.max(confirmedVersion, row.version());
-            seen.add(row.state());
+            confirmedChanges.add(row.state());
             if (!writerOfVersion
                     .computeIfAbsent(row.version(), key -> row.state())
                     .equals(row.state())) {

@@ -27,12 +27,12 @@ class AtomicStateManagerTests {
     private static final int MACHINE_COUNT = 10_000;
 
     private final VirtualTime time = new VirtualTime();
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ExecutorService executor = Executors.newCachedThreadPool();
     private final List<String> log = Collections.synchronizedList(new ArrayList<>());
     private final StateManagers managers = StateManagers.builder()
             .timeSource(time)
             .scheduler(time)
-            .workers(threads)
+            .workers(executor)
             .history(5)
             .maximumWaiting(1)
             .observer(new StateObserver() {
@@ -51,7 +51,7 @@ class AtomicStateManagerTests {
 
     @AfterEach
     void close() {
-        threads.shutdownNow();
+        executor.shutdownNow();
         managers.close();
     }
 
@@ -67,11 +67,11 @@ class AtomicStateManagerTests {
         return machine;
     }
 
-    private TransitionBuilder.Work<String, String> logging(String entry) {
+    private TransitionBuilder.Work<String, String> loggingAction(String entry) {
         return context -> log.add(entry);
     }
 
-    private static TransitionBuilder.Work<String, String> failing(String message) {
+    private static TransitionBuilder.Work<String, String> failingAction(String message) {
         return context -> {
             throw new IOException(message);
         };
@@ -96,10 +96,10 @@ class AtomicStateManagerTests {
 
     @Test
     void actionsAreUndoneInReverseIfALaterOneFails() throws Exception {
-        AtomicStateManager<String, String> machine = start(go -> go.then("one", logging("one"), logging("undo one"))
-                .then("two", logging("two"), failing("stuck"))
+        AtomicStateManager<String, String> machine = start(go -> go.then("one", loggingAction("one"), loggingAction("undo one"))
+                .then("two", loggingAction("two"), failingAction("stuck"))
                 .then("three", context -> {
-                    context.onRollback(logging("undo part of three"));
+                    context.onRollback(loggingAction("undo part of three"));
                     throw new IOException("broken");
                 }));
 
@@ -178,7 +178,7 @@ class AtomicStateManagerTests {
     }
 
     @Test
-    void timeoutIsReportedWhileTheTurnIsHeldForRollback() throws Exception {
+    void timeoutIsReportedBeforeRollbackCompletes() throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         AtomicStateManager<String, String> machine = start(go -> go.within(SECOND)
@@ -195,7 +195,7 @@ class AtomicStateManagerTests {
                                 }
                             }
                         },
-                        logging("undone")));
+                        loggingAction("undone")));
 
         CompletableFuture<TransitionResult<String>> timedOut = machine.fireAsync("go");
         entered.await();
@@ -297,16 +297,16 @@ class AtomicStateManagerTests {
                 .ends("b")
                 .transition("a", "b")
                 .build();
-        ThreadMXBean memory = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        ThreadMXBean threadBean = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         List<Object> machines = new ArrayList<>(MACHINE_COUNT);
         managers.start(definition);
 
-        long before = memory.getCurrentThreadAllocatedBytes();
+        long before = threadBean.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < MACHINE_COUNT; i++) {
             machines.add(managers.start(definition));
         }
 
-        assertThat((memory.getCurrentThreadAllocatedBytes() - before) / machines.size())
+        assertThat((threadBean.getCurrentThreadAllocatedBytes() - before) / machines.size())
                 .isLessThan(1_024);
     }
 }

@@ -11,13 +11,13 @@ class MachineConcurrencyTests {
 
     @Test
     void concurrentTransitionsAreLinearizable() {
-        ConcurrencyCheck.stress(MachineSubject.class, MachineSpecification.class, 10);
+        ConcurrencyCheck.runStressTest(MachineSubject.class, MachineSpecification.class, 10);
     }
 
     /** Validates the check itself, using a specification that deliberately reports wrong versions. */
     @Test
     void skippedVersionIsDetected() {
-        assertThatThrownBy(() -> ConcurrencyCheck.stress(MachineSubject.class, VersionSkippingSpecification.class, 50))
+        assertThatThrownBy(() -> ConcurrencyCheck.runStressTest(MachineSubject.class, VersionSkippingSpecification.class, 50))
                 .isInstanceOf(LincheckAssertionError.class);
     }
 

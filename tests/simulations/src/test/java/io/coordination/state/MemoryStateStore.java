@@ -27,20 +27,20 @@ public final class MemoryStateStore implements SharedStateStore {
     /**
      * The completion callbacks of the caller's transaction, which the test invokes; null if there is no transaction.
      */
-    volatile @Nullable List<Consumer<Boolean>> transaction;
+    volatile @Nullable List<Consumer<Boolean>> transactionCallbacks;
 
     @Override
     public boolean isInTransaction() {
-        return transaction != null;
+        return transactionCallbacks != null;
     }
 
     @Override
     public void afterTransaction(Consumer<Boolean> onCompletion) {
-        List<Consumer<Boolean>> open = transaction;
-        if (open == null) {
+        List<Consumer<Boolean>> callbacks = transactionCallbacks;
+        if (callbacks == null) {
             onCompletion.accept(true);
         } else {
-            open.add(onCompletion);
+            callbacks.add(onCompletion);
         }
     }
 
@@ -69,7 +69,7 @@ public final class MemoryStateStore implements SharedStateStore {
     }
 
     @Override
-    public synchronized boolean replace(String machine, String key, String expected, StoredState next) {
+    public synchronized boolean replace(String machine, String key, String expectedStamp, StoredState next) {
         writes.incrementAndGet();
         requireAvailable();
         if (next.state().equals(rejectedState)) {
@@ -78,7 +78,7 @@ public final class MemoryStateStore implements SharedStateStore {
         Row row = rows.get(machine + "/" + key);
         String stamp = row == null ? "" : row.state().stamp();
         long token = row == null ? 0 : row.state().token();
-        boolean isWritten = stamp.equals(expected) && (next.token() == 0 || next.token() >= token);
+        boolean isWritten = stamp.equals(expectedStamp) && (next.token() == 0 || next.token() >= token);
         if (isWritten) {
             rows.put(
                     machine + "/" + key,

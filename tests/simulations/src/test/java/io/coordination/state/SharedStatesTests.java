@@ -135,7 +135,7 @@ class SharedStatesTests {
     @Test
     void failureInTheCallersTransactionIsNotRetried() throws Exception {
         AtomicStateManager<String, String> order = instanceA.of(order(this::withCharge), "17");
-        store.transaction = new ArrayList<>();
+        store.transactionCallbacks = new ArrayList<>();
         store.responsesToLose = 1;
 
         assertThatIllegalStateException().isThrownBy(() -> order.fire("pay")).withMessage("the response was lost");
@@ -150,22 +150,22 @@ class SharedStatesTests {
         AtomicStateManager<String, String> order = instanceA.of(order(transition -> transition), "17");
         Object unused = order.watch((before, now) -> log.add(before + " > " + now));
         List<Consumer<Boolean>> transaction = new ArrayList<>();
-        store.transaction = transaction;
+        store.transactionCallbacks = transaction;
         order.fire("pay").orThrow();
         assertThat(log).isEmpty();
 
-        store.transaction = null;
+        store.transactionCallbacks = null;
         store.clear();
         transaction.forEach(callback -> callback.accept(false));
 
         assertThat(log).isEmpty();
 
         List<Consumer<Boolean>> committed = new ArrayList<>();
-        store.transaction = committed;
+        store.transactionCallbacks = committed;
         assertThat(order.fire("expire").status()).isEqualTo(TransitionStatus.COMMITTED);
         assertThat(log).isEmpty();
 
-        store.transaction = null;
+        store.transactionCallbacks = null;
         committed.forEach(callback -> callback.accept(true));
 
         assertThat(log).containsExactly("reserved > expired");
@@ -223,16 +223,16 @@ class SharedStatesTests {
     @Test
     void holderWithAnEndedOrSupersededLeaseIsFenced() throws Exception {
         try (DistributedLockManager locks = DistributedLockManager.inThisJvm()) {
-            Lease stale = locks.acquire(Resource.of("order", "17"));
-            AtomicStateManager<String, String> late = instanceA.of(order(this::withCharge), "17", stale);
-            stale.close();
+            Lease releasedLease = locks.acquire(Resource.of("order", "17"));
+            AtomicStateManager<String, String> late = instanceA.of(order(this::withCharge), "17", releasedLease);
+            releasedLease.close();
             assertThat(late.fire("pay").status()).isEqualTo(TransitionStatus.FENCED);
             assertThat(log).containsExactly("charge", "refund");
 
             // Simulates a holder that has not noticed the loss of its lease: the lease is still held, but its token is
             // older
-            Lease unaware = locks.acquire(Resource.named("earlier"));
-            AtomicStateManager<String, String> superseded = instanceA.of(order(this::withCharge), "17", unaware);
+            Lease supersededLease = locks.acquire(Resource.named("earlier"));
+            AtomicStateManager<String, String> superseded = instanceA.of(order(this::withCharge), "17", supersededLease);
             try (Lease lease = locks.acquire(Resource.of("order", "17"))) {
                 assertThat(instanceB
                                 .of(order(transition -> transition), "17", lease)
@@ -319,7 +319,7 @@ class SharedStatesTests {
                 .transition("b", "c", transition -> transition.on("next"))
                 .transition("c", "a", transition -> transition.on("next"))
                 .build();
-        List<TransitionResult<String>> done = Collections.synchronizedList(new ArrayList<>());
+        List<TransitionResult<String>> committedResults = Collections.synchronizedList(new ArrayList<>());
         List<CompletableFuture<Void>> instances = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             instances.add(CompletableFuture.runAsync(
@@ -329,7 +329,7 @@ class SharedStatesTests {
                             try {
                                 TransitionResult<String> result = machine.fire("next");
                                 if (result.isDone()) {
-                                    done.add(result);
+                                    committedResults.add(result);
                                 }
                             } catch (InterruptedException e) {
                                 throw new IllegalStateException(e);
@@ -340,9 +340,9 @@ class SharedStatesTests {
         }
         instances.forEach(CompletableFuture::join);
 
-        assertThat(done).extracting(TransitionResult::version).doesNotHaveDuplicates();
-        assertThat(instanceA.of(ring, "1").version()).isEqualTo(done.size());
-        assertThat(done)
+        assertThat(committedResults).extracting(TransitionResult::version).doesNotHaveDuplicates();
+        assertThat(instanceA.of(ring, "1").version()).isEqualTo(committedResults.size());
+        assertThat(committedResults)
                 .allSatisfy(result ->
                         assertThat(result.to()).isEqualTo(List.of("a", "b", "c").get((int) (result.version() % 3))));
     }

@@ -27,7 +27,7 @@ class StateDefinitionTests {
                 .ends(Order.ISSUED, Order.EXPIRED)
                 .transition(Order.RESERVED, Order.PAID, pay -> pay.on(Event.PAY).when("card: valid", context -> true))
                 .transition(Order.PAID, Order.ISSUED, print -> print.on(Event.PRINT))
-                .transitionFromAny(Order.EXPIRED, plain -> plain, Order.PAID)
+                .transitionFromAny(Order.EXPIRED, transition -> transition, Order.PAID)
                 .build();
 
         assertThat(order.toMermaid())
@@ -54,7 +54,7 @@ class StateDefinitionTests {
                 .transition(Order.RESERVED, Order.PAID)
                 .transition(Order.PAID, Order.ISSUED)
                 .internal(Order.ISSUED, print -> print.on(Event.PRINT))
-                .transitionFromAny(Order.EXPIRED, plain -> plain, Order.ISSUED)
+                .transitionFromAny(Order.EXPIRED, transition -> transition, Order.ISSUED)
                 .build();
 
         assertThat(order.ends()).containsExactlyInAnyOrder(Order.ISSUED, Order.EXPIRED);

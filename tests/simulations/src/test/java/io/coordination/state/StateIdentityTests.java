@@ -17,11 +17,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StateIdentityTests {
 
     /** The locale that the states include in their {@code toString}. */
-    private static Locale language = Locale.ENGLISH;
+    private static Locale locale = Locale.ENGLISH;
 
     private final MemoryStateStore store = new MemoryStateStore();
     private final StateManagers managers = StateManagers.create();
-    private final SharedStates shared = new SharedStates(managers, store);
+    private final SharedStates sharedStates = new SharedStates(managers, store);
     private final List<String> undone = new ArrayList<>();
 
     private enum Labelled {
@@ -31,7 +31,7 @@ class StateIdentityTests {
 
         @Override
         public String toString() {
-            return this == NEW ? "new" : "in progress, " + language;
+            return this == NEW ? "new" : "in progress, " + locale;
         }
     }
 
@@ -42,7 +42,7 @@ class StateIdentityTests {
         record Waiting(Labelled step, int days) implements Phase {
             @Override
             public String toString() {
-                return "waiting, " + language;
+                return "waiting, " + locale;
             }
         }
     }
@@ -64,12 +64,12 @@ class StateIdentityTests {
 
     @AfterEach
     void close() {
-        language = Locale.ENGLISH;
+        locale = Locale.ENGLISH;
         managers.close();
     }
 
     private AtomicStateManager<Object, String> order(List<Object> states, TransitionBuilder.Work<Object, String> pack) {
-        return shared.of(
+        return sharedStates.of(
                 StateDefinition.<Object, String>named("order")
                         .initial(states.get(0))
                         .transition(states.get(0), states.get(1))
@@ -87,11 +87,11 @@ class StateIdentityTests {
     @MethodSource("states")
     void storedStateIsRestoredInAnyLocale(List<Object> states) throws Exception {
         order(states, context -> {}).transitionTo(states.get(1)).orThrow();
-        language = Locale.GERMAN;
+        locale = Locale.GERMAN;
         assertThat(order(states, context -> {}).state()).isEqualTo(states.get(1));
 
         order(states, context -> {}).transitionTo(states.get(2)).orThrow();
-        language = Locale.ENGLISH;
+        locale = Locale.ENGLISH;
         assertThat(order(states, context -> {}).state()).isEqualTo(states.get(2));
     }
 
@@ -105,7 +105,7 @@ class StateIdentityTests {
                 .isEqualTo(TransitionStatus.UNKNOWN);
         store.isUnavailable = false;
 
-        language = Locale.GERMAN;
+        locale = Locale.GERMAN;
         assertThat(order(states, context -> {}).state()).isEqualTo(states.get(1));
         assertThat(undone).containsExactly("packing");
     }
@@ -121,7 +121,7 @@ class StateIdentityTests {
 
         assertThat(managers.start(order).state()).isEqualTo(nameless);
         assertThatExceptionOfType(InvalidDefinitionException.class)
-                .isThrownBy(() -> shared.of(order, "17"))
+                .isThrownBy(() -> sharedStates.of(order, "17"))
                 .withMessageContaining("java.lang.Object@")
                 .withMessageContaining("has no name by which other instances can identify it")
                 .withMessageContaining("two states are called PAID");

@@ -18,9 +18,9 @@ import java.util.TreeMap;
  */
 final class StateWalk {
 
-    private static final int REQUESTS = 60;
+    private static final int REQUEST_COUNT = 60;
     private static final int MAX_STATES = 6;
-    private static final int EVENTS = 4;
+    private static final int EVENT_COUNT = 4;
     private static final Duration TIMEOUT = Duration.ofMillis(10);
 
     final Map<String, Long> counts = new TreeMap<>();
@@ -34,8 +34,8 @@ final class StateWalk {
     private final Deque<String> appliedActions = new ArrayDeque<>();
 
     private final List<String> notifications = new ArrayList<>();
-    private int actions;
-    private boolean isLate;
+    private int actionCount;
+    private boolean hasTimedOut;
 
     StateWalk(long seed) {
         this.seed = seed;
@@ -46,11 +46,11 @@ final class StateWalk {
                 .scheduler(time)
                 .history(10_000)
                 .build();
-        machine = managers.start(definition());
+        machine = managers.start(createRandomDefinition());
         Object unused = machine.watch((before, now) -> {
             notifications.add(before + " > " + now);
             if (random.nextInt(8) == 0) {
-                fireNested(random.nextInt(EVENTS));
+                fireNested(random.nextInt(EVENT_COUNT));
             }
         });
     }
@@ -58,12 +58,12 @@ final class StateWalk {
     /**
      * Creates a definition with a cycle, so that every state is reached and left, plus random additional transitions.
      */
-    private StateDefinition<Integer, Integer> definition() {
+    private StateDefinition<Integer, Integer> createRandomDefinition() {
         int states = 2 + random.nextInt(MAX_STATES - 1);
         StateDefinitionBuilder<Integer, Integer> builder =
                 StateDefinition.<Integer, Integer>named("walk").initial(0);
         for (int state = 0; state < states; state++) {
-            for (int event = 0; event < EVENTS; event++) {
+            for (int event = 0; event < EVENT_COUNT; event++) {
                 int to = event == 0 ? (state + 1) % states : random.nextInt(states);
                 int trigger = event;
                 if (random.nextInt(8) == 0 && event > 0) {
@@ -88,23 +88,23 @@ final class StateWalk {
         }
 
         for (int i = random.nextInt(4); i > 0; i--) {
-            String name = "action " + actions++;
-            built = built.then(name, context -> act(name), context -> undo(name));
+            String name = "action " + actionCount++;
+            built = built.then(name, context -> runAction(name), context -> undo(name));
         }
         return built;
     }
 
-    private void act(String name) throws IOException {
+    private void runAction(String name) throws IOException {
         int roll = random.nextInt(100);
         if (roll < 10) {
             count("failed actions");
             throw new IOException(name);
         }
         if (roll < 20) {
-            isLate |= true;
+            hasTimedOut |= true;
             time.advance(TIMEOUT);
         } else if (roll < 30) {
-            fireNested(random.nextInt(EVENTS));
+            fireNested(random.nextInt(EVENT_COUNT));
         }
         appliedActions.push(name);
     }
@@ -130,21 +130,21 @@ final class StateWalk {
     }
 
     void run() {
-        for (int i = 0; i < REQUESTS; i++) {
-            request();
+        for (int i = 0; i < REQUEST_COUNT; i++) {
+            fireRandomEvent();
         }
     }
 
-    private void request() {
+    private void fireRandomEvent() {
         int state = machine.state();
         long version = machine.version();
         int before = machine.history().size();
-        List<String> outstanding = List.copyOf(appliedActions);
+        List<String> appliedBefore = List.copyOf(appliedActions);
         notifications.clear();
-        isLate = false;
+        hasTimedOut = false;
         TransitionResult<Integer> result;
         try {
-            result = machine.fire(random.nextInt(EVENTS));
+            result = machine.fire(random.nextInt(EVENT_COUNT));
         } catch (InterruptedException interrupted) {
             throw violation("an interrupt meant for an action leaked to the caller");
         }
@@ -163,21 +163,21 @@ final class StateWalk {
             }
             if (machine.state() != state
                     || machine.version() != version
-                    || !outstanding.equals(List.copyOf(appliedActions))) {
+                    || !appliedBefore.equals(List.copyOf(appliedActions))) {
                 throw violation(
-                        "effects remain after " + result + ": " + appliedActions + " instead of " + outstanding);
+                        "effects remain after " + result + ": " + appliedActions + " instead of " + appliedBefore);
             }
-        } else if (records.size() == 1 && isLate) {
+        } else if (records.size() == 1 && hasTimedOut) {
             throw violation(result + " although the timeout had expired");
         }
-        check(records, version);
+        checkHistory(records, version);
     }
 
     /**
      * Verifies that versions have no gaps, and that listeners were notified of exactly the changes in the history, in
      * order.
      */
-    private void check(List<TransitionRecord<Integer>> records, long from) {
+    private void checkHistory(List<TransitionRecord<Integer>> records, long from) {
         long version = from;
         List<String> changes = new ArrayList<>();
         for (TransitionRecord<Integer> entry : records) {

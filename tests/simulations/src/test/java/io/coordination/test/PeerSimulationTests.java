@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class PeerSimulationTests {
 
-    private static final int SEEDS = 200;
+    private static final int SEED_COUNT = 200;
 
     /**
      * Conditions outside the guarantees that occur in some runs. The writes that a fenced register accepts are checked
@@ -23,37 +23,37 @@ class PeerSimulationTests {
     @Test
     void faultsPreserveExclusionAndAllWaitersAreServed() {
         Map<String, Integer> counts = new TreeMap<>();
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed = 0; seed < SEED_COUNT; seed++) {
             PeerSimulation simulation = new PeerSimulation(seed, false);
             try {
                 simulation.run();
             } catch (SimulationViolation violation) {
                 throw new AssertionError(
-                        "seed " + seed + ": " + violation.getMessage() + "\n" + traceOf(seed), violation);
+                        "seed " + seed + ": " + violation.getMessage() + "\n" + runAndTrace(seed), violation);
             }
             simulation.counts().forEach((event, count) -> counts.merge(event, count, Integer::sum));
         }
         System.out.println(counts);
-        assertThat(counts.get("grants")).isGreaterThan(SEEDS * 20);
-        assertThat(counts.get("crashes")).isGreaterThan(SEEDS);
-        assertThat(counts.get("lost")).isGreaterThan(SEEDS / 10);
-        assertThat(counts.get("rollouts")).isGreaterThan(SEEDS / 10);
-        assertThat(counts.get("data directories lost")).isGreaterThan(SEEDS / 10);
-        assertThat(counts.get("started twice")).isGreaterThan(SEEDS / 10);
-        assertThat(counts.get("writes fenced off")).isGreaterThan(SEEDS);
-        for (String injected : EXEMPTIONS) {
-            assertThat(counts.get("runs with " + injected)).as(injected).isPositive();
+        assertThat(counts.get("grants")).isGreaterThan(SEED_COUNT * 20);
+        assertThat(counts.get("crashes")).isGreaterThan(SEED_COUNT);
+        assertThat(counts.get("lost")).isGreaterThan(SEED_COUNT / 10);
+        assertThat(counts.get("rollouts")).isGreaterThan(SEED_COUNT / 10);
+        assertThat(counts.get("data directories lost")).isGreaterThan(SEED_COUNT / 10);
+        assertThat(counts.get("started twice")).isGreaterThan(SEED_COUNT / 10);
+        assertThat(counts.get("writes fenced off")).isGreaterThan(SEED_COUNT);
+        for (String exemption : EXEMPTIONS) {
+            assertThat(counts.get("runs with " + exemption)).as(exemption).isPositive();
         }
     }
 
     @Test
     void sameSeedProducesTheSameTrace() {
         for (long seed = 0; seed < 3; seed++) {
-            assertThat(traceOf(seed)).isNotEmpty().isEqualTo(traceOf(seed));
+            assertThat(runAndTrace(seed)).isNotEmpty().isEqualTo(runAndTrace(seed));
         }
     }
 
-    private static String traceOf(long seed) {
+    private static String runAndTrace(long seed) {
         PeerSimulation simulation = new PeerSimulation(seed, true);
         try {
             simulation.run();

@@ -36,11 +36,11 @@ class DependenciesTests {
         for (Path jar : release.jars()) {
             String module = jar.getFileName().toString().replace(".jar", "");
             try (FileSystem content = FileSystems.newFileSystem(jar)) {
-                Set<String> released = dependencies(
+                Set<String> released = readDependencies(
                         content.getPath("META-INF/maven/io.coordination", module), TRANSITIVE_DEPENDENCIES);
                 assertThat(released).as("dependencies of %s", jar).isNotEmpty();
                 released.removeAll(
-                        dependencies(Path.of("../..", module), TRANSITIVE_DEPENDENCIES + "[not(exclusions)]"));
+                        readDependencies(Path.of("../..", module), TRANSITIVE_DEPENDENCIES + "[not(exclusions)]"));
                 released.forEach(library -> missing.add(
                         module + " " + release + " exposed " + library + " to its users, so their programs may need it."
                                 + " Keep it in the compile scope, not optional, and without exclusions."));
@@ -49,7 +49,7 @@ class DependenciesTests {
         assertThat(missing).withFailMessage(() -> String.join("\n", missing)).isEmpty();
     }
 
-    private static Set<String> dependencies(Path folder, String query) throws Exception {
+    private static Set<String> readDependencies(Path folder, String query) throws Exception {
         XPath xpath = XPathFactory.newInstance().newXPath();
         Set<String> names = new TreeSet<>();
         try (InputStream in = Files.newInputStream(folder.resolve("pom.xml"))) {

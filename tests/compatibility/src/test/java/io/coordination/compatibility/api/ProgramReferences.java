@@ -21,40 +21,40 @@ import javax.lang.model.util.ElementFilter;
  */
 final class ProgramReferences extends TreePathScanner<Void, Void> {
 
-    private final Set<Element> found = new HashSet<>();
-    private final JavacTask analyzed;
+    private final Set<Element> referencedElements = new HashSet<>();
+    private final JavacTask analyzedTask;
     private final Trees trees;
-    private final Overrides overrides;
+    private final OverriddenMethodFinder overrides;
 
-    ProgramReferences(JavacTask analyzed) {
-        this.analyzed = analyzed;
-        this.trees = Trees.instance(analyzed);
-        this.overrides = new Overrides(analyzed);
+    ProgramReferences(JavacTask analyzedTask) {
+        this.analyzedTask = analyzedTask;
+        this.trees = Trees.instance(analyzedTask);
+        this.overrides = new OverriddenMethodFinder(analyzedTask);
     }
 
     boolean contains(Element element) {
-        return found.contains(element);
+        return referencedElements.contains(element);
     }
 
     @Override
     public Void scan(Tree tree, Void unused) {
         if (tree != null && getCurrentPath() != null) {
             TreePath path = new TreePath(getCurrentPath(), tree);
-            Element named = trees.getElement(path);
-            found.add(named);
+            Element element = trees.getElement(path);
+            referencedElements.add(element);
             if (tree instanceof MethodTree) {
-                found.addAll(overrides.of((ExecutableElement) named));
+                referencedElements.addAll(overrides.of((ExecutableElement) element));
             }
             if (tree instanceof LambdaExpressionTree || tree instanceof MemberReferenceTree) {
-                addImplemented(analyzed.getTypes().asElement(trees.getTypeMirror(path)));
+                addImplemented(analyzedTask.getTypes().asElement(trees.getTypeMirror(path)));
             }
         }
         return super.scan(tree, null);
     }
 
-    private void addImplemented(Element functional) {
-        ElementFilter.methodsIn(functional.getEnclosedElements()).stream()
+    private void addImplemented(Element functionalInterface) {
+        ElementFilter.methodsIn(functionalInterface.getEnclosedElements()).stream()
                 .filter(method -> method.getModifiers().contains(Modifier.ABSTRACT))
-                .forEach(found::add);
+                .forEach(referencedElements::add);
     }
 }

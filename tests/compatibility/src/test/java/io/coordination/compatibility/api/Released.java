@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 record Released(String name) {
 
     private static final Path FOLDER = Path.of("released");
-    private static final String PROGRAM = Released.class.getPackageName() + ".program";
+    private static final String PROGRAM_PACKAGE = Released.class.getPackageName() + ".program";
 
     /**
      * Public types without a compatibility guarantee. The list is in the POM, where the jar comparison also reads it.
      */
-    private static final Set<String> INTERNAL =
+    private static final Set<String> INTERNAL_TYPES =
             Set.of(System.getProperty("internal.types").split(";"));
 
     /** Returns all releases, oldest first. */
@@ -40,7 +40,7 @@ record Released(String name) {
      * {@code program.since02} for 0.2, and so on.
      */
     String programPackage() {
-        return all().indexOf(this) == 0 ? PROGRAM : PROGRAM + ".since" + name.replace(".", "");
+        return all().indexOf(this) == 0 ? PROGRAM_PACKAGE : PROGRAM_PACKAGE + ".since" + name.replace(".", "");
     }
 
     /** The sources for this release and all earlier ones. */
@@ -71,8 +71,8 @@ record Released(String name) {
     Set<String> types() {
         Set<String> names = new TreeSet<>();
         for (Path jar : jars()) {
-            try (JarFile opened = new JarFile(jar.toFile())) {
-                opened.stream()
+            try (JarFile jarFile = new JarFile(jar.toFile())) {
+                jarFile.stream()
                         .map(entry -> entry.getName())
                         .filter(name -> name.endsWith(".class") && !name.contains("$") && !name.contains("-info"))
                         .forEach(name -> names.add(name.replace(".class", "").replace('/', '.')));
@@ -85,7 +85,7 @@ record Released(String name) {
 
     /** Whether the string names an internal type, or is the signature of a member that cannot be used without one. */
     static boolean isInternal(String signature) {
-        return INTERNAL.stream().anyMatch(signature::contains);
+        return INTERNAL_TYPES.stream().anyMatch(signature::contains);
     }
 
     /** Returns the test class path, with the released jars in place of the current build. */

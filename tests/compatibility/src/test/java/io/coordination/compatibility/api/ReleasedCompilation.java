@@ -21,7 +21,7 @@ import javax.tools.ToolProvider;
 record ReleasedCompilation(List<String> unused) {
 
     /** Compiles the program and writes the class files to the given folder. */
-    static ReleasedCompilation into(Path classes, Released release) throws IOException {
+    static ReleasedCompilation compile(Path classes, Released release) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();
         String classPath =

@@ -35,7 +35,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 @MethodSource("io.coordination.compatibility.api.Released#all")
 class ReleasedProgramTests {
 
-    private static final String PROGRAM = ReleasedProgramTests.class.getPackageName() + ".program.";
+    private static final String PROGRAM_PACKAGE_PREFIX = ReleasedProgramTests.class.getPackageName() + ".program.";
 
     @TempDir
     static Path folder;
@@ -49,7 +49,7 @@ class ReleasedProgramTests {
     @BeforeParameterizedClassInvocation
     static void compile(Released release) throws IOException {
         classes = Files.createDirectory(folder.resolve(release.name()));
-        compilation = ReleasedCompilation.into(classes, release);
+        compilation = ReleasedCompilation.compile(classes, release);
     }
 
     @Test
@@ -68,7 +68,7 @@ class ReleasedProgramTests {
         ClassLoader originalLoader = thread.getContextClassLoader();
         try (ProgramLoader program = new ProgramLoader(classes, originalLoader)) {
             thread.setContextClassLoader(program);
-            LauncherFactory.create().execute(allTests(program), summary);
+            LauncherFactory.create().execute(discoveryRequest(program), summary);
         } finally {
             thread.setContextClassLoader(originalLoader);
         }
@@ -88,7 +88,7 @@ class ReleasedProgramTests {
      * Selects only this release's tests. The tests of earlier releases have already run with the classes compiled for
      * them.
      */
-    private LauncherDiscoveryRequest allTests(ClassLoader program) throws Exception {
+    private LauncherDiscoveryRequest discoveryRequest(ClassLoader program) throws Exception {
         List<ClassSelector> tests = new ArrayList<>();
         try (Stream<Path> files =
                 Files.list(classes.resolve(release.programPackage().replace('.', '/')))) {
@@ -115,7 +115,7 @@ class ReleasedProgramTests {
 
         @Override
         protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (!name.startsWith(PROGRAM)) {
+            if (!name.startsWith(PROGRAM_PACKAGE_PREFIX)) {
                 return super.loadClass(name, resolve);
             }
             synchronized (getClassLoadingLock(name)) {

@@ -16,17 +16,17 @@ final class UnusedMembers {
     private static final Set<String> IMPLICIT_ENUM_METHODS = Set.of("values", "valueOf");
 
     private final List<String> names = new ArrayList<>();
-    private final ProgramReferences used;
-    private final Overrides overrides;
+    private final ProgramReferences references;
+    private final OverriddenMethodFinder overrides;
 
-    private UnusedMembers(JavacTask analyzed, ProgramReferences used) {
-        this.used = used;
-        this.overrides = new Overrides(analyzed);
+    private UnusedMembers(JavacTask analyzedTask, ProgramReferences references) {
+        this.references = references;
+        this.overrides = new OverriddenMethodFinder(analyzedTask);
     }
 
-    static List<String> find(JavacTask analyzed, ProgramReferences used, Released release) {
-        UnusedMembers unused = new UnusedMembers(analyzed, used);
-        release.types().forEach(name -> unused.inspect(analyzed.getElements().getTypeElement(name)));
+    static List<String> find(JavacTask analyzedTask, ProgramReferences references, Released release) {
+        UnusedMembers unused = new UnusedMembers(analyzedTask, references);
+        release.types().forEach(name -> unused.inspect(analyzedTask.getElements().getTypeElement(name)));
         return unused.names;
     }
 
@@ -34,13 +34,13 @@ final class UnusedMembers {
         if (!isPublicApi(type)) {
             return;
         }
-        if (!used.contains(type)) {
+        if (!references.contains(type)) {
             names.add(type.toString());
         }
         for (Element member : type.getEnclosedElements()) {
             if (member instanceof TypeElement nested) {
                 inspect(nested);
-            } else if (isPublicApi(member) && !used.contains(member) && !isInherited(member, type)) {
+            } else if (isPublicApi(member) && !references.contains(member) && !isInherited(member, type)) {
                 names.add(type + "." + member);
             }
         }

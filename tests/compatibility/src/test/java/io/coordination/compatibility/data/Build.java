@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param application the application name for tables that have an application column; empty if the release does not
  *     have that column
  */
-record Build(String name, ClassLoader classes, String application) {
+record Build(String name, ClassLoader classLoader, String application) {
 
     static final String APPLICATION = "box-office";
 
@@ -55,16 +55,16 @@ record Build(String name, ClassLoader classes, String application) {
         Thread thread = Thread.currentThread();
         ClassLoader original = thread.getContextClassLoader();
         // Spring loads the Redis scripts and the auto-configurations through the context class loader
-        thread.setContextClassLoader(classes);
+        thread.setContextClassLoader(classLoader);
         try {
-            Method method = Stream.of(classes.loadClass(type.getName()).getDeclaredMethods())
+            Method method = Stream.of(classLoader.loadClass(type.getName()).getDeclaredMethods())
                     .filter(candidate -> candidate.getName().equals(name))
                     .findAny()
                     .orElseThrow();
             method.setAccessible(true);
             return method.invoke(null, arguments);
-        } catch (InvocationTargetException failed) {
-            throw new AssertionError(failed.getCause().getMessage(), failed.getCause());
+        } catch (InvocationTargetException ex) {
+            throw new AssertionError(ex.getCause().getMessage(), ex.getCause());
         } finally {
             thread.setContextClassLoader(original);
         }

@@ -13,14 +13,14 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 final class InboxSample {
 
     private static final List<String> SUBSCRIBERS = List.of("mails", "sums für 'Kasse'");
-    private static final List<MessageId> LAST =
+    private static final List<MessageId> LAST_MESSAGES =
             List.of(new MessageId(BOX_A, Long.MAX_VALUE - 1), new MessageId(BOX_B, 4));
 
     private InboxSample() {}
 
     static void handle(Product product) throws Exception {
         for (String subscriber : SUBSCRIBERS) {
-            for (MessageId message : LAST) {
+            for (MessageId message : LAST_MESSAGES) {
                 assertThat(tryHandle(product, subscriber, message)).isTrue();
             }
         }
@@ -28,7 +28,7 @@ final class InboxSample {
 
     static void assertKept(Product product) throws Exception {
         for (String subscriber : SUBSCRIBERS) {
-            for (MessageId last : LAST) {
+            for (MessageId last : LAST_MESSAGES) {
                 assertThat(tryHandle(product, subscriber, last))
                         .as(subscriber + " handles " + last + " again")
                         .isFalse();

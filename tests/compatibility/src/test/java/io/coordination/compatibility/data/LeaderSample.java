@@ -26,7 +26,7 @@ final class LeaderSample {
 
     private LeaderSample() {}
 
-    static void lead(Product product) throws Exception {
+    static void acquireLeadership(Product product) throws Exception {
         LockSamples.hold(product.leases(), LEADER);
     }
 
@@ -39,12 +39,12 @@ final class LeaderSample {
                         new ThreadedLeaseStore(leases, "leader", Duration.ofSeconds(30), time, scheduler);
                 DistributedLockManager locks =
                         new LockManagerBuilder().process(BOX_B).store(store).build();
-                InstanceCoordinator next = new CoordinatorBuilder(BOX_B, locks)
+                InstanceCoordinator successor = new CoordinatorBuilder(BOX_B, locks)
                         .group(GROUP, GroupSettings.defaults())
                         .build()) {
-            next.start();
-            await().until(() -> next.isLeader(GROUP));
-            assertThat(next.leadership(GROUP).orElseThrow().term().value())
+            successor.start();
+            await().until(() -> successor.isLeader(GROUP));
+            assertThat(successor.leadership(GROUP).orElseThrow().term().value())
                     .as("term of the next leader")
                     .isGreaterThan(previousTokenBase * FencingToken.BLOCK);
             assertThat(LockSamples.requestAsOtherInstance(leases, LEADER))

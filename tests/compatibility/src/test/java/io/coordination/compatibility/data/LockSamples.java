@@ -43,9 +43,9 @@ final class LockSamples {
     private static final Resource IN_BOTH_APPLICATIONS = Resource.named("backup");
     private static final Resource EXPIRED = Resource.of("expired", "1");
 
-    private static final Ticket FIRST = new Ticket(1_783_000_000_000_001L, BOX_A);
-    private static final Ticket SECOND = new Ticket(1_783_000_000_000_002L, BOX_B);
-    private static final Ticket THIRD = new Ticket(1_783_000_000_000_003L, BOX_B);
+    private static final Ticket FIRST_TICKET = new Ticket(1_783_000_000_000_001L, BOX_A);
+    private static final Ticket SECOND_TICKET = new Ticket(1_783_000_000_000_002L, BOX_B);
+    private static final Ticket THIRD_TICKET = new Ticket(1_783_000_000_000_003L, BOX_B);
 
     private LockSamples() {}
 
@@ -59,32 +59,32 @@ final class LockSamples {
         BlockingLeaseStore leases = product.leases();
         for (Resource resource : RESOURCES) {
             long token = verifyAndRelease(leases, resource);
-            assertThat(acquireGranted(leases, request(resource, SECOND, UNEXPIRED_LEASE)))
+            assertThat(acquireGranted(leases, request(resource, SECOND_TICKET, UNEXPIRED_LEASE)))
                     .as("next token of " + resource)
                     .isGreaterThan(token);
         }
     }
 
-    static void holdInBoth(Product product) throws Exception {
+    static void holdInBothApplications(Product product) throws Exception {
         hold(product.leases(), IN_BOTH_APPLICATIONS);
-        acquireGranted(otherApplication(product), request(IN_BOTH_APPLICATIONS, THIRD, UNEXPIRED_LEASE));
+        acquireGranted(otherApplicationLeases(product), request(IN_BOTH_APPLICATIONS, THIRD_TICKET, UNEXPIRED_LEASE));
     }
 
-    static void assertHeldInBoth(Product product) throws Exception {
+    static void assertHeldInBothApplications(Product product) throws Exception {
         verifyAndRelease(product.leases(), IN_BOTH_APPLICATIONS);
-        assertThat(otherApplication(product).renew(request(IN_BOTH_APPLICATIONS, THIRD, UNEXPIRED_LEASE)))
+        assertThat(otherApplicationLeases(product).renew(request(IN_BOTH_APPLICATIONS, THIRD_TICKET, UNEXPIRED_LEASE)))
                 .as("renewal of " + IN_BOTH_APPLICATIONS + " in the other application")
                 .isInstanceOf(Renewed.class);
     }
 
-    private static BlockingLeaseStore otherApplication(Product product) throws Exception {
+    private static BlockingLeaseStore otherApplicationLeases(Product product) throws Exception {
         return new Product(product.connections(), "bar für 'Gäste'").leases();
     }
 
     static void queue(Product product) throws Exception {
         BlockingLeaseStore leases = product.leases();
         hold(leases, CONTENDED);
-        for (Ticket waiting : List.of(SECOND, THIRD)) {
+        for (Ticket waiting : List.of(SECOND_TICKET, THIRD_TICKET)) {
             assertThat(leases.acquire(request(CONTENDED, waiting, UNEXPIRED_LEASE)))
                     .isInstanceOf(Busy.class);
         }
@@ -92,26 +92,26 @@ final class LockSamples {
 
     static void assertQueued(Product product) throws Exception {
         BlockingLeaseStore leases = product.leases();
-        LeaseRequest holder = request(CONTENDED, FIRST, UNEXPIRED_LEASE);
+        LeaseRequest holder = request(CONTENDED, FIRST_TICKET, UNEXPIRED_LEASE);
         assertThat(leases.renew(holder))
                 .as("renewal of a lock for which others wait")
                 .isEqualTo(new Renewed(holder.sentAt(), true));
-        leases.release(CONTENDED, FIRST);
-        acquireGranted(leases, request(CONTENDED, SECOND, UNEXPIRED_LEASE));
+        leases.release(CONTENDED, FIRST_TICKET);
+        acquireGranted(leases, request(CONTENDED, SECOND_TICKET, UNEXPIRED_LEASE));
     }
 
     static void expire(Product product) throws Exception {
-        acquireGranted(product.leases(), request(EXPIRED, FIRST, EXPIRED_LEASE));
+        acquireGranted(product.leases(), request(EXPIRED, FIRST_TICKET, EXPIRED_LEASE));
     }
 
     static void assertExpired(Product product) throws Exception {
         BlockingLeaseStore leases = product.leases();
-        LeaseRequest before = request(EXPIRED, FIRST, EXPIRED_LEASE);
-        long token = acquireGranted(leases, before);
-        assertThat(acquireGranted(leases, request(EXPIRED, SECOND, UNEXPIRED_LEASE)))
+        LeaseRequest expiredRequest = request(EXPIRED, FIRST_TICKET, EXPIRED_LEASE);
+        long token = acquireGranted(leases, expiredRequest);
+        assertThat(acquireGranted(leases, request(EXPIRED, SECOND_TICKET, UNEXPIRED_LEASE)))
                 .as("next token of " + EXPIRED)
                 .isGreaterThan(token);
-        assertThat(leases.renew(before)).as("renewal of the previous lease").isEqualTo(new RenewAnswer.NotHeld());
+        assertThat(leases.renew(expiredRequest)).as("renewal of the previous lease").isEqualTo(new RenewAnswer.NotHeld());
     }
 
     /**
@@ -119,42 +119,42 @@ final class LockSamples {
      * it.
      */
     static void hold(BlockingLeaseStore leases, Resource resource) throws Exception {
-        long token = acquireGranted(leases, request(resource, FIRST, UNEXPIRED_LEASE));
-        acquireGranted(leases, new LeaseRequest(resource, FIRST, UNEXPIRED_LEASE, holder(token), new Moment(0, 0)));
+        long token = acquireGranted(leases, request(resource, FIRST_TICKET, UNEXPIRED_LEASE));
+        acquireGranted(leases, new LeaseRequest(resource, FIRST_TICKET, UNEXPIRED_LEASE, holder(token), new Moment(0, 0)));
     }
 
     /** Verifies that a lease is still held, ends it, and returns its token base. */
     static long verifyAndRelease(BlockingLeaseStore leases, Resource resource) throws Exception {
-        LeaseRequest holder = request(resource, FIRST, UNEXPIRED_LEASE);
+        LeaseRequest holder = request(resource, FIRST_TICKET, UNEXPIRED_LEASE);
         assertThat(leases.renew(holder)).as("renewal of " + resource).isEqualTo(new Renewed(holder.sentAt(), false));
-        AcquireAnswer other = requestAsOtherInstance(leases, resource);
-        leases.release(resource, SECOND);
+        AcquireAnswer otherResponse = requestAsOtherInstance(leases, resource);
+        leases.release(resource, SECOND_TICKET);
         long token = acquireGranted(leases, holder);
-        assertThat(other)
+        assertThat(otherResponse)
                 .as("response to another instance that requests " + resource)
                 .isInstanceOfSatisfying(
                         Busy.class,
                         busy -> assertThat(busy.holder())
                                 .isEqualTo(holder(token).toString()));
-        leases.release(resource, FIRST);
+        leases.release(resource, FIRST_TICKET);
         return token;
     }
 
     /** Returns the response that another instance gets when it requests the lock. */
     static AcquireAnswer requestAsOtherInstance(BlockingLeaseStore leases, Resource resource) throws Exception {
-        return leases.acquire(request(resource, SECOND, UNEXPIRED_LEASE));
+        return leases.acquire(request(resource, SECOND_TICKET, UNEXPIRED_LEASE));
     }
 
     private static long acquireGranted(BlockingLeaseStore leases, LeaseRequest request) throws Exception {
-        AcquireAnswer answer = leases.acquire(request);
-        assertThat(answer)
+        AcquireAnswer response = leases.acquire(request);
+        assertThat(response)
                 .as("response to " + request.holder() + ", which requests " + request.resource())
                 .isInstanceOf(Granted.class);
-        return ((Granted) answer).tokenBase();
+        return ((Granted) response).tokenBase();
     }
 
     private static Holder holder(long token) {
-        return new Holder(FIRST.owner(), "worker é, token " + token);
+        return new Holder(FIRST_TICKET.owner(), "worker é, token " + token);
     }
 
     private static LeaseRequest request(Resource resource, Ticket ticket, Duration lease) {

@@ -14,13 +14,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 final class MailboxSample {
 
     private static final String RECEIVER = "0123456789abcdef0123456789abcdef";
-    private static final List<String> TEXTS = List.of("first AAE+/w==", "second ");
+    private static final List<String> PAYLOADS = List.of("first AAE+/w==", "second ");
 
     private MailboxSample() {}
 
     static void send(Product product) {
         mailbox(product)
-                .send(TEXTS.stream()
+                .send(PAYLOADS.stream()
                         .map(text -> new Mailbox.Packet(RECEIVER, text))
                         .toList());
     }
@@ -34,7 +34,7 @@ final class MailboxSample {
         mailbox.open(received::add);
         mailbox.poll();
         mailbox.poll();
-        assertThat(received).as("packets").isEqualTo(TEXTS);
+        assertThat(received).as("packets").isEqualTo(PAYLOADS);
     }
 
     private static Mailbox mailbox(Product product) {

@@ -11,20 +11,20 @@ import io.coordination.peer.DataDirectory;
  */
 final class NodeSample {
 
-    private static final long BOUND = (1L << 53) - 1;
+    private static final long TOKEN_CEILING = (1L << 53) - 1;
 
     private NodeSample() {}
 
     static void store(Product product) {
         try (DataDirectory directory = open(product)) {
             directory.nextIncarnation(BOX_B.incarnation());
-            directory.raise(BOUND).toCompletableFuture().join();
+            directory.raise(TOKEN_CEILING).toCompletableFuture().join();
         }
     }
 
     static void assertKept(Product product) {
         try (DataDirectory directory = open(product)) {
-            assertThat(directory.stored()).as("token ceiling").isEqualTo(BOUND);
+            assertThat(directory.stored()).as("token ceiling").isEqualTo(TOKEN_CEILING);
             assertThat(directory.nextIncarnation(0)).as("next incarnation").isEqualTo(BOX_B.incarnation() + 1);
         }
     }

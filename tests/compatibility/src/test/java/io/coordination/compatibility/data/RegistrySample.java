@@ -15,14 +15,14 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 final class RegistrySample {
 
     private static final String CLUSTER = "Kasse";
-    private static final String RUNNING = "0123456789abcdef0123456789abcdef";
-    private static final String DETAILS = "1 MCowBQYDK2VuAyEA3p7bfXt9wbTTW2HC7OQ1Nz+DQ8hbeGdNrfx+FG+IK08= " + RUNNING
+    private static final String RUNNING_INSTANCE_ID = "0123456789abcdef0123456789abcdef";
+    private static final String DETAILS = "1 MCowBQYDK2VuAyEA3p7bfXt9wbTTW2HC7OQ1Nz+DQ8hbeGdNrfx+FG+IK08= " + RUNNING_INSTANCE_ID
             + " ws://[::1]:4711 ws://127.0.0.1:4711";
 
     private RegistrySample() {}
 
     static void register(Product product) {
-        registry(product, CLUSTER).put(RUNNING, BOX_B, DETAILS, LockSamples.UNEXPIRED_LEASE);
+        registry(product, CLUSTER).put(RUNNING_INSTANCE_ID, BOX_B, DETAILS, LockSamples.UNEXPIRED_LEASE);
         registry(product, CLUSTER).put("e".repeat(32), BOX_A, "1 expired", LockSamples.EXPIRED_LEASE);
         registry(product, "staging").put("f".repeat(32), BOX_A, "1 staging", LockSamples.UNEXPIRED_LEASE);
     }
@@ -37,7 +37,7 @@ final class RegistrySample {
                         entry -> Duration.ofNanos((entry.until() - entry.since()) * 1_000)
                                 .toDays())
                 .containsExactly(tuple(BOX_B, DETAILS, LockSamples.UNEXPIRED_LEASE.toDays()));
-        registry.remove(RUNNING);
+        registry.remove(RUNNING_INSTANCE_ID);
         assertThat(registry.list()).as("registered instances after a removal").isEmpty();
         assertThat(registry(product, "staging").list())
                 .as("registered instances of another cluster")

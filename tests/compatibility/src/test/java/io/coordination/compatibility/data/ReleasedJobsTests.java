@@ -31,7 +31,7 @@ class ReleasedJobsTests {
 
     private final Build released = Build.released("0.2", Build.APPLICATION);
     private final Deque<ConfigurableApplicationContext> applications = new ArrayDeque<>();
-    private final AtomicInteger running = new AtomicInteger();
+    private final AtomicInteger activeRuns = new AtomicInteger();
     private final AtomicInteger overlaps = new AtomicInteger();
 
     ReleasedJobsTests() throws IOException {}
@@ -68,14 +68,14 @@ class ReleasedJobsTests {
      * current instance.
      */
     private ScheduledJobs assertRunsAlternate(Store store) throws Exception {
-        Job old = new Job();
-        Job current = new Job();
-        start(released, store, old);
-        ScheduledJobs jobs = start(Build.CURRENT, store, current).getBean(ScheduledJobs.class);
+        Job releasedJob = new Job();
+        Job currentJob = new Job();
+        start(released, store, releasedJob);
+        ScheduledJobs jobs = start(Build.CURRENT, store, currentJob).getBean(ScheduledJobs.class);
 
-        assertWaitsFor(old, current);
-        assertWaitsFor(current, old);
-        assertWaitsFor(old, current);
+        assertWaitsFor(releasedJob, currentJob);
+        assertWaitsFor(currentJob, releasedJob);
+        assertWaitsFor(releasedJob, currentJob);
 
         assertThat(jobs.histories().get("invoices")).anyMatch(run -> run.outcome() == JobRun.Outcome.SUCCEEDED);
         return jobs;
@@ -83,15 +83,15 @@ class ReleasedJobsTests {
 
     /** Blocks a run of {@code holder} until the scheduler of {@code other} has called the job three times. */
     private void assertWaitsFor(Job holder, Job other) {
-        CountDownLatch end = new CountDownLatch(1);
-        holder.endOfNextRun.set(end);
+        CountDownLatch releaseLatch = new CountDownLatch(1);
+        holder.nextRunLatch.set(releaseLatch);
         try {
-            await(() -> holder.endOfNextRun.get() == null);
+            await(() -> holder.nextRunLatch.get() == null);
             int calls = other.calls.get();
             await(() -> other.calls.get() >= calls + 3);
             assertThat(overlaps).as("runs that started during another run").hasValue(0);
         } finally {
-            end.countDown();
+            releaseLatch.countDown();
         }
     }
 
@@ -110,22 +110,22 @@ class ReleasedJobsTests {
     private final class Job implements Runnable {
 
         final AtomicInteger calls = new AtomicInteger();
-        final AtomicReference<@Nullable CountDownLatch> endOfNextRun = new AtomicReference<>();
+        final AtomicReference<@Nullable CountDownLatch> nextRunLatch = new AtomicReference<>();
 
         @Override
         public void run() {
-            if (running.incrementAndGet() > 1) {
+            if (activeRuns.incrementAndGet() > 1) {
                 overlaps.incrementAndGet();
             }
             try {
-                CountDownLatch end = endOfNextRun.getAndSet(null);
-                if (end != null) {
-                    end.await();
+                CountDownLatch releaseLatch = nextRunLatch.getAndSet(null);
+                if (releaseLatch != null) {
+                    releaseLatch.await();
                 }
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             } finally {
-                running.decrementAndGet();
+                activeRuns.decrementAndGet();
             }
         }
     }

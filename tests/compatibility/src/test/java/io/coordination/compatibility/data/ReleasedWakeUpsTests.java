@@ -70,7 +70,7 @@ class ReleasedWakeUpsTests {
         Instance holder = start(Build.CURRENT);
         Instance first = start(Build.CURRENT);
         Instance second = start(released);
-        queueUp(holder, first, second);
+        acquireAndEnqueueWaiters(holder, first, second);
 
         holder.release();
         assertThat(first.wasWoken()).isTrue();
@@ -86,7 +86,7 @@ class ReleasedWakeUpsTests {
         Instance holder = start(Build.CURRENT);
         Instance first = start(released);
         Instance second = start(Build.CURRENT);
-        queueUp(holder, first, second);
+        acquireAndEnqueueWaiters(holder, first, second);
 
         assertHandsOver(holder, first);
         assertHandsOver(first, second);
@@ -114,12 +114,12 @@ class ReleasedWakeUpsTests {
     }
 
     private static void assertWakeEachOther(Instance holder, Instance waiter) {
-        queueUp(holder, waiter);
+        acquireAndEnqueueWaiters(holder, waiter);
         assertThat(holder.wasWoken()).as("the holder is notified of the waiter").isTrue();
         assertHandsOver(holder, waiter);
     }
 
-    private static void queueUp(Instance holder, Instance... waiters) {
+    private static void acquireAndEnqueueWaiters(Instance holder, Instance... waiters) {
         assertThat(holder.acquire()).isTrue();
         for (Instance waiter : waiters) {
             assertThat(waiter.acquire()).isFalse();
@@ -135,7 +135,7 @@ class ReleasedWakeUpsTests {
 
     /** Starts an instance whose ticket is later than those of all earlier instances. */
     private Instance start(Build build) throws Exception {
-        Constructor<?> constructor = build.classes()
+        Constructor<?> constructor = build.classLoader()
                 .loadClass(NotifiedInstance.class.getName())
                 .getDeclaredConstructor(DataSource.class, String.class, long.class);
         constructor.setAccessible(true);

@@ -14,7 +14,7 @@ enum Sample {
     LOCK("A lock", LockSamples::hold, LockSamples::assertHeld),
     QUEUE("A lock with waiters", LockSamples::queue, LockSamples::assertQueued),
     EXPIRED_LOCK("An expired lock", LockSamples::expire, LockSamples::assertExpired),
-    LEADER("The lock of a leader", LeaderSample::lead, LeaderSample::assertSuccessorIsElected),
+    LEADER("The lock of a leader", LeaderSample::acquireLeadership, LeaderSample::assertSuccessorIsElected),
     STATE("A state", StateSamples::change, StateSamples::assertAcceptsNextChange),
     LABELLED_STATE("A state that prints as a label", StateSamples::pack, StateSamples::assertPacked),
     BEGUN("A transition of a running instance", StateSamples::begin, StateSamples::assertStillPending),
@@ -51,8 +51,8 @@ enum Sample {
     TWO_APPLICATIONS(
             "One lock in each of two applications",
             2,
-            LockSamples::holdInBoth,
-            LockSamples::assertHeldInBoth,
+            LockSamples::holdInBothApplications,
+            LockSamples::assertHeldInBothApplications,
             DataSource.class,
             RedisConnectionFactory.class);
 

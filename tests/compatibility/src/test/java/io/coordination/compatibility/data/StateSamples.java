@@ -26,12 +26,12 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Samples of order states, which several instances change. */
 final class StateSamples {
 
-    private static final String MACHINE = "Bestellung für 界";
+    private static final String MACHINE_NAME = "Bestellung für 界";
     private static final String PAID = "17 '\\' 🔑";
-    private static final String BEGUN = "18";
-    private static final String ABANDONED = "19";
+    private static final String PENDING_KEY = "18";
+    private static final String ABANDONED_KEY = "19";
 
-    private static final long PAID_AT = 1_783_000_000_000_000L;
+    private static final long PAYMENT_TOKEN_BASE = 1_783_000_000_000_000L;
 
     private enum Order {
         RESERVED,
@@ -86,15 +86,15 @@ final class StateSamples {
     }
 
     static void change(Product product) throws Exception {
-        assertThat(fireUnderLock(product, Event.PAY, PAID_AT)).isEqualTo(TransitionStatus.COMMITTED);
+        assertThat(fireUnderLock(product, Event.PAY, PAYMENT_TOKEN_BASE)).isEqualTo(TransitionStatus.COMMITTED);
     }
 
     static void assertAcceptsNextChange(Product product) throws Exception {
         StoredState before = load(product, PAID);
-        assertThat(fireUnderLock(product, Event.PRINT, PAID_AT - 1))
+        assertThat(fireUnderLock(product, Event.PRINT, PAYMENT_TOKEN_BASE - 1))
                 .as("change under an older token")
                 .isEqualTo(TransitionStatus.FENCED);
-        assertThat(fireUnderLock(product, Event.PRINT, PAID_AT + 1))
+        assertThat(fireUnderLock(product, Event.PRINT, PAYMENT_TOKEN_BASE + 1))
                 .as("change under a newer token")
                 .isEqualTo(TransitionStatus.COMMITTED);
         StoredState after = load(product, PAID);
@@ -104,13 +104,13 @@ final class StateSamples {
     }
 
     static void begin(Product product) throws Exception {
-        startPrinting(product, BEGUN, LockSamples.UNEXPIRED_LEASE);
+        startPrinting(product, PENDING_KEY, LockSamples.UNEXPIRED_LEASE);
     }
 
     static void assertStillPending(Product product) throws Exception {
         try (StateManagers managers = StateManagers.create()) {
             AtomicStateManager<Order, Event> order =
-                    new SharedStates(managers, product.states()).of(orders(print -> {}, undo -> {}), BEGUN);
+                    new SharedStates(managers, product.states()).of(orderDefinition(print -> {}, undo -> {}), PENDING_KEY);
             assertThat(order.state()).isEqualTo(Order.PAID);
             assertThat(order.fire(Event.PRINT).status())
                     .as("the same transition in another instance")
@@ -119,14 +119,14 @@ final class StateSamples {
     }
 
     static void abandon(Product product) throws Exception {
-        startPrinting(product, ABANDONED, LockSamples.EXPIRED_LEASE);
+        startPrinting(product, ABANDONED_KEY, LockSamples.EXPIRED_LEASE);
     }
 
     static void assertRolledBack(Product product) throws Exception {
         AtomicInteger rollbacks = new AtomicInteger();
         try (StateManagers managers = StateManagers.create()) {
             AtomicStateManager<Order, Event> order = new SharedStates(managers, product.states())
-                    .of(orders(print -> {}, undo -> rollbacks.incrementAndGet()), ABANDONED);
+                    .of(orderDefinition(print -> {}, undo -> rollbacks.incrementAndGet()), ABANDONED_KEY);
             assertThat(order.state()).isEqualTo(Order.PAID);
             assertThat(rollbacks).as("number of rollbacks").hasValue(1);
             order.fire(Event.PRINT).orThrow();
@@ -139,16 +139,16 @@ final class StateSamples {
      * @param remaining the time until other instances roll the transition back
      */
     private static void startPrinting(Product product, String key, Duration remaining) throws Exception {
-        AtomicReference<StoredState> printing = new AtomicReference<>();
+        AtomicReference<StoredState> stateWhilePrinting = new AtomicReference<>();
         try (StateManagers managers = StateManagers.create()) {
             AtomicStateManager<Order, Event> order = new SharedStates(managers, product.states())
-                    .of(orders(print -> printing.set(load(product, key)), undo -> {}), key);
+                    .of(orderDefinition(print -> stateWhilePrinting.set(load(product, key)), undo -> {}), key);
             order.fire(Event.PAY).orThrow();
             order.fire(Event.PRINT).orThrow();
         }
-        StoredState state = printing.get();
+        StoredState state = stateWhilePrinting.get();
         Pending pending = new Pending(Objects.requireNonNull(state.pending()).to(), remaining);
-        StoredState killed = new StoredState(
+        StoredState stateAfterKill = new StoredState(
                 state.state(),
                 state.version(),
                 state.token(),
@@ -156,7 +156,7 @@ final class StateSamples {
                 state.stamp(),
                 state.definition(),
                 pending);
-        assertThat(product.states().replace(MACHINE, key, load(product, key).stamp(), killed))
+        assertThat(product.states().replace(MACHINE_NAME, key, load(product, key).stamp(), stateAfterKill))
                 .isTrue();
     }
 
@@ -174,14 +174,14 @@ final class StateSamples {
                         .build();
                 Lease lease = locks.acquire(Resource.of("order", PAID))) {
             return new SharedStates(managers, product.states())
-                    .of(orders(print -> {}, undo -> {}), PAID, lease)
+                    .of(orderDefinition(print -> {}, undo -> {}), PAID, lease)
                     .fire(event)
                     .status();
         }
     }
 
-    private static StateDefinition<Order, Event> orders(Work<Order, Event> print, Work<Order, Event> undo) {
-        return StateDefinition.<Order, Event>named(MACHINE)
+    private static StateDefinition<Order, Event> orderDefinition(Work<Order, Event> print, Work<Order, Event> undo) {
+        return StateDefinition.<Order, Event>named(MACHINE_NAME)
                 .initial(Order.RESERVED)
                 .ends(Order.ISSUED)
                 .transition(Order.RESERVED, Order.PAID, pay -> pay.on(Event.PAY))
@@ -194,6 +194,6 @@ final class StateSamples {
 
     private static StoredState load(Product product, String key) throws Exception {
         SharedStateStore states = product.states();
-        return Objects.requireNonNull(states.load(MACHINE, key), "stored state of " + key);
+        return Objects.requireNonNull(states.load(MACHINE_NAME, key), "stored state of " + key);
     }
 }

@@ -82,8 +82,8 @@ enum StoreKind {
         @Override
         Store create(int number) throws Exception {
             if (port == 0) {
-                try (ServerSocket free = new ServerSocket(0)) {
-                    port = free.getLocalPort();
+                try (ServerSocket freePortSocket = new ServerSocket(0)) {
+                    port = freePortSocket.getLocalPort();
                 }
                 new RedisServer(port).start();
             }
@@ -106,7 +106,7 @@ enum StoreKind {
     final String sample;
 
     private final String label;
-    private int created;
+    private int createdCount;
 
     StoreKind(String label, String sample) {
         this.label = label;
@@ -122,7 +122,7 @@ enum StoreKind {
 
     /** Creates an empty store. */
     Store create() throws Exception {
-        return create(created++);
+        return create(createdCount++);
     }
 
     @Override

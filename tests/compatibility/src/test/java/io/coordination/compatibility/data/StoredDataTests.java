@@ -16,13 +16,13 @@ class StoredDataTests {
         List<Arguments> cases = new ArrayList<>();
         for (Format format : Format.all()) {
             for (StoreKind kind : StoreKind.values()) {
-                Store old = kind.create();
-                old.load(format.sample(kind));
-                Store current = kind.create();
-                current.createTables(format.writer());
-                for (Sample sample : Sample.of(old, format)) {
-                    cases.add(Arguments.of(sample, format.writer(), kind, Build.CURRENT, old));
-                    cases.add(Arguments.of(sample, Build.CURRENT, kind, format.writer(), current));
+                Store releasedStore = kind.create();
+                releasedStore.load(format.sample(kind));
+                Store currentStore = kind.create();
+                currentStore.createTables(format.writer());
+                for (Sample sample : Sample.of(releasedStore, format)) {
+                    cases.add(Arguments.of(sample, format.writer(), kind, Build.CURRENT, releasedStore));
+                    cases.add(Arguments.of(sample, Build.CURRENT, kind, format.writer(), currentStore));
                 }
             }
         }

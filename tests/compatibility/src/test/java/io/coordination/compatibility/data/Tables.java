@@ -35,21 +35,21 @@ record Tables(DataSource connections, String escapedCharacters) implements Store
             OutboxTable.SCRIPT,
             MailboxTable.SCRIPT,
             JobTable.SCRIPT);
-    private static final Pattern TABLE = Pattern.compile("create table if not exists (\\w+)");
+    private static final Pattern CREATE_TABLE_PATTERN = Pattern.compile("create table if not exists (\\w+)");
     private static final String STATEMENT_END = ";\n";
 
     @Override
     public void createTables(Build build) throws Exception {
-        run(scripts(build));
+        run(readScripts(build));
     }
 
     @Override
     public void save(Path sample, Build writer) throws Exception {
-        StringBuilder sql = new StringBuilder(scripts(writer));
+        StringBuilder sql = new StringBuilder(readScripts(writer));
         for (String name :
-                TABLE.matcher(sql).results().map(table -> table.group(1)).toList()) {
+                CREATE_TABLE_PATTERN.matcher(sql).results().map(table -> table.group(1)).toList()) {
             new JdbcTemplate(connections)
-                    .query("select * from " + name + " order by 2, 3, 1", (row, number) -> insert(name, row))
+                    .query("select * from " + name + " order by 2, 3, 1", (row, number) -> toInsertStatement(name, row))
                     .forEach(sql::append);
         }
         Files.writeString(sample, sql);
@@ -60,10 +60,10 @@ record Tables(DataSource connections, String escapedCharacters) implements Store
         run(Files.readString(sample));
     }
 
-    private static String scripts(Build build) throws Exception {
+    private static String readScripts(Build build) throws Exception {
         StringBuilder sql = new StringBuilder();
         for (String script : SCRIPTS) {
-            try (InputStream text = build.classes().getResourceAsStream(script)) {
+            try (InputStream text = build.classLoader().getResourceAsStream(script)) {
                 // Earlier releases have fewer tables
                 if (text != null) {
                     sql.append(new String(text.readAllBytes(), StandardCharsets.UTF_8));
@@ -79,7 +79,7 @@ record Tables(DataSource connections, String escapedCharacters) implements Store
         }
     }
 
-    private String insert(String table, ResultSet row) throws SQLException {
+    private String toInsertStatement(String table, ResultSet row) throws SQLException {
         List<String> values = new ArrayList<>();
         for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
             values.add(

@@ -23,16 +23,16 @@ import org.springframework.util.ClassUtils;
  */
 final class Beans {
 
-    private static final String CONFIGURATIONS = "classpath*:"
+    private static final String CONFIGURATION_CLASS_PATTERN = "classpath*:"
             + ClassUtils.classPackageAsResourcePath(CoordinationAutoConfiguration.class) + "/*Configuration*.class";
 
     private Beans() {}
 
     static Stream<Fact> facts() {
-        MetadataReaderFactory readers = new SimpleMetadataReaderFactory();
+        MetadataReaderFactory readerFactory = new SimpleMetadataReaderFactory();
         try {
-            return Arrays.stream(new PathMatchingResourcePatternResolver().getResources(CONFIGURATIONS))
-                    .map(file -> metadata(readers, file))
+            return Arrays.stream(new PathMatchingResourcePatternResolver().getResources(CONFIGURATION_CLASS_PATTERN))
+                    .map(file -> readMetadata(readerFactory, file))
                     .flatMap(type -> type.getAnnotatedMethods(ConditionalOnMissingBean.class.getName()).stream())
                     .flatMap(Beans::facts);
         } catch (IOException e) {
@@ -40,9 +40,9 @@ final class Beans {
         }
     }
 
-    private static AnnotationMetadata metadata(MetadataReaderFactory readers, Resource file) {
+    private static AnnotationMetadata readMetadata(MetadataReaderFactory readerFactory, Resource file) {
         try {
-            return readers.getMetadataReader(file).getAnnotationMetadata();
+            return readerFactory.getMetadataReader(file).getAnnotationMetadata();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -52,8 +52,8 @@ final class Beans {
         MergedAnnotation<ConditionalOnMissingBean> condition =
                 bean.getAnnotations().get(ConditionalOnMissingBean.class);
         String subject = "replaceable bean " + bean.getMethodName();
-        Optional<String[]> names = condition.getValue("name", String[].class).filter(hasAny());
-        Optional<String[]> types = condition.getValue("value", String[].class).filter(hasAny());
+        Optional<String[]> names = condition.getValue("name", String[].class).filter(isNotEmpty());
+        Optional<String[]> types = condition.getValue("value", String[].class).filter(isNotEmpty());
         return Stream.concat(
                 Arrays.stream(names.orElse(new String[0])).map(name -> new Fact(subject, "name", name)),
                 // Default to the bean's own type if the condition specifies neither a name nor a type
@@ -61,7 +61,7 @@ final class Beans {
                         .map(type -> new Fact(subject, "type", ClassUtils.getShortName(type))));
     }
 
-    private static Predicate<String[]> hasAny() {
+    private static Predicate<String[]> isNotEmpty() {
         return values -> values.length > 0;
     }
 }

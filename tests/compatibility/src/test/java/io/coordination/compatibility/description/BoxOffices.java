@@ -27,37 +27,37 @@ final class BoxOffices implements AutoCloseable {
     private static final Resource PRINTER = Resource.named("printer");
 
     private final Ports ports = new Ports(ProcessHandle.current().pid());
-    private final List<String> members = Stream.of("box-a", "box-b", "box-c")
+    private final List<String> memberArguments = Stream.of("box-a", "box-b", "box-c")
             .map(node -> "--coordination.peers.members." + node + "=ws://localhost:" + ports.next())
             .toList();
-    private final ConfigurableApplicationContext other = member(
+    private final ConfigurableApplicationContext idleInstance = startListedInstance(
             WebApplicationType.NONE,
             "--coordination.node-id=box-b",
             "--coordination.election.groups.expiry.may-lead=false");
-    private final ConfigurableApplicationContext busy = member(
+    private final ConfigurableApplicationContext busy = startListedInstance(
             WebApplicationType.SERVLET,
             "--coordination.node-id=box-a",
             "--coordination.election.groups.expiry.may-lead=true");
     private final ConfigurableApplicationContext otherDiscovered = discovered("copy-b", WebApplicationType.NONE);
     private final ConfigurableApplicationContext discovered = discovered("copy-a", WebApplicationType.SERVLET);
-    private final CountDownLatch closing = new CountDownLatch(1);
-    private final Lease printer = other.getBean(DistributedLockManager.class).acquire(PRINTER);
+    private final CountDownLatch closeLatch = new CountDownLatch(1);
+    private final Lease printer = idleInstance.getBean(DistributedLockManager.class).acquire(PRINTER);
 
     BoxOffices() throws InterruptedException {}
 
-    private ConfigurableApplicationContext member(WebApplicationType type, String... arguments) {
-        return application(type)
+    private ConfigurableApplicationContext startListedInstance(WebApplicationType type, String... arguments) {
+        return applicationBuilder(type)
                 .properties(
                         "coordination.peers.address=localhost",
                         "coordination.peers.secret=a secret for tests only",
                         "coordination.peers.workers=false",
                         "coordination.peers.fresh=true",
                         "coordination.operations.concurrency=4")
-                .run(Stream.concat(members.stream(), Stream.of(arguments)).toArray(String[]::new));
+                .run(Stream.concat(memberArguments.stream(), Stream.of(arguments)).toArray(String[]::new));
     }
 
     private static ConfigurableApplicationContext discovered(String node, WebApplicationType type) {
-        return application(type)
+        return applicationBuilder(type)
                 .run(
                         "--coordination.node-id=" + node,
                         "--coordination.store=jdbc",
@@ -66,7 +66,7 @@ final class BoxOffices implements AutoCloseable {
                         "--spring.datasource.url=jdbc:h2:mem:copies;DB_CLOSE_DELAY=-1");
     }
 
-    private static SpringApplicationBuilder application(WebApplicationType type) {
+    private static SpringApplicationBuilder applicationBuilder(WebApplicationType type) {
         return new SpringApplicationBuilder(BoxOffice.class)
                 .web(type)
                 .properties(
@@ -91,7 +91,7 @@ final class BoxOffices implements AutoCloseable {
     @SuppressWarnings("unchecked")
     ConfigurableApplicationContext busy() throws InterruptedException {
         AtomicOperationExecutor operations = busy.getBean(AtomicOperationExecutor.class);
-        operations.submit(Operation.of("sell", context -> closing.await(1, TimeUnit.HOURS))
+        operations.submit(Operation.of("sell", context -> closeLatch.await(1, TimeUnit.HOURS))
                 .withId("sell-12")
                 .withKey("12")
                 .withTimeout(null)
@@ -120,9 +120,9 @@ final class BoxOffices implements AutoCloseable {
     @Override
     public void close() {
         printer.close();
-        closing.countDown();
+        closeLatch.countDown();
         busy.close();
-        other.close();
+        idleInstance.close();
         discovered.close();
         otherDiscovered.close();
     }

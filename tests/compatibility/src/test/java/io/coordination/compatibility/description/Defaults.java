@@ -30,7 +30,7 @@ final class Defaults {
                         MessageSettings.defaults(),
                         GroupSettings.defaults())
                 .flatMap(defaults -> Arrays.stream(defaults.getClass().getRecordComponents())
-                        .map(option -> fact(
+                        .map(option -> createFact(
                                 "record",
                                 defaults.getClass(),
                                 option.getName(),
@@ -44,11 +44,11 @@ final class Defaults {
                 .flatMap(annotation -> Arrays.stream(annotation.getDeclaredMethods())
                         .filter(attribute -> attribute.getDefaultValue() != null)
                         .map(attribute ->
-                                fact("annotation", annotation, attribute.getName(), attribute.getDefaultValue())));
+                                createFact("annotation", annotation, attribute.getName(), attribute.getDefaultValue())));
         return Stream.concat(options, attributes);
     }
 
-    private static Fact fact(String kind, Class<?> type, String name, Object value) {
+    private static Fact createFact(String kind, Class<?> type, String name, Object value) {
         return new Fact(kind + " " + type.getSimpleName(), "default " + name, ObjectUtils.nullSafeToString(value));
     }
 }

@@ -15,22 +15,22 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 final class Description {
 
-    private final ConfigurableApplicationContext application;
-    private final ConfigurableApplicationContext discovered;
+    private final ConfigurableApplicationContext busyInstance;
+    private final ConfigurableApplicationContext discoveredInstance;
     private final Endpoints endpoints;
     private final SortedSet<Fact> constantFacts;
 
     Description(BoxOffices instances) throws InterruptedException {
-        this.application = instances.busy();
-        this.discovered = instances.discovered();
-        this.endpoints = new Endpoints(application);
+        this.busyInstance = instances.busy();
+        this.discoveredInstance = instances.discovered();
+        this.endpoints = new Endpoints(busyInstance);
         this.constantFacts = Stream.of(Properties.facts(), Defaults.facts(), Beans.facts())
                 .flatMap(facts -> facts)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     List<Meter.Id> meters() {
-        return Stream.of(application, discovered)
+        return Stream.of(busyInstance, discoveredInstance)
                 .flatMap(context -> context.getBean(MeterRegistry.class).getMeters().stream())
                 .map(Meter::getId)
                 .filter(meter -> meter.getName().startsWith("coordination."))
@@ -43,9 +43,9 @@ final class Description {
                         constantFacts.stream(),
                         endpoints.facts(),
                         endpoints.actions(),
-                        new Endpoints(discovered).facts(),
+                        new Endpoints(discoveredInstance).facts(),
                         Meters.facts(meters()),
-                        application.getBean(Signals.class).facts())
+                        busyInstance.getBean(Signals.class).facts())
                 .flatMap(facts -> facts)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

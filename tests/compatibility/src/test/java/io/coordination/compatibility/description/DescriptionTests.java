@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class DescriptionTests {
 
     /** The release whose jars run instead of the current version, in order to record its description. */
-    private static final String RECORD = System.getProperty("record");
+    private static final String RELEASE_TO_RECORD = System.getProperty("record");
 
     private static BoxOffices instances;
     private static Description description;
@@ -33,8 +33,8 @@ class DescriptionTests {
 
     @Test
     void releasedFactsStillHold() throws Exception {
-        if (RECORD != null) {
-            Release.write(RECORD, awaitStableFacts());
+        if (RELEASE_TO_RECORD != null) {
+            Release.write(RELEASE_TO_RECORD, awaitStableFacts());
         }
         List<Release> releases = Release.all();
 
@@ -42,7 +42,7 @@ class DescriptionTests {
         SortedSet<Fact> current = new TreeSet<>();
         await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
             current.addAll(description.facts());
-            assertThat(releases).flatMap(release -> release.brokenBy(current)).isEmpty();
+            assertThat(releases).flatMap(release -> release.findIncompatibilities(current)).isEmpty();
         });
     }
 
@@ -55,16 +55,16 @@ class DescriptionTests {
      * Waits until the facts stop changing, because members, elections and messages take a moment to report everything.
      */
     private static SortedSet<Fact> awaitStableFacts() {
-        SortedSet<Fact> last = new TreeSet<>();
+        SortedSet<Fact> previousFacts = new TreeSet<>();
         await().atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofSeconds(5))
                 .until(() -> {
                     SortedSet<Fact> latest = description.facts();
-                    boolean isSame = latest.equals(last);
-                    last.clear();
-                    last.addAll(latest);
+                    boolean isSame = latest.equals(previousFacts);
+                    previousFacts.clear();
+                    previousFacts.addAll(latest);
                     return isSame;
                 });
-        return last;
+        return previousFacts;
     }
 }

@@ -23,12 +23,12 @@ final class Endpoints {
 
     private final WebEndpointsSupplier endpoints;
     private final DistributedLockManager locks;
-    private final RestClient http;
+    private final RestClient restClient;
 
     Endpoints(ApplicationContext application) {
         endpoints = application.getBean(WebEndpointsSupplier.class);
         locks = application.getBean(DistributedLockManager.class);
-        http = RestClient.create(
+        restClient = RestClient.create(
                 "http://localhost:" + application.getEnvironment().getProperty("local.server.port") + "/actuator");
     }
 
@@ -36,36 +36,36 @@ final class Endpoints {
         return Stream.of(
                         parameters(),
                         Json.fields(
-                                "endpoint coordination", responseOf(http.get().uri("/coordination"))),
-                        Json.fields("endpoint coordinationpage", page()),
+                                "endpoint coordination", fetchJson(restClient.get().uri("/coordination"))),
+                        Json.fields("endpoint coordinationpage", fetchPage()),
                         Json.fields(
                                 "health indicator coordination",
-                                responseOf(http.get().uri("/health/coordination"))))
+                                fetchJson(restClient.get().uri("/health/coordination"))))
                 .flatMap(facts -> facts);
     }
 
     /** Invokes an action on each endpoint that supports actions. */
     Stream<Fact> actions() throws InterruptedException {
-        JsonNode retryRollback = page().path("problems")
+        JsonNode retryRollback = fetchPage().path("problems")
                 .valueStream()
                 .map(problem -> problem.path("action"))
                 .filter(action -> action.path("action").asString("").equals("undo-again"))
                 .findFirst()
                 .orElse(JsonMapper.shared().createObjectNode());
         return Stream.of(
-                        Json.fields("endpoint lockrelease", releaseByForce()),
+                        Json.fields("endpoint lockrelease", forceRelease()),
                         Json.fields("endpoint coordinationpage", post("/coordinationpage", retryRollback)),
                         Json.fields("endpoint deadletters", post("/deadletters", Map.of("subscriber", "board"))))
                 .flatMap(facts -> facts);
     }
 
-    private JsonNode page() {
-        return responseOf(http.get().uri("/coordinationpage").accept(MediaType.APPLICATION_JSON));
+    private JsonNode fetchPage() {
+        return fetchJson(restClient.get().uri("/coordinationpage").accept(MediaType.APPLICATION_JSON));
     }
 
     private JsonNode post(String path, Object body) {
-        return responseOf(
-                http.post().uri(path).contentType(MediaType.APPLICATION_JSON).body(body));
+        return fetchJson(
+                restClient.post().uri(path).contentType(MediaType.APPLICATION_JSON).body(body));
     }
 
     private Stream<Fact> parameters() {
@@ -87,7 +87,7 @@ final class Endpoints {
                 : Stream.empty();
     }
 
-    private JsonNode releaseByForce() throws InterruptedException {
+    private JsonNode forceRelease() throws InterruptedException {
         try (Lease lease = locks.acquire(TURNSTILE)) {
             return post("/lockrelease", Map.of("name", lease.resource().name()));
         }
@@ -97,7 +97,7 @@ final class Endpoints {
      * Sends the request and parses the response body, regardless of the status. An error response also has a body, but
      * it lacks the expected fields.
      */
-    private static JsonNode responseOf(RestClient.RequestHeadersSpec<?> request) {
+    private static JsonNode fetchJson(RestClient.RequestHeadersSpec<?> request) {
         return request.exchange((sent, response) -> JsonMapper.shared().readTree(response.getBody()));
     }
 }

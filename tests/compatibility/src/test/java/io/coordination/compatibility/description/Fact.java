@@ -11,7 +11,7 @@ record Fact(String subject, String aspect, String value) implements Comparable<F
 
     private static final String SEPARATOR = ": ";
 
-    static Fact read(String line) {
+    static Fact parse(String line) {
         String[] parts = line.split(SEPARATOR, 3);
         return new Fact(parts[0], parts[1], parts[2]);
     }

@@ -26,22 +26,22 @@ final class Json {
         }
         if (path.endsWith("[].details")) {
             // The keys are human-readable captions
-            return Stream.of(new Fact(subject, "field " + path, kind(value)));
+            return Stream.of(new Fact(subject, "field " + path, describeType(value)));
         }
-        Stream<Fact> inner = value.isArray()
+        Stream<Fact> nestedFacts = value.isArray()
                 ? value.valueStream().flatMap(row -> facts(subject, path + "[]", row))
                 : value.propertyStream()
-                        .flatMap(field -> facts(subject, path + "." + stableKey(field.getKey()), field.getValue()));
+                        .flatMap(field -> facts(subject, path + "." + normalizeKey(field.getKey()), field.getValue()));
         return Stream.concat(
-                Stream.of(new Fact(subject, "field " + path, path.endsWith(".thread") ? "text" : kind(value))), inner);
+                Stream.of(new Fact(subject, "field " + path, path.endsWith(".thread") ? "text" : describeType(value))), nestedFacts);
     }
 
     /** Replaces a key that is a process id with a wildcard, because process ids differ on every run. */
-    private static String stableKey(String key) {
+    private static String normalizeKey(String key) {
         return key.contains("/") ? "*" : key;
     }
 
-    private static String kind(JsonNode value) {
+    private static String describeType(JsonNode value) {
         if (!value.isString()) {
             return value.isArray() ? "list" : value.isObject() ? "object" : value.isBoolean() ? "boolean" : "number";
         }

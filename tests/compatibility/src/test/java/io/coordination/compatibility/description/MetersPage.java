@@ -15,23 +15,23 @@ import java.util.stream.Stream;
 /** The page of the manual that lists the meters. */
 final class MetersPage {
 
-    private static final Pattern NAME = Pattern.compile("## `([a-z.]+)`|`(\\.[a-z.]+)`");
+    private static final Pattern METER_NAME_PATTERN = Pattern.compile("## `([a-z.]+)`|`(\\.[a-z.]+)`");
     private static final Path SOURCES = Path.of("../../coordination-spring-boot-starter/src/main/java");
 
     private MetersPage() {}
 
     static void assertListsExactlyExistingMeters(List<Meter.Id> meters) throws IOException {
         String page = Files.readString(Path.of("../../docs/meters.md"));
-        String code = codeWithMeters();
-        List<String> listed = new ArrayList<>(List.of("coordination.operation"));
+        String code = readMeterSources();
+        List<String> documentedNames = new ArrayList<>(List.of("coordination.operation"));
         List<String> notInCode = new ArrayList<>();
         String prefix = "";
-        for (Matcher name = NAME.matcher(page); name.find(); ) {
+        for (Matcher name = METER_NAME_PATTERN.matcher(page); name.find(); ) {
             if (name.group(1) != null) {
                 prefix = name.group(1);
                 continue;
             }
-            listed.add(prefix + name.group(2));
+            documentedNames.add(prefix + name.group(2));
             // Micrometer adds this suffix to the name of an observation
             if (!code.contains(name.group(2).substring(1).replace(".active", "") + '"')) {
                 notInCode.add(name.group());
@@ -41,7 +41,7 @@ final class MetersPage {
         assertThat(meters)
                 .isNotEmpty()
                 .map(Meter.Id::getName)
-                .filteredOn(name -> !listed.contains(name))
+                .filteredOn(name -> !documentedNames.contains(name))
                 .isEmpty();
         assertThat(meters)
                 .flatMap(Meter.Id::getTags)
@@ -53,7 +53,7 @@ final class MetersPage {
      * Returns the source code that uses Micrometer. It is needed because some meters exist only after a failure, or
      * with a feature that this instance does not use.
      */
-    private static String codeWithMeters() throws IOException {
+    private static String readMeterSources() throws IOException {
         StringBuilder code = new StringBuilder();
         try (Stream<Path> files = Files.walk(SOURCES)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -16,7 +16,7 @@ final class Properties {
 
     private static final Pattern MAP_OF_STARTER_TYPE =
             Pattern.compile("java\\.util\\.Map<java\\.lang\\.String,(io\\..+)>");
-    private static final Pattern PACKAGES = Pattern.compile("\\b[a-z]+\\.");
+    private static final Pattern PACKAGE_PREFIX_PATTERN = Pattern.compile("\\b[a-z]+\\.");
 
     private Properties() {}
 
@@ -31,7 +31,7 @@ final class Properties {
             String defaultValue =
                     property.has("defaultValue") ? property.path("defaultValue").asString() : "none";
             Stream<Fact> facts = Stream.of(
-                    new Fact("property " + name, "type", PACKAGES.matcher(type).replaceAll("")),
+                    new Fact("property " + name, "type", PACKAGE_PREFIX_PATTERN.matcher(type).replaceAll("")),
                     new Fact("property " + name, "default", defaultValue));
             Matcher map = MAP_OF_STARTER_TYPE.matcher(type);
             return map.matches()
@@ -44,7 +44,7 @@ final class Properties {
 
     /** Reads a metadata file from the starter's jar, because other jars contain files with the same name. */
     private static JsonNode read(String metadata) {
-        String starter = CoordinationAutoConfiguration.class
+        String starterLocation = CoordinationAutoConfiguration.class
                 .getProtectionDomain()
                 .getCodeSource()
                 .getLocation()
@@ -52,7 +52,7 @@ final class Properties {
         URL file = Properties.class
                 .getClassLoader()
                 .resources(metadata)
-                .filter(url -> url.toString().contains(starter))
+                .filter(url -> url.toString().contains(starterLocation))
                 .findFirst()
                 .orElseThrow();
         try (InputStream in = file.openStream()) {

@@ -23,7 +23,7 @@ record Release(String name, List<Fact> facts) {
 
     private static Release read(String name) {
         try (Stream<String> lines = Files.lines(FOLDER.resolve(name).resolve(FILE))) {
-            return new Release(name, lines.map(Fact::read).toList());
+            return new Release(name, lines.map(Fact::parse).toList());
         } catch (IOException e) {
             throw new IllegalStateException(
                     "The description of " + name + " has not been recorded. See CONTRIBUTING.md.", e);
@@ -37,7 +37,7 @@ record Release(String name, List<Fact> facts) {
     }
 
     /** Returns one message for each fact that has changed. New facts do not break compatibility. */
-    List<String> brokenBy(Collection<Fact> current) {
+    List<String> findIncompatibilities(Collection<Fact> current) {
         return facts.stream()
                 .filter(fact -> !current.contains(fact))
                 .map(fact -> describe(fact, current) + ": " + remedy(fact))
@@ -45,26 +45,26 @@ record Release(String name, List<Fact> facts) {
                 .toList();
     }
 
-    private String describe(Fact lost, Collection<Fact> current) {
-        String subject = "the " + quoted(lost.subject());
+    private String describe(Fact missingFact, Collection<Fact> current) {
+        String subject = "the " + quoteLastWord(missingFact.subject());
         List<Fact> remaining = current.stream()
-                .filter(fact -> fact.subject().equals(lost.subject()))
+                .filter(fact -> fact.subject().equals(missingFact.subject()))
                 .toList();
         if (remaining.isEmpty()) {
-            return "%s of %s is gone".formatted(capitalized(subject), name);
+            return "%s of %s is gone".formatted(capitalize(subject), name);
         }
         String values = remaining.stream()
-                .filter(fact -> fact.aspect().equals(lost.aspect()))
+                .filter(fact -> fact.aspect().equals(missingFact.aspect()))
                 .map(fact -> "`" + fact.value() + "`")
                 .collect(Collectors.joining(", "));
         return values.isEmpty()
-                ? "%s of %s lost its %s".formatted(capitalized(subject), name, quoted(lost.aspect()))
+                ? "%s of %s lost its %s".formatted(capitalize(subject), name, quoteLastWord(missingFact.aspect()))
                 : "The %s of %s is %s and no longer `%s` as in %s"
-                        .formatted(quoted(lost.aspect()), subject, values, lost.value(), name);
+                        .formatted(quoteLastWord(missingFact.aspect()), subject, values, missingFact.value(), name);
     }
 
-    private static String remedy(Fact lost) {
-        String kind = lost.subject().substring(0, lost.subject().lastIndexOf(' '));
+    private static String remedy(Fact missingFact) {
+        String kind = missingFact.subject().substring(0, missingFact.subject().lastIndexOf(' '));
         return switch (kind) {
             case "meter", "observation" ->
                 "dashboards and alerts rely on it. Keep it, and use a different name for the new one.";
@@ -77,11 +77,11 @@ record Release(String name, List<Fact> facts) {
     }
 
     /** Quotes the name, which is the last word. */
-    private static String quoted(String words) {
+    private static String quoteLastWord(String words) {
         return words.replaceFirst(" (\\S+)$", " `$1`");
     }
 
-    private static String capitalized(String text) {
+    private static String capitalize(String text) {
         return Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 }

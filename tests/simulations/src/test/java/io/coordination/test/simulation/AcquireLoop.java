@@ -5,14 +5,14 @@ import io.coordination.lock.Resource;
 /** A process that repeatedly acquires and releases a lock, and records its maximum waiting time. */
 final class AcquireLoop {
 
-    private static final long HOLD = 5 * SimulatedCluster.MILLIS;
+    private static final long HOLD_NANOS = 5 * SimulatedCluster.NANOS_PER_MILLI;
 
     private final SimulatedCluster cluster;
     private final String node;
     private final Resource resource;
     private long requestedAt;
     private long maxWait;
-    private int acquired;
+    private int acquisitionCount;
 
     AcquireLoop(SimulatedCluster cluster, String node, Resource resource) {
         this.cluster = cluster;
@@ -28,8 +28,8 @@ final class AcquireLoop {
                 .acquireAsync(resource, SimulatedCluster.LONG_WAIT)
                 .thenAccept(lease -> {
                     maxWait = maxWait();
-                    acquired++;
-                    cluster.schedule(HOLD, () -> {
+                    acquisitionCount++;
+                    cluster.schedule(HOLD_NANOS, () -> {
                         lease.close();
                         start();
                     });
@@ -42,7 +42,7 @@ final class AcquireLoop {
         return requestedAt == Long.MAX_VALUE ? maxWait : Math.max(maxWait, cluster.now() - requestedAt);
     }
 
-    int acquired() {
-        return acquired;
+    int acquisitionCount() {
+        return acquisitionCount;
     }
 }

@@ -1,9 +1,9 @@
 package io.coordination.test.simulation;
 
-import static io.coordination.test.simulation.SimulatedCluster.DELAY;
+import static io.coordination.test.simulation.SimulatedCluster.DELAY_NANOS;
 import static io.coordination.test.simulation.SimulatedCluster.LEASE;
 import static io.coordination.test.simulation.SimulatedCluster.LONG_WAIT;
-import static io.coordination.test.simulation.SimulatedCluster.MILLIS;
+import static io.coordination.test.simulation.SimulatedCluster.NANOS_PER_MILLI;
 import static io.coordination.test.simulation.SimulatedCluster.voter;
 import static io.coordination.test.simulation.SimulatedCluster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,27 +26,27 @@ class PeerAvailabilityTests {
     private static final Resource SEAT = Resource.of("seat", "A-12");
 
     /** How long a voter excludes others from a lease, and how long it stays out of voting after losing its state. */
-    private static final long EXCLUSION = LEASE.toNanos() * 1_021 / 1_000;
+    private static final long EXCLUSION_NANOS = LEASE.toNanos() * 1_021 / 1_000;
 
-    private static final long RETRY = 200 * MILLIS;
+    private static final long RETRY_NANOS = 200 * NANOS_PER_MILLI;
 
     @ParameterizedTest
     @CsvSource({"3, 1", "5, 1", "5, 2"})
-    void freeLockCostsNoMoreWhileAMinorityIsDown(int voters, int down) {
+    void freeLockNeedsNoExtraMessagesWhileMinorityIsDown(int voters, int crashedVoters) {
         SimulatedCluster cluster = SimulatedCluster.of(voters, 2);
-        for (int i = 1; i <= down; i++) {
+        for (int i = 1; i <= crashedVoters; i++) {
             cluster.crash(voter(i));
         }
         TrackedAcquisition request = cluster.acquire(worker(1), SEAT);
-        assertThat(request.delays()).isEqualTo(2);
-        assertThat(cluster.sent()).isEqualTo(Map.of("Ask", voters, "Grant", voters - down));
+        assertThat(request.messageDelays()).isEqualTo(2);
+        assertThat(cluster.sent()).isEqualTo(Map.of("Ask", voters, "Grant", voters - crashedVoters));
         cluster.resetCounts();
         cluster.advance(LEASE.toNanos() / 4);
         assertThat(cluster.messages())
                 .as("the holder does not retry the unresponsive voters")
                 .isZero();
         cluster.advance(LEASE.toNanos() / 5);
-        assertThat(cluster.sent()).as("a renewal").isEqualTo(Map.of("Ask", voters, "Grant", voters - down));
+        assertThat(cluster.sent()).as("a renewal").isEqualTo(Map.of("Ask", voters, "Grant", voters - crashedVoters));
         TrackedAcquisition next = cluster.request(worker(2), SEAT);
         cluster.advance(20 * LEASE.toNanos());
         assertThat(request.lease().state()).as("renewed").isEqualTo(LeaseState.HELD);
@@ -58,13 +58,13 @@ class PeerAvailabilityTests {
      * the tie.
      */
     @Test
-    void splitVoteIsResolvedWithinFourDelays() {
+    void splitVoteIsResolvedWithinFourMessageDelays() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 0);
         cluster.crash(voter(3));
         List<TrackedAcquisition> requests = cluster.requestAll(List.of(voter(1), voter(2)), SEAT);
         assertThat(cluster.advanceUntil(
-                        () -> requests.stream().anyMatch(TrackedAcquisition::isServed), LEASE.toNanos()))
-                .isLessThanOrEqualTo(4 * DELAY);
+                        () -> requests.stream().anyMatch(TrackedAcquisition::isGranted), LEASE.toNanos()))
+                .isLessThanOrEqualTo(4 * DELAY_NANOS);
     }
 
     /** Waiters retry more often because a response is missing: after 200, 400 and 800 ms, and then every 800 ms. */
@@ -76,7 +76,7 @@ class PeerAvailabilityTests {
         cluster.request(worker(2), SEAT);
         cluster.advance(LEASE.toNanos());
         cluster.resetCounts();
-        cluster.advance(4 * 800 * MILLIS);
+        cluster.advance(4 * 800 * NANOS_PER_MILLI);
         assertThat(cluster.sentBy(worker(2))).isEqualTo(4 * 3);
     }
 
@@ -86,10 +86,10 @@ class PeerAvailabilityTests {
         cluster.acquire(worker(1), SEAT);
         cluster.advance(LEASE.toNanos());
         TrackedAcquisition next = cluster.request(worker(2), SEAT);
-        cluster.advance(MILLIS);
+        cluster.advance(NANOS_PER_MILLI);
         cluster.crash(worker(1));
-        long elapsed = cluster.advanceUntil(next::isServed, 3 * LEASE.toNanos());
-        assertThat(elapsed).isBetween(EXCLUSION - LEASE.toNanos() * 11 / 30, EXCLUSION + 2 * DELAY);
+        long elapsed = cluster.advanceUntil(next::isGranted, 3 * LEASE.toNanos());
+        assertThat(elapsed).isBetween(EXCLUSION_NANOS - LEASE.toNanos() * 11 / 30, EXCLUSION_NANOS + 2 * DELAY_NANOS);
     }
 
     @ParameterizedTest
@@ -100,10 +100,10 @@ class PeerAvailabilityTests {
         cluster.crash(voter(3));
         TrackedAcquisition request =
                 cluster.request(worker(1), SEAT, LONG_WAIT.withWaitAtMost(Duration.ofMillis(waitMillis)));
-        long elapsed = cluster.advanceUntil(request::isRefused, 2 * LEASE.toNanos() + waitMillis * MILLIS);
+        long elapsed = cluster.advanceUntil(request::isRefused, 2 * LEASE.toNanos() + waitMillis * NANOS_PER_MILLI);
         // A single attempt waits for the voters' responses, but no longer than four retry intervals.
-        assertThat(elapsed).isEqualTo(waitMillis == 0 ? 4 * RETRY : waitMillis * MILLIS);
-        assertThat(request.refused())
+        assertThat(elapsed).isEqualTo(waitMillis == 0 ? 4 * RETRY_NANOS : waitMillis * NANOS_PER_MILLI);
+        assertThat(request.refusal())
                 .isInstanceOfSatisfying(
                         LockNotAcquiredException.class,
                         refused -> assertThat(refused.reason())
@@ -126,8 +126,8 @@ class PeerAvailabilityTests {
         cluster.crash(voter(3));
         TrackedAcquisition request =
                 cluster.request(worker(1), SEAT, LONG_WAIT.withWaitAtMost(Duration.ofMillis(waitMillis)));
-        assertThat(cluster.advanceUntil(request::isRefused, LEASE.toNanos())).isEqualTo(waitMillis * MILLIS);
-        assertThat(request.refused())
+        assertThat(cluster.advanceUntil(request::isRefused, LEASE.toNanos())).isEqualTo(waitMillis * NANOS_PER_MILLI);
+        assertThat(request.refusal())
                 .isInstanceOfSatisfying(
                         LockNotAcquiredException.class,
                         refused -> assertThat(refused.reason())
@@ -164,13 +164,13 @@ class PeerAvailabilityTests {
                 cluster.cut(voter(i), worker(1));
             }
             TrackedAcquisition request = cluster.request(worker(1), SEAT);
-            cluster.advance(outage * 777 * MILLIS);
+            cluster.advance(outage * 777 * NANOS_PER_MILLI);
             cluster.restoreLinks();
-            assertThat(cluster.advanceUntil(request::isServed, LEASE.toNanos()))
-                    .isLessThanOrEqualTo(4 * RETRY + 2 * DELAY);
+            assertThat(cluster.advanceUntil(request::isGranted, LEASE.toNanos()))
+                    .isLessThanOrEqualTo(4 * RETRY_NANOS + 2 * DELAY_NANOS);
             request.lease().close();
-            cluster.advance(4 * DELAY);
-            assertThat(cluster.acquire(worker(1), SEAT).delays()).isEqualTo(2);
+            cluster.advance(4 * DELAY_NANOS);
+            assertThat(cluster.acquire(worker(1), SEAT).messageDelays()).isEqualTo(2);
         }
     }
 
@@ -186,14 +186,14 @@ class PeerAvailabilityTests {
             cluster.crash(voter(2));
             cluster.crash(voter(3));
             TrackedAcquisition request = cluster.request(worker(1), SEAT);
-            cluster.advance(outage * 777 * MILLIS);
+            cluster.advance(outage * 777 * NANOS_PER_MILLI);
             cluster.start(voter(2), 0);
             cluster.start(voter(3), 0);
-            assertThat(cluster.advanceUntil(request::isServed, 3 * LEASE.toNanos()))
-                    .isBetween(EXCLUSION, EXCLUSION + 4 * RETRY + 4 * DELAY);
+            assertThat(cluster.advanceUntil(request::isGranted, 3 * LEASE.toNanos()))
+                    .isBetween(EXCLUSION_NANOS, EXCLUSION_NANOS + 4 * RETRY_NANOS + 4 * DELAY_NANOS);
             request.lease().close();
-            cluster.advance(4 * DELAY);
-            assertThat(cluster.acquire(worker(1), SEAT).delays()).isEqualTo(2);
+            cluster.advance(4 * DELAY_NANOS);
+            assertThat(cluster.acquire(worker(1), SEAT).messageDelays()).isEqualTo(2);
         }
     }
 
@@ -210,17 +210,17 @@ class PeerAvailabilityTests {
         loop.start();
         for (int i = 1; i <= 3; i++) {
             String voter = voter(i);
-            cluster.advance(1_003 * MILLIS);
+            cluster.advance(1_003 * NANOS_PER_MILLI);
             cluster.crash(voter);
-            cluster.advance(downMillis * MILLIS);
+            cluster.advance(downMillis * NANOS_PER_MILLI);
             cluster.start(voter, 0);
             assertThat(cluster.advanceUntil(() -> cluster.isReady(voter), LEASE.toNanos()))
                     .as("time to read the state of the other voters")
-                    .isEqualTo(2 * DELAY);
+                    .isEqualTo(2 * DELAY_NANOS);
         }
-        cluster.advance(1_000 * MILLIS);
-        assertThat(loop.acquired()).isGreaterThan(100);
-        assertThat(loop.maxWait()).as("between two acquisitions").isLessThanOrEqualTo(2 * DELAY);
+        cluster.advance(1_000 * NANOS_PER_MILLI);
+        assertThat(loop.acquisitionCount()).isGreaterThan(100);
+        assertThat(loop.maxWait()).as("between two acquisitions").isLessThanOrEqualTo(2 * DELAY_NANOS);
         assertThat(held.losses()).isEmpty();
         assertThat(held.lease().state()).isEqualTo(LeaseState.HELD);
     }
@@ -230,9 +230,9 @@ class PeerAvailabilityTests {
         SimulatedCluster cluster = SimulatedCluster.of(3, 2);
         TrackedAcquisition held = cluster.acquire(worker(1), SEAT);
         TrackedAcquisition next = cluster.request(worker(2), SEAT);
-        cluster.process(worker(1)).machine.stop();
-        long elapsed = cluster.advanceUntil(next::isServed, 3 * LEASE.toNanos());
-        assertThat(elapsed).isLessThanOrEqualTo(EXCLUSION + 2 * DELAY);
+        cluster.process(worker(1)).machine.pause();
+        long elapsed = cluster.advanceUntil(next::isGranted, 3 * LEASE.toNanos());
+        assertThat(elapsed).isLessThanOrEqualTo(EXCLUSION_NANOS + 2 * DELAY_NANOS);
         cluster.process(worker(1)).machine.resume(elapsed);
         assertThat(held.lease().state()).isEqualTo(LeaseState.LOST);
         cluster.advance(LEASE.toNanos());
@@ -247,17 +247,17 @@ class PeerAvailabilityTests {
     @Test
     void suspendedVoterDoesNotVoteUntilItsQuarantineEnds() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
-        long suspended = 3_000 * MILLIS;
-        cluster.process(voter(1)).machine.stop();
-        cluster.advance(suspended);
-        cluster.process(voter(1)).machine.resume(suspended);
+        long suspensionNanos = 3_000 * NANOS_PER_MILLI;
+        cluster.process(voter(1)).machine.pause();
+        cluster.advance(suspensionNanos);
+        cluster.process(voter(1)).machine.resume(suspensionNanos);
         cluster.crash(voter(2));
         TrackedAcquisition request = cluster.request(worker(1), SEAT);
-        cluster.advance(2 * DELAY);
+        cluster.advance(2 * DELAY_NANOS);
         assertThat(cluster.isReady(voter(1))).isFalse();
-        assertThat(request.isServed()).as("served by the remaining voter alone").isFalse();
+        assertThat(request.isGranted()).as("served by the remaining voter alone").isFalse();
         long elapsed = cluster.advanceUntil(() -> cluster.isReady(voter(1)), 2 * LEASE.toNanos());
-        assertThat(elapsed).isBetween(EXCLUSION - 2 * DELAY, EXCLUSION);
-        assertThat(cluster.advanceUntil(request::isServed, LEASE.toNanos())).isLessThanOrEqualTo(4 * RETRY + 2 * DELAY);
+        assertThat(elapsed).isBetween(EXCLUSION_NANOS - 2 * DELAY_NANOS, EXCLUSION_NANOS);
+        assertThat(cluster.advanceUntil(request::isGranted, LEASE.toNanos())).isLessThanOrEqualTo(4 * RETRY_NANOS + 2 * DELAY_NANOS);
     }
 }

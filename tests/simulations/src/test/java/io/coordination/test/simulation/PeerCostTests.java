@@ -1,8 +1,8 @@
 package io.coordination.test.simulation;
 
-import static io.coordination.test.simulation.SimulatedCluster.DELAY;
+import static io.coordination.test.simulation.SimulatedCluster.DELAY_NANOS;
 import static io.coordination.test.simulation.SimulatedCluster.LEASE;
-import static io.coordination.test.simulation.SimulatedCluster.MILLIS;
+import static io.coordination.test.simulation.SimulatedCluster.NANOS_PER_MILLI;
 import static io.coordination.test.simulation.SimulatedCluster.voter;
 import static io.coordination.test.simulation.SimulatedCluster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,7 +30,7 @@ class PeerCostTests {
     void freeLockCostsOneRoundTripToEachVoter(int voters, String requester, int remoteVoters) {
         SimulatedCluster cluster = SimulatedCluster.of(voters, 1);
         TrackedAcquisition request = cluster.acquire(requester, SEAT);
-        assertThat(request.delays()).isEqualTo(2);
+        assertThat(request.messageDelays()).isEqualTo(2);
         assertThat(cluster.sent()).isEqualTo(Map.of("Ask", remoteVoters, "Grant", remoteVoters));
 
         cluster.resetCounts();
@@ -54,7 +54,7 @@ class PeerCostTests {
     void singleVoterSendsNoMessages() {
         SimulatedCluster cluster = SimulatedCluster.of(1, 0);
         TrackedAcquisition request = cluster.acquire(voter(1), SEAT);
-        assertThat(request.delays()).isZero();
+        assertThat(request.messageDelays()).isZero();
         request.lease().close();
         cluster.advance(LEASE.toNanos());
         assertThat(cluster.messages()).isZero();
@@ -70,7 +70,7 @@ class PeerCostTests {
                     .lease()
                     .close();
         }
-        cluster.advance(2 * DELAY);
+        cluster.advance(2 * DELAY_NANOS);
         cluster.resetCounts();
         cluster.advance(Duration.ofHours(1).toNanos());
         assertThat(cluster.messages()).as("while records age and are dropped").isZero();
@@ -81,7 +81,7 @@ class PeerCostTests {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
         TrackedAcquisition first = cluster.acquire(worker(1), SEAT);
         TrackedAcquisition second = cluster.request(worker(1), SEAT);
-        cluster.advance(DELAY);
+        cluster.advance(DELAY_NANOS);
         cluster.resetCounts();
         assertThat(first.handOverTo(second, cluster)).isZero();
         assertThat(cluster.messages()).isZero();
@@ -98,15 +98,15 @@ class PeerCostTests {
         "voter-1,    worker-001, 2, 2, 3",
         "voter-1,    voter-2,    1, 2, 2"
     })
-    void handoverTakesTwoDelays(String from, String to, int delays, int frees, int grants) {
+    void handoverTakesTwoMessageDelays(String from, String to, int delays, int freeMessages, int grantMessages) {
         SimulatedCluster cluster = SimulatedCluster.of(3, 2);
         TrackedAcquisition first = cluster.acquire(from, SEAT);
         TrackedAcquisition second = cluster.request(to, SEAT);
-        cluster.advance(1_000 * MILLIS);
+        cluster.advance(1_000 * NANOS_PER_MILLI);
         cluster.resetCounts();
         assertThat(first.handOverTo(second, cluster)).isEqualTo(delays);
-        cluster.advance(1_000 * MILLIS);
-        assertThat(cluster.sent()).isEqualTo(Map.of("Free", frees, "confirmation", frees, "Grant", grants));
+        cluster.advance(1_000 * NANOS_PER_MILLI);
+        assertThat(cluster.sent()).isEqualTo(Map.of("Free", freeMessages, "confirmation", freeMessages, "Grant", grantMessages));
     }
 
     @ParameterizedTest
@@ -116,15 +116,15 @@ class PeerCostTests {
         TrackedAcquisition holder = cluster.acquire(worker(1), SEAT);
         List<TrackedAcquisition> waiters = new ArrayList<>();
         for (int i = 0; i <= extraWaiters; i++) {
-            cluster.advance(MILLIS);
+            cluster.advance(NANOS_PER_MILLI);
             waiters.add(cluster.request(worker(i + 2), SEAT));
         }
-        cluster.advance(1_000 * MILLIS);
+        cluster.advance(1_000 * NANOS_PER_MILLI);
         for (TrackedAcquisition next : waiters) {
             cluster.resetCounts();
             assertThat(holder.handOverTo(next, cluster)).isEqualTo(2);
             // Let all grants arrive before the release; a late grant would cost an additional Free message.
-            cluster.advance(DELAY);
+            cluster.advance(DELAY_NANOS);
             holder = next;
             if (cluster.now() < waiters.get(0).requestedAt + LEASE.toNanos() / 4) {
                 // No keep-alives yet.
@@ -139,17 +139,17 @@ class PeerCostTests {
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 10, 100})
-    void staleBaseCostsOneWaiterAnExtraRound(int extraWaiters) {
+    void staleTokenBaseCostsOneWaiterAnExtraRoundTrip(int extraWaiters) {
         SimulatedCluster cluster = SimulatedCluster.of(3, extraWaiters + 2);
         TrackedAcquisition holder = cluster.acquire(worker(1), SEAT);
         List<TrackedAcquisition> waiters = new ArrayList<>();
         for (int i = 0; i <= extraWaiters; i++) {
             waiters.add(cluster.request(worker(i + 2), SEAT));
         }
-        cluster.advance(1_000 * MILLIS);
+        cluster.advance(1_000 * NANOS_PER_MILLI);
         cluster.resetCounts();
         assertThat(holder.handOverTo(waiters.get(0), cluster)).isEqualTo(2);
-        cluster.advance(1_000 * MILLIS);
+        cluster.advance(1_000 * NANOS_PER_MILLI);
         assertThat(cluster.sent())
                 .isEqualTo(Map.of(
                         "Free", 3, "confirmation", 3, "Grant", 3, "Stale", 3, "Ask", 3, "Queued", 3, "Wanted", 3));
@@ -164,13 +164,13 @@ class PeerCostTests {
         for (int i = 0; i < waiters; i++) {
             cluster.request(worker(i + 2), SEAT);
         }
-        cluster.advance(150 * MILLIS);
+        cluster.advance(150 * NANOS_PER_MILLI);
         // The holder is notified of the first waiter only.
-        Map<String, Integer> round = Map.of("Ask", 3 * waiters, "Queued", 3 * waiters, "Wanted", 3);
-        assertThat(cluster.sent()).as("joining the queue").isEqualTo(round);
+        Map<String, Integer> messagesPerRound = Map.of("Ask", 3 * waiters, "Queued", 3 * waiters, "Wanted", 3);
+        assertThat(cluster.sent()).as("joining the queue").isEqualTo(messagesPerRound);
         cluster.resetCounts();
-        cluster.advance(850 * MILLIS);
-        assertThat(cluster.sent()).as("the retry after 200 ms").isEqualTo(round);
+        cluster.advance(850 * NANOS_PER_MILLI);
+        assertThat(cluster.sent()).as("the retry after 200 ms").isEqualTo(messagesPerRound);
 
         cluster.resetCounts();
         cluster.advance(LEASE.toNanos());
@@ -187,9 +187,9 @@ class PeerCostTests {
         cluster.acquire(worker(1), SEAT);
         TrackedAcquisition shortWaiter =
                 cluster.request(worker(2), SEAT, SimulatedCluster.LONG_WAIT.withWaitAtMost(Duration.ofSeconds(1)));
-        cluster.advance(999 * MILLIS);
+        cluster.advance(999 * NANOS_PER_MILLI);
         cluster.resetCounts();
-        cluster.advance(1_000 * MILLIS);
+        cluster.advance(1_000 * NANOS_PER_MILLI);
         assertThat(shortWaiter.isRefused()).isTrue();
         assertThat(cluster.sent()).isEqualTo(Map.of("Free", 3, "confirmation", 3));
     }

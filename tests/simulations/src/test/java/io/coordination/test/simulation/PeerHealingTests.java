@@ -1,8 +1,8 @@
 package io.coordination.test.simulation;
 
-import static io.coordination.test.simulation.SimulatedCluster.DELAY;
+import static io.coordination.test.simulation.SimulatedCluster.DELAY_NANOS;
 import static io.coordination.test.simulation.SimulatedCluster.LEASE;
-import static io.coordination.test.simulation.SimulatedCluster.MILLIS;
+import static io.coordination.test.simulation.SimulatedCluster.NANOS_PER_MILLI;
 import static io.coordination.test.simulation.SimulatedCluster.voter;
 import static io.coordination.test.simulation.SimulatedCluster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class PeerHealingTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
-    private static final long HOLD = 50 * MILLIS;
+    private static final long HOLD_NANOS = 50 * NANOS_PER_MILLI;
     private static final int SEEDS = 60;
 
     /**
@@ -27,12 +27,12 @@ class PeerHealingTests {
      * Each live waiter then gets the lock in turn, and a missing response is requested again within four retry
      * intervals.
      */
-    private static long bound(int processes) {
-        return LEASE.toNanos() * 2_021 / 1_000 + 800 * MILLIS + processes * (HOLD + 4 * DELAY);
+    private static long timeBoundNanos(int processes) {
+        return LEASE.toNanos() * 2_021 / 1_000 + 800 * NANOS_PER_MILLI + processes * (HOLD_NANOS + 4 * DELAY_NANOS);
     }
 
     private final List<String> nodes = new ArrayList<>();
-    private int crashes;
+    private int crashCount;
 
     @Test
     void allWaitersAreServedWithinTheBoundAfterHealing() {
@@ -41,21 +41,21 @@ class PeerHealingTests {
         for (long seed = 0; seed < SEEDS; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             SimulatedCluster cluster = cluster(random);
-            boolean[] faulty = {true};
-            nodes.forEach(node -> requestRepeatedly(cluster, node, random, faulty));
-            injectFaults(cluster, random, faulty);
+            boolean[] faultsActive = {true};
+            nodes.forEach(node -> requestRepeatedly(cluster, node, random, faultsActive));
+            injectFaults(cluster, random, faultsActive);
             cluster.advance(4 * LEASE.toNanos() + random.nextLong(LEASE.toNanos()));
-            faulty[0] = false;
+            faultsActive[0] = false;
             long elapsed = healAndMeasure(cluster, random, seed);
             maxElapsed = Math.max(maxElapsed, elapsed);
-            maxShareOfBound = Math.max(maxShareOfBound, (double) elapsed / bound(nodes.size()));
+            maxShareOfBound = Math.max(maxShareOfBound, (double) elapsed / timeBoundNanos(nodes.size()));
         }
         System.out.printf(
                 "healed: %d walks, %d crashes, all served within %.2f lease durations, %.0f %% of the" + " bound%n",
-                SEEDS, crashes, (double) maxElapsed / LEASE.toNanos(), 100 * maxShareOfBound);
+                SEEDS, crashCount, (double) maxElapsed / LEASE.toNanos(), 100 * maxShareOfBound);
         assertThat(maxShareOfBound).as("share of the bound").isLessThanOrEqualTo(1);
         assertThat(maxElapsed).as("some waiters were delayed by dead processes").isGreaterThan(LEASE.toNanos());
-        assertThat(crashes).isGreaterThan(3 * SEEDS);
+        assertThat(crashCount).isGreaterThan(3 * SEEDS);
     }
 
     private long healAndMeasure(SimulatedCluster cluster, SplittableRandom random, long seed) {
@@ -71,7 +71,7 @@ class PeerHealingTests {
         requests.forEach(request -> holdAndClose(cluster, request));
         try {
             return cluster.advanceUntil(
-                    () -> requests.stream().allMatch(TrackedAcquisition::isServed), 20 * LEASE.toNanos());
+                    () -> requests.stream().allMatch(TrackedAcquisition::isGranted), 20 * LEASE.toNanos());
         } catch (AssertionError timeout) {
             throw new AssertionError("seed " + seed + ": " + timeout.getMessage(), timeout);
         }
@@ -93,8 +93,8 @@ class PeerHealingTests {
     }
 
     /** Repeatedly requests, holds and releases the lock while faults are active. */
-    private void requestRepeatedly(SimulatedCluster cluster, String node, SplittableRandom random, boolean[] faulty) {
-        if (faulty[0]) {
+    private void requestRepeatedly(SimulatedCluster cluster, String node, SplittableRandom random, boolean[] faultsActive) {
+        if (faultsActive[0]) {
             if (cluster.isRunning(node) && cluster.process(node).machine.isRunning()) {
                 holdAndClose(
                         cluster,
@@ -103,16 +103,16 @@ class PeerHealingTests {
                                 SEAT,
                                 SimulatedCluster.LONG_WAIT.withWaitAtMost(Duration.ofSeconds(1 + random.nextInt(20)))));
             }
-            cluster.schedule(random.nextLong(LEASE.toNanos()), () -> requestRepeatedly(cluster, node, random, faulty));
+            cluster.schedule(random.nextLong(LEASE.toNanos()), () -> requestRepeatedly(cluster, node, random, faultsActive));
         }
     }
 
     /** Holds the lock briefly once it is granted, and releases it when the process is able to act. */
     private static void holdAndClose(SimulatedCluster cluster, TrackedAcquisition request) {
-        cluster.schedule(5 * MILLIS, () -> {
-            if (request.isServed()) {
+        cluster.schedule(5 * NANOS_PER_MILLI, () -> {
+            if (request.isGranted()) {
                 cluster.schedule(
-                        HOLD - 5 * MILLIS,
+                        HOLD_NANOS - 5 * NANOS_PER_MILLI,
                         () -> request.process.machine.execute(
                                 () -> request.lease().close()));
             } else if (!request.isRefused()) {
@@ -121,9 +121,9 @@ class PeerHealingTests {
         });
     }
 
-    private void injectFaults(SimulatedCluster cluster, SplittableRandom random, boolean[] faulty) {
+    private void injectFaults(SimulatedCluster cluster, SplittableRandom random, boolean[] faultsActive) {
         cluster.schedule(random.nextLong(LEASE.toNanos() / 3), () -> {
-            if (!faulty[0]) {
+            if (!faultsActive[0]) {
                 return;
             }
             String node = nodes.get(random.nextInt(nodes.size()));
@@ -133,7 +133,7 @@ class PeerHealingTests {
             switch (random.nextInt(4)) {
                 case 0, 1 -> {
                     if (canAct) {
-                        crashes++;
+                        crashCount++;
                         cluster.crash(node);
                     } else if (!cluster.isRunning(node)) {
                         cluster.start(node, random.nextInt(500));
@@ -141,7 +141,7 @@ class PeerHealingTests {
                 }
                 case 2 -> {
                     if (canAct) {
-                        cluster.process(node).machine.stop();
+                        cluster.process(node).machine.pause();
                     } else if (cluster.isRunning(node)) {
                         cluster.process(node).machine.resume(0);
                     }
@@ -154,7 +154,7 @@ class PeerHealingTests {
                     }
                 }
             }
-            injectFaults(cluster, random, faulty);
+            injectFaults(cluster, random, faultsActive);
         });
     }
 }

@@ -1,8 +1,8 @@
 package io.coordination.test.simulation;
 
-import static io.coordination.test.simulation.SimulatedCluster.DELAY;
+import static io.coordination.test.simulation.SimulatedCluster.DELAY_NANOS;
 import static io.coordination.test.simulation.SimulatedCluster.LEASE;
-import static io.coordination.test.simulation.SimulatedCluster.MILLIS;
+import static io.coordination.test.simulation.SimulatedCluster.NANOS_PER_MILLI;
 import static io.coordination.test.simulation.SimulatedCluster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,32 +28,32 @@ class PeerOrderTests {
      */
     @ParameterizedTest
     @CsvSource({"0, false", "50, true", "500, true"})
-    void requestsAreServedInOrderWithinClockDifference(int clockSkewMillis, boolean overtaken) {
+    void requestsAreServedInOrderWithinClockDifference(int clockSkewMillis, boolean expectsReordering) {
         int served = 0;
         int outOfOrder = 0;
-        long maxLead = 0;
+        long maxOvertakeNanos = 0;
         for (long seed = 0; seed < 40; seed++) {
             List<TrackedAcquisition> acquisitions = runRandomRequests(new SplittableRandom(seed), clockSkewMillis);
             served += acquisitions.size();
             for (TrackedAcquisition first : acquisitions) {
-                long reached = first.requestedAt + DELAY;
+                long arrivedAt = first.requestedAt + DELAY_NANOS;
                 for (TrackedAcquisition second : acquisitions) {
-                    if (reached < second.requestedAt && second.settledAt() < first.settledAt()) {
+                    if (arrivedAt < second.requestedAt && second.completedAt() < first.completedAt()) {
                         outOfOrder++;
-                        maxLead = Math.max(maxLead, second.requestedAt - reached);
+                        maxOvertakeNanos = Math.max(maxOvertakeNanos, second.requestedAt - arrivedAt);
                     }
                 }
             }
         }
         System.out.println("clocks within " + clockSkewMillis + " ms: " + served + " served, " + outOfOrder
-                + " pairs out of order, overtaken by " + maxLead / MILLIS + " ms at most");
+                + " pairs out of order, overtaken by " + maxOvertakeNanos / NANOS_PER_MILLI + " ms at most");
         assertThat(served).isEqualTo(40 * 5 * PROCESSES);
         assertThat(outOfOrder > 0)
                 .as("requests are overtaken only if clocks differ")
-                .isEqualTo(overtaken);
-        assertThat(maxLead)
+                .isEqualTo(expectsReordering);
+        assertThat(maxOvertakeNanos)
                 .as("how much later the overtaking request was sent")
-                .isLessThanOrEqualTo(clockSkewMillis * MILLIS);
+                .isLessThanOrEqualTo(clockSkewMillis * NANOS_PER_MILLI);
     }
 
     private static List<TrackedAcquisition> runRandomRequests(SplittableRandom random, int clockSkewMillis) {
@@ -71,7 +71,7 @@ class PeerOrderTests {
         }
         cluster.advanceUntil(
                 () -> acquisitions.size() == 5 * PROCESSES
-                        && acquisitions.stream().allMatch(TrackedAcquisition::isServed),
+                        && acquisitions.stream().allMatch(TrackedAcquisition::isGranted),
                 30 * LEASE.toNanos());
         return acquisitions;
     }
@@ -84,13 +84,13 @@ class PeerOrderTests {
             SplittableRandom random,
             List<TrackedAcquisition> acquisitions) {
         if (times > 0) {
-            cluster.schedule(random.nextLong(800 * MILLIS), () -> {
+            cluster.schedule(random.nextLong(800 * NANOS_PER_MILLI), () -> {
                 TrackedAcquisition acquisition = cluster.request(node, SEAT);
                 acquisitions.add(acquisition);
                 hold(
                         cluster,
                         acquisition,
-                        random.nextLong(120 * MILLIS),
+                        random.nextLong(120 * NANOS_PER_MILLI),
                         () -> requestRepeatedly(cluster, node, times - 1, random, acquisitions));
             });
         }
@@ -98,8 +98,8 @@ class PeerOrderTests {
 
     private static void hold(
             SimulatedCluster cluster, TrackedAcquisition acquisition, long nanos, Runnable afterRelease) {
-        cluster.schedule(MILLIS, () -> {
-            if (!acquisition.isServed()) {
+        cluster.schedule(NANOS_PER_MILLI, () -> {
+            if (!acquisition.isGranted()) {
                 hold(cluster, acquisition, nanos, afterRelease);
             } else {
                 cluster.schedule(nanos, () -> {
@@ -111,32 +111,32 @@ class PeerOrderTests {
     }
 
     @Test
-    void waiterPausedForThreeKeepAlivesLosesItsPlace() {
+    void waiterPausedForThreeKeepAlivesLosesQueuePosition() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 3);
         WaiterScenario scenario = new WaiterScenario(cluster);
         cluster.advance(LEASE.toNanos());
         assertThat(scenario.holder.handOverTo(scenario.next, cluster)).isEqualTo(2);
 
         cluster.process(worker(2)).machine.resume(0);
-        cluster.advance(1_000 * MILLIS);
-        assertThat(scenario.paused.isServed()).isFalse();
+        cluster.advance(1_000 * NANOS_PER_MILLI);
+        assertThat(scenario.paused.isGranted()).isFalse();
         assertThat(scenario.next.handOverTo(scenario.paused, cluster)).isEqualTo(2);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 5, 6})
-    void brieflyPausedWaiterKeepsItsPlace(int tenthsOfLease) {
+    void brieflyPausedWaiterKeepsQueuePosition(int tenthsOfLease) {
         SimulatedCluster cluster = SimulatedCluster.of(3, 3);
         WaiterScenario scenario = new WaiterScenario(cluster);
         cluster.advance(LEASE.toNanos() * tenthsOfLease / 10);
         scenario.holder.lease().close();
-        cluster.advance(100 * MILLIS);
-        assertThat(scenario.next.isServed())
+        cluster.advance(100 * NANOS_PER_MILLI);
+        assertThat(scenario.next.isGranted())
                 .as("the lease is reserved for the paused waiter")
                 .isFalse();
         cluster.process(worker(2)).machine.resume(0);
-        cluster.advance(100 * MILLIS);
-        assertThat(scenario.paused.isServed()).isTrue();
+        cluster.advance(100 * NANOS_PER_MILLI);
+        assertThat(scenario.paused.isGranted()).isTrue();
         assertThat(scenario.paused.handOverTo(scenario.next, cluster)).isEqualTo(2);
     }
 
@@ -150,10 +150,10 @@ class PeerOrderTests {
         WaiterScenario(SimulatedCluster cluster) {
             holder = cluster.acquire(worker(1), SEAT);
             paused = cluster.request(worker(2), SEAT);
-            cluster.advance(MILLIS);
+            cluster.advance(NANOS_PER_MILLI);
             next = cluster.request(worker(3), SEAT);
-            cluster.advance(1_000 * MILLIS);
-            cluster.process(worker(2)).machine.stop();
+            cluster.advance(1_000 * NANOS_PER_MILLI);
+            cluster.process(worker(2)).machine.pause();
         }
     }
 }

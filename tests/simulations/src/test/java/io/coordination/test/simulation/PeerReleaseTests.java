@@ -1,8 +1,8 @@
 package io.coordination.test.simulation;
 
-import static io.coordination.test.simulation.SimulatedCluster.DELAY;
+import static io.coordination.test.simulation.SimulatedCluster.DELAY_NANOS;
 import static io.coordination.test.simulation.SimulatedCluster.LEASE;
-import static io.coordination.test.simulation.SimulatedCluster.MILLIS;
+import static io.coordination.test.simulation.SimulatedCluster.NANOS_PER_MILLI;
 import static io.coordination.test.simulation.SimulatedCluster.voter;
 import static io.coordination.test.simulation.SimulatedCluster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,8 +29,8 @@ class PeerReleaseTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
     private static final LockOptions ZERO_WAIT = SimulatedCluster.LONG_WAIT.withWaitAtMost(Duration.ZERO);
-    private static final long ROUND_TRIP = 2 * DELAY;
-    private static final long TIMEOUT = 800 * MILLIS;
+    private static final long ROUND_TRIP_NANOS = 2 * DELAY_NANOS;
+    private static final long TIMEOUT_NANOS = 800 * NANOS_PER_MILLI;
     private static final int CALLS = 30;
     private static final int SEEDS = 100;
 
@@ -43,25 +43,25 @@ class PeerReleaseTests {
         "4, voter-1,    voter-2",
         "5, worker-001, worker-002"
     })
-    void alternatingCallsAreNeverRefused(int voters, String slow, String fast) {
+    void alternatingCallsAreNeverRefused(int voters, String slowNode, String fastNode) {
         SimulatedCluster cluster = SimulatedCluster.of(voters, 2);
         for (int i = 1; i <= voters; i++) {
-            cluster.speedUp(slow, voter(i), -i * DELAY);
+            cluster.speedUp(slowNode, voter(i), -i * DELAY_NANOS);
         }
         for (int i = 0; i < CALLS; i++) {
-            call(cluster, i % 2 == 0 ? slow : fast);
+            acquireAndRelease(cluster, i % 2 == 0 ? slowNode : fastNode);
         }
     }
 
     @Test
     void callsOnManyInstancesAreNeverRefused() {
-        LongStream.range(0, SEEDS).forEach(PeerReleaseTests::callsOverRandomLinks);
+        LongStream.range(0, SEEDS).forEach(PeerReleaseTests::runCallsOverRandomLinks);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
     void weakenedRuleIsDetected(Mutation mutation) {
-        mutation.assertDetectedWithin(SEEDS, PeerReleaseTests::callsOverRandomLinks);
+        mutation.assertDetectedWithin(SEEDS, PeerReleaseTests::runCallsOverRandomLinks);
     }
 
     static Stream<Mutation> mutations() throws ClassNotFoundException {
@@ -82,49 +82,49 @@ class PeerReleaseTests {
     void releaseDoesNotWaitForMinority() {
         SimulatedCluster cluster = SimulatedCluster.of(7, 1);
         cluster.crash(voter(1));
-        cluster.simulateOldRelease(voter(2));
-        cluster.speedUp(worker(1), voter(3), -100 * DELAY);
-        assertThat(call(cluster, worker(1))).isEqualTo(ROUND_TRIP);
+        cluster.simulateLegacyVersion(voter(2));
+        cluster.speedUp(worker(1), voter(3), -100 * DELAY_NANOS);
+        assertThat(acquireAndRelease(cluster, worker(1))).isEqualTo(ROUND_TRIP_NANOS);
     }
 
     @Test
     void onlyFirstReleaseWaitsForOldVoters() {
-        SimulatedCluster cluster = withTwoOldVoters();
-        assertThat(call(cluster, worker(1))).isEqualTo(TIMEOUT);
-        assertThat(call(cluster, worker(1))).isZero();
-        assertThat(call(cluster, worker(1))).isZero();
+        SimulatedCluster cluster = createClusterWithTwoOldVoters();
+        assertThat(acquireAndRelease(cluster, worker(1))).isEqualTo(TIMEOUT_NANOS);
+        assertThat(acquireAndRelease(cluster, worker(1))).isZero();
+        assertThat(acquireAndRelease(cluster, worker(1))).isZero();
     }
 
     @Test
     void releasesWaitAgainForUpdatedVoter() {
-        SimulatedCluster cluster = withTwoOldVoters();
-        call(cluster, worker(1));
+        SimulatedCluster cluster = createClusterWithTwoOldVoters();
+        acquireAndRelease(cluster, worker(1));
         cluster.crash(voter(1));
         cluster.start(voter(1), 0);
         cluster.awaitRecovery();
-        assertThat(call(cluster, worker(1))).isEqualTo(ROUND_TRIP);
+        assertThat(acquireAndRelease(cluster, worker(1))).isEqualTo(ROUND_TRIP_NANOS);
     }
 
     @Test
     void onlyOneReleaseWaitsWithOldAndCrashedVoter() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
-        cluster.simulateOldRelease(voter(1));
-        call(cluster, worker(1));
+        cluster.simulateLegacyVersion(voter(1));
+        acquireAndRelease(cluster, worker(1));
         cluster.crash(voter(2));
-        assertThat(call(cluster, worker(1))).isEqualTo(TIMEOUT);
-        assertThat(call(cluster, worker(1))).isZero();
+        assertThat(acquireAndRelease(cluster, worker(1))).isEqualTo(TIMEOUT_NANOS);
+        assertThat(acquireAndRelease(cluster, worker(1))).isZero();
     }
 
     @Test
     void releasesWaitAgainAfterOutage() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
-        call(cluster, worker(1));
+        acquireAndRelease(cluster, worker(1));
         TrackedAcquisition holder = cluster.acquire(worker(1), SEAT);
         cluster.cut(voter(1), worker(1));
         cluster.cut(voter(2), worker(1));
-        assertThat(release(cluster, holder)).isEqualTo(TIMEOUT);
+        assertThat(release(cluster, holder)).isEqualTo(TIMEOUT_NANOS);
         cluster.restoreLinks();
-        assertThat(call(cluster, worker(1))).isEqualTo(ROUND_TRIP);
+        assertThat(acquireAndRelease(cluster, worker(1))).isEqualTo(ROUND_TRIP_NANOS);
     }
 
     @Test
@@ -132,9 +132,9 @@ class PeerReleaseTests {
         SimulatedCluster cluster = SimulatedCluster.of(1, 1);
         // The manager retries the release after 100 ms
         TrackedAcquisition holder = cluster.request(worker(1), SEAT, ZERO_WAIT.withLease(Duration.ofSeconds(1)));
-        cluster.advanceUntil(holder::isServed, LEASE.toNanos());
-        cluster.speedUp(worker(1), voter(1), -300 * MILLIS);
-        assertThat(release(cluster, holder)).isEqualTo(300 * MILLIS + ROUND_TRIP);
+        cluster.advanceUntil(holder::isGranted, LEASE.toNanos());
+        cluster.speedUp(worker(1), voter(1), -300 * NANOS_PER_MILLI);
+        assertThat(release(cluster, holder)).isEqualTo(300 * NANOS_PER_MILLI + ROUND_TRIP_NANOS);
     }
 
     @Test
@@ -144,14 +144,14 @@ class PeerReleaseTests {
         holder.lease().close();
         CompletableFuture<?> idle = holder.process.locks.whenIdle();
         assertThat(idle).isNotDone();
-        holder.process.member.close();
+        holder.process.leaseStore.close();
         assertThat(idle).isDone();
     }
 
-    private static SimulatedCluster withTwoOldVoters() {
+    private static SimulatedCluster createClusterWithTwoOldVoters() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
-        cluster.simulateOldRelease(voter(1));
-        cluster.simulateOldRelease(voter(2));
+        cluster.simulateLegacyVersion(voter(1));
+        cluster.simulateLegacyVersion(voter(2));
         return cluster;
     }
 
@@ -159,19 +159,19 @@ class PeerReleaseTests {
      * Acquires and releases the lock on random instances. Each direction of each link has its own delay, and one in
      * three is slow.
      */
-    private static void callsOverRandomLinks(long seed) {
+    private static void runCallsOverRandomLinks(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         SimulatedCluster cluster = SimulatedCluster.of(3 + random.nextInt(3), 2);
         List<String> nodes =
                 cluster.processes().stream().map(process -> process.id.nodeId()).toList();
         for (String from : nodes) {
             for (String to : nodes) {
-                long delay = MILLIS + random.nextLong(random.nextInt(3) == 0 ? 60 * MILLIS : MILLIS);
-                cluster.speedUp(from, to, DELAY - delay);
+                long delay = NANOS_PER_MILLI + random.nextLong(random.nextInt(3) == 0 ? 60 * NANOS_PER_MILLI : NANOS_PER_MILLI);
+                cluster.speedUp(from, to, DELAY_NANOS - delay);
             }
         }
         for (int i = 0; i < CALLS; i++) {
-            call(cluster, nodes.get(random.nextInt(nodes.size())));
+            acquireAndRelease(cluster, nodes.get(random.nextInt(nodes.size())));
         }
     }
 
@@ -179,11 +179,11 @@ class PeerReleaseTests {
      * Acquires the lock with zero wait and releases it. Returns the virtual time until the store responded to the
      * release.
      */
-    private static long call(SimulatedCluster cluster, String node) {
+    private static long acquireAndRelease(SimulatedCluster cluster, String node) {
         TrackedAcquisition acquisition = cluster.request(node, SEAT, ZERO_WAIT);
-        cluster.advanceUntil(() -> acquisition.isServed() || acquisition.isRefused(), LEASE.toNanos());
+        cluster.advanceUntil(() -> acquisition.isGranted() || acquisition.isRefused(), LEASE.toNanos());
         if (acquisition.isRefused()) {
-            throw new AssertionError("refused: " + acquisition.refused().getMessage());
+            throw new AssertionError("refused: " + acquisition.refusal().getMessage());
         }
         return release(cluster, acquisition);
     }

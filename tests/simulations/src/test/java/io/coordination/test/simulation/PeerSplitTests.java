@@ -1,7 +1,7 @@
 package io.coordination.test.simulation;
 
 import static io.coordination.test.simulation.SimulatedCluster.LEASE;
-import static io.coordination.test.simulation.SimulatedCluster.MILLIS;
+import static io.coordination.test.simulation.SimulatedCluster.NANOS_PER_MILLI;
 import static io.coordination.test.simulation.SimulatedCluster.voter;
 import static io.coordination.test.simulation.SimulatedCluster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,19 +34,19 @@ class PeerSplitTests {
         "8, false, 4, 35",
         "8, true, 4, 32",
     })
-    void everySplitIsResolvedWithinFourDelays(int requesters, boolean votersRequest, int delays, int messages) {
+    void splitVoteIsResolvedWithinFourMessageDelays(int requesters, boolean votersRequest, int delays, int messages) {
         for (int split = 0; split < requesters * requesters * requesters; split++) {
             SimulatedCluster cluster = SimulatedCluster.of(3, requesters);
-            List<String> names = new ArrayList<>();
+            List<String> requesterIds = new ArrayList<>();
             for (int i = 1; i <= requesters; i++) {
-                names.add(votersRequest && i <= 3 ? voter(i) : worker(i));
+                requesterIds.add(votersRequest && i <= 3 ? voter(i) : worker(i));
             }
-            int rest = split;
+            int remainingCombination = split;
             for (int i = 1; i <= 3; i++) {
-                cluster.speedUp(names.get(rest % requesters), voter(i), 1);
-                rest /= requesters;
+                cluster.speedUp(requesterIds.get(remainingCombination % requesters), voter(i), 1);
+                remainingCombination /= requesters;
             }
-            serveAll(cluster, names);
+            acquireAndReleaseOnAll(cluster, requesterIds);
         }
         assertThat(Math.ceil(maxDelaysToFirstGrant))
                 .as("delays until the first grant")
@@ -60,7 +60,7 @@ class PeerSplitTests {
      */
     @ParameterizedTest
     @CsvSource({"3, 0", "3, 500", "5, 0", "5, 500"})
-    void splitsResolveWithClockSkewAndFiveVoters(int voters, int clockSkewMillis) {
+    void splitVotesResolveWithClockSkewAndFiveVoters(int voters, int clockSkewMillis) {
         for (long seed = 0; seed < 60; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             SimulatedCluster cluster = new SimulatedCluster(voters);
@@ -74,17 +74,17 @@ class PeerSplitTests {
             }
             nodes.forEach(node -> cluster.start(node, random.nextInt(clockSkewMillis + 1)));
             cluster.awaitRecovery();
-            List<String> names = new ArrayList<>();
+            List<String> requesterIds = new ArrayList<>();
             for (int i = 0; i < requesters; i++) {
-                names.add(nodes.remove(random.nextInt(nodes.size())));
+                requesterIds.add(nodes.remove(random.nextInt(nodes.size())));
             }
             for (int i = 0; i < 4 * voters; i++) {
-                String requester = names.get(random.nextInt(requesters));
+                String requester = requesterIds.get(random.nextInt(requesters));
                 String voter = voter(1 + random.nextInt(voters));
                 cluster.speedUp(requester, voter, random.nextInt(4));
                 cluster.speedUp(voter, requester, random.nextInt(4));
             }
-            serveAll(cluster, names);
+            acquireAndReleaseOnAll(cluster, requesterIds);
         }
         assertThat(Math.ceil(maxDelaysToFirstGrant))
                 .as("delays until the first grant")
@@ -92,30 +92,30 @@ class PeerSplitTests {
         assertThat(maxMessages).as("messages per acquisition").isLessThanOrEqualTo(14 * voters);
     }
 
-    private void serveAll(SimulatedCluster cluster, List<String> names) {
-        List<TrackedAcquisition> acquisitions = cluster.requestAll(names, SEAT);
+    private void acquireAndReleaseOnAll(SimulatedCluster cluster, List<String> requesterIds) {
+        List<TrackedAcquisition> acquisitions = cluster.requestAll(requesterIds, SEAT);
         List<TrackedAcquisition> pending = new ArrayList<>(acquisitions);
-        cluster.advanceUntil(() -> pending.stream().anyMatch(TrackedAcquisition::isServed), LEASE.toNanos());
-        double first = acquisitions.stream()
-                .mapToDouble(TrackedAcquisition::delays)
+        cluster.advanceUntil(() -> pending.stream().anyMatch(TrackedAcquisition::isGranted), LEASE.toNanos());
+        double delaysToFirstGrant = acquisitions.stream()
+                .mapToDouble(TrackedAcquisition::messageDelays)
                 .min()
                 .orElseThrow();
-        maxDelaysToFirstGrant = Math.max(maxDelaysToFirstGrant, first);
+        maxDelaysToFirstGrant = Math.max(maxDelaysToFirstGrant, delaysToFirstGrant);
         while (!pending.isEmpty()) {
-            cluster.advanceUntil(() -> pending.stream().anyMatch(TrackedAcquisition::isServed), LEASE.toNanos());
+            cluster.advanceUntil(() -> pending.stream().anyMatch(TrackedAcquisition::isGranted), LEASE.toNanos());
             pending.stream()
-                    .filter(TrackedAcquisition::isServed)
+                    .filter(TrackedAcquisition::isGranted)
                     .forEach(acquisition -> acquisition.lease().close());
-            pending.removeIf(TrackedAcquisition::isServed);
+            pending.removeIf(TrackedAcquisition::isGranted);
         }
-        double last = acquisitions.stream()
-                .mapToDouble(TrackedAcquisition::delays)
+        double delaysToLastGrant = acquisitions.stream()
+                .mapToDouble(TrackedAcquisition::messageDelays)
                 .max()
                 .orElseThrow();
-        assertThat(last)
+        assertThat(delaysToLastGrant)
                 .as("delays until the last grant, if each holder releases immediately")
-                .isLessThanOrEqualTo(4 + 2 * names.size());
-        cluster.advance(100 * MILLIS);
-        maxMessages = Math.max(maxMessages, (cluster.messages() + names.size() - 1) / names.size());
+                .isLessThanOrEqualTo(4 + 2 * requesterIds.size());
+        cluster.advance(100 * NANOS_PER_MILLI);
+        maxMessages = Math.max(maxMessages, (cluster.messages() + requesterIds.size() - 1) / requesterIds.size());
     }
 }

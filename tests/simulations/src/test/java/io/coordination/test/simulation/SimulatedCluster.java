@@ -29,10 +29,10 @@ import java.util.stream.IntStream;
  */
 final class SimulatedCluster {
 
-    static final long MILLIS = 1_000_000;
+    static final long NANOS_PER_MILLI = 1_000_000;
 
     /** The time that one message takes to arrive. */
-    static final long DELAY = 10 * MILLIS;
+    static final long DELAY_NANOS = 10 * NANOS_PER_MILLI;
 
     static final Duration LEASE = Duration.ofSeconds(10);
 
@@ -52,7 +52,7 @@ final class SimulatedCluster {
     private final Map<String, Integer> sentBy = new TreeMap<>();
     private final Map<String, Long> speedUp = new HashMap<>();
     private final Set<String> cut = new HashSet<>();
-    private final Set<String> oldVoters = new HashSet<>();
+    private final Set<String> legacyVoters = new HashSet<>();
     private final Queue<Envelope> undelivered = new ArrayDeque<>();
     private boolean withoutDelay;
 
@@ -106,15 +106,15 @@ final class SimulatedCluster {
     /** Kills the process. Messages in flight to it are lost. */
     void crash(String node) {
         SimulatedProcess process = process(node);
-        process.machine.die();
-        process.member.close();
+        process.machine.kill();
+        process.leaseStore.close();
         running.remove(node);
-        oldVoters.remove(node);
+        legacyVoters.remove(node);
     }
 
     /** Makes a voter behave like versions 0.1 and 0.2, which do not confirm lock releases, until it crashes. */
-    void simulateOldRelease(String voter) {
-        oldVoters.add(voter);
+    void simulateLegacyVersion(String voter) {
+        legacyVoters.add(voter);
     }
 
     SimulatedProcess process(String node) {
@@ -130,7 +130,7 @@ final class SimulatedCluster {
     }
 
     boolean isReady(String node) {
-        return isRunning(node) && process(node).member.state() == PeerState.READY;
+        return isRunning(node) && process(node).leaseStore.state() == PeerState.READY;
     }
 
     /** Lets the voters wait until any earlier grants have expired. Messages sent in the meantime are not counted. */
@@ -156,11 +156,11 @@ final class SimulatedCluster {
 
     private void send(Envelope envelope) {
         String from = envelope.from().nodeId();
-        boolean confirms = envelope.message() instanceof PeerMessage.OfVoter answer && answer.confirmsFree();
-        if (confirms && oldVoters.contains(from)) {
+        boolean isConfirmation = envelope.message() instanceof PeerMessage.OfVoter answer && answer.confirmsFree();
+        if (isConfirmation && legacyVoters.contains(from)) {
             return;
         }
-        sent.merge(confirms ? "confirmation" : envelope.message().getClass().getSimpleName(), 1, Integer::sum);
+        sent.merge(isConfirmation ? "confirmation" : envelope.message().getClass().getSimpleName(), 1, Integer::sum);
         sentBy.merge(from, 1, Integer::sum);
         String link = from + ">" + envelope.to();
         if (cut.contains(link)) {
@@ -169,14 +169,14 @@ final class SimulatedCluster {
         if (withoutDelay) {
             undelivered.add(envelope);
         } else {
-            eventQueue.schedule(DELAY - speedUp.getOrDefault(link, 0L), () -> deliver(envelope));
+            eventQueue.schedule(DELAY_NANOS - speedUp.getOrDefault(link, 0L), () -> deliver(envelope));
         }
     }
 
     private void deliver(Envelope envelope) {
         SimulatedProcess to = running.get(envelope.to());
         if (to != null) {
-            to.machine.execute(() -> to.member.receive(envelope));
+            to.machine.execute(() -> to.leaseStore.receive(envelope));
         }
     }
 
@@ -231,13 +231,13 @@ final class SimulatedCluster {
 
     /** Advances time until the condition holds, up to a timeout. Returns the elapsed time. */
     long advanceUntil(BooleanSupplier condition, long timeout) {
-        long begin = eventQueue.now();
+        long startedAt = eventQueue.now();
         while (!condition.getAsBoolean()) {
-            if (!eventQueue.next(begin + timeout)) {
-                throw new AssertionError("The condition was not met within " + timeout / MILLIS + " ms");
+            if (!eventQueue.next(startedAt + timeout)) {
+                throw new AssertionError("The condition was not met within " + timeout / NANOS_PER_MILLI + " ms");
             }
         }
-        return eventQueue.now() - begin;
+        return eventQueue.now() - startedAt;
     }
 
     // ---- acquisitions
@@ -253,9 +253,9 @@ final class SimulatedCluster {
     /** Requests the resource, and advances time until it is granted. */
     TrackedAcquisition acquire(String node, Resource resource) {
         TrackedAcquisition acquisition = request(node, resource);
-        advanceUntil(acquisition::isServed, 10 * LEASE.toNanos());
+        advanceUntil(acquisition::isGranted, 10 * LEASE.toNanos());
         // Let the remaining responses arrive, which were not needed for the majority.
-        advance(2 * DELAY);
+        advance(2 * DELAY_NANOS);
         return acquisition;
     }
 

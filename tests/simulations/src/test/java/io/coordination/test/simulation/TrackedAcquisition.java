@@ -19,9 +19,9 @@ final class TrackedAcquisition {
 
     private final List<LeaseLoss> losses = new ArrayList<>();
     private final EventQueue eventQueue;
-    private long settledAt = Long.MAX_VALUE;
+    private long completedAt = Long.MAX_VALUE;
     private @Nullable Lease lease;
-    private @Nullable Throwable refused;
+    private @Nullable Throwable refusal;
 
     @SuppressWarnings("FutureReturnValueIgnored") // both outcomes are recorded
     TrackedAcquisition(SimulatedProcess process, Resource resource, LockOptions options, EventQueue eventQueue) {
@@ -29,49 +29,49 @@ final class TrackedAcquisition {
         this.eventQueue = eventQueue;
         this.requestedAt = eventQueue.now();
         process.locks.acquireAsync(resource, options).whenComplete((granted, failure) -> {
-            settledAt = eventQueue.now();
+            completedAt = eventQueue.now();
             lease = granted;
-            refused = failure;
+            refusal = failure;
             if (granted != null) {
                 granted.onLost(losses::add);
             }
         });
     }
 
-    boolean isServed() {
+    boolean isGranted() {
         return lease != null;
     }
 
     boolean isRefused() {
-        return refused != null;
+        return refusal != null;
     }
 
     Lease lease() {
         return Objects.requireNonNull(lease, "the lock has not been granted");
     }
 
-    Throwable refused() {
-        return Objects.requireNonNull(refused, "the acquisition has not been refused");
+    Throwable refusal() {
+        return Objects.requireNonNull(refusal, "the acquisition has not been refused");
     }
 
     List<LeaseLoss> losses() {
         return losses;
     }
 
-    long settledAt() {
-        return settledAt;
+    long completedAt() {
+        return completedAt;
     }
 
     /** Returns how long the acquisition took, in message delays. */
-    double delays() {
-        return (double) (settledAt - requestedAt) / SimulatedCluster.DELAY;
+    double messageDelays() {
+        return (double) (completedAt - requestedAt) / SimulatedCluster.DELAY_NANOS;
     }
 
     /** Releases the lease, and returns the number of message delays until the next waiter holds it. */
     double handOverTo(TrackedAcquisition next, SimulatedCluster cluster) {
-        long released = eventQueue.now();
+        long releasedAt = eventQueue.now();
         lease().close();
-        cluster.advanceUntil(next::isServed, 10 * SimulatedCluster.LEASE.toNanos());
-        return (double) (next.settledAt - released) / SimulatedCluster.DELAY;
+        cluster.advanceUntil(next::isGranted, 10 * SimulatedCluster.LEASE.toNanos());
+        return (double) (next.completedAt - releasedAt) / SimulatedCluster.DELAY_NANOS;
     }
 }

@@ -25,7 +25,7 @@ import org.springframework.util.ClassUtils;
  */
 class LinkageTests {
 
-    private static final JavaClasses PRODUCT = new ClassFileImporter()
+    private static final JavaClasses PRODUCT_CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.coordination");
 
@@ -33,7 +33,7 @@ class LinkageTests {
      * Each line names one of our classes, followed by the type or member that it uses. Add a line only if that code
      * never runs on Spring Boot 3.5.
      */
-    private static final String GUARDED = """
+    private static final String GUARDED_USAGES = """
             CoordinationHealthAutoConfiguration org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator
             CoordinationHealthAutoConfiguration org.springframework.boot.health.contributor.HealthIndicator
             CoordinationHealthIndicator org.springframework.boot.health.contributor.AbstractHealthIndicator
@@ -50,8 +50,8 @@ class LinkageTests {
 
     @Test
     void oldestSpringBootProvidesEverythingUsed() {
-        List<String> missing = PRODUCT.stream()
-                .flatMap(type -> Stream.concat(missingTypes(type), missingMembers(type))
+        List<String> missing = PRODUCT_CLASSES.stream()
+                .flatMap(type -> Stream.concat(findMissingTypes(type), findMissingMembers(type))
                         // Other system tests run applications without Jackson 3
                         .filter(name -> !name.startsWith("tools.jackson."))
                         // Only the compiler reads this annotation
@@ -62,7 +62,7 @@ class LinkageTests {
                 .toList();
 
         assertThat(SpringBootVersion.getVersion()).isEqualTo("3.5.0");
-        assertThat(missing).containsExactlyInAnyOrderElementsOf(GUARDED.lines().toList());
+        assertThat(missing).containsExactlyInAnyOrderElementsOf(GUARDED_USAGES.lines().toList());
     }
 
     /**
@@ -71,7 +71,7 @@ class LinkageTests {
      */
     @Test
     void nullableEndpointParametersAreOptional() {
-        assertThat(PRODUCT.stream()
+        assertThat(PRODUCT_CLASSES.stream()
                         .filter(type -> type.isMetaAnnotatedWith(Endpoint.class))
                         .flatMap(type -> type.getMethods().stream())
                         .filter(method -> Stream.of(ReadOperation.class, WriteOperation.class, DeleteOperation.class)
@@ -82,15 +82,15 @@ class LinkageTests {
                 .allMatch(parameter -> parameter.isAnnotationPresent(org.springframework.lang.Nullable.class));
     }
 
-    private static Stream<String> missingTypes(JavaClass type) {
+    private static Stream<String> findMissingTypes(JavaClass type) {
         return type.getDirectDependenciesFromSelf().stream()
                 .map(Dependency::getTargetClass)
                 .map(JavaClass::getBaseComponentType)
-                .filter(used -> !exists(used))
+                .filter(used -> !isOnClassPath(used))
                 .map(JavaClass::getName);
     }
 
-    private static Stream<String> missingMembers(JavaClass type) {
+    private static Stream<String> findMissingMembers(JavaClass type) {
         return type.getAccessesFromSelf().stream()
                 .map(JavaAccess::getTarget)
                 .filter(member -> isLibraryType(member.getOwner())
@@ -99,10 +99,10 @@ class LinkageTests {
     }
 
     private static boolean isLibraryType(JavaClass type) {
-        return !type.isArray() && !type.getName().matches("(java|io\\.coordination)\\..*") && exists(type);
+        return !type.isArray() && !type.getName().matches("(java|io\\.coordination)\\..*") && isOnClassPath(type);
     }
 
-    private static boolean exists(JavaClass type) {
+    private static boolean isOnClassPath(JavaClass type) {
         return type.isPrimitive()
                 || ClassLoader.getSystemResource(ClassUtils.convertClassNameToResourcePath(type.getName()) + ".class")
                         != null;

@@ -30,9 +30,9 @@ record Database(Server server, String url) {
     /** Returns the schema that {@code initialize-schema: always} creates in an empty database. */
     static List<String> automaticSchema(Server server) {
         return AUTOMATIC_SCHEMAS.computeIfAbsent(server, unused -> {
-            Database database = server.emptyDatabase();
+            Database database = server.createEmptyDatabase();
             AutomaticTables.create(database.dataSource());
-            return database.schema();
+            return database.describeSchema();
         });
     }
 
@@ -44,18 +44,18 @@ record Database(Server server, String url) {
         return new JdbcTemplate(dataSource());
     }
 
-    Database run(String script) {
-        return run(script, UnaryOperator.identity());
+    Database runScript(String script) {
+        return runScript(script, UnaryOperator.identity());
     }
 
     /** Runs a script as {@code spring.sql.init} does, which strips comments. */
-    Database run(String script, UnaryOperator<String> change) {
-        byte[] sql = change.apply(read(script)).getBytes(StandardCharsets.UTF_8);
+    Database runScript(String script, UnaryOperator<String> sqlTransformer) {
+        byte[] sql = sqlTransformer.apply(readResource(script)).getBytes(StandardCharsets.UTF_8);
         new ResourceDatabasePopulator(new ByteArrayResource(sql)).execute(dataSource());
         return this;
     }
 
-    static String read(String resource) {
+    static String readResource(String resource) {
         try {
             return new ClassPathResource(resource).getContentAsString(StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -64,7 +64,7 @@ record Database(Server server, String url) {
     }
 
     /** Returns one line for each column and each index of the starter's tables. */
-    List<String> schema() {
+    List<String> describeSchema() {
         return jdbc().execute((Connection connection) -> {
             TreeSet<String> lines = new TreeSet<>();
             TreeSet<String> tables = new TreeSet<>();

@@ -38,17 +38,17 @@ import org.springframework.context.ConfigurableApplicationContext;
 @ExtendWith(OutputCaptureExtension.class)
 class MigrationToolsTests {
 
-    private static final String FLYWAY = "spring.profiles.active=flyway";
+    private static final String FLYWAY_PROFILE = "spring.profiles.active=flyway";
 
     @ImportAutoConfiguration({
         DataSourceAutoConfiguration.class,
         FlywayAutoConfiguration.class,
         LiquibaseAutoConfiguration.class
     })
-    static class OnlyMigrations {}
+    static class MigrationsOnlyConfiguration {}
 
     private static void migrate(Database database, String... properties) {
-        Shop.start(database, List.of(OnlyMigrations.class), properties).close();
+        Shop.start(database, List.of(MigrationsOnlyConfiguration.class), properties).close();
     }
 
     @Test
@@ -60,9 +60,9 @@ class MigrationToolsTests {
                 .toList();
 
         assertThat(examples).hasSize(3);
-        assertThat(Database.read("application-flyway.yaml")).contains(examples.get(0));
-        assertThat(Database.read("application-rollback.yaml")).contains(examples.get(1));
-        assertThat(Database.read("db/changelog/db.changelog-master.yaml")).contains(examples.get(2));
+        assertThat(Database.readResource("application-flyway.yaml")).contains(examples.get(0));
+        assertThat(Database.readResource("application-rollback.yaml")).contains(examples.get(1));
+        assertThat(Database.readResource("db/changelog/db.changelog-master.yaml")).contains(examples.get(2));
     }
 
     @ParameterizedTest
@@ -77,13 +77,13 @@ class MigrationToolsTests {
         "liquibase, MYSQL, false"
     })
     void everyFeatureWorksOnFirstStartup(String tool, Server server, boolean isLazy, CapturedOutput output) {
-        Database database = server.emptyDatabase();
-        try (ConfigurableApplicationContext started = Shop.start(
+        Database database = server.createEmptyDatabase();
+        try (ConfigurableApplicationContext context = Shop.start(
                 database,
                 List.of(EarlyBean.class, Shop.class),
                 "spring.profiles.active=" + tool,
                 "spring.main.lazy-initialization=" + isLazy)) {
-            Shop shop = started.getBean(Shop.class);
+            Shop shop = context.getBean(Shop.class);
             shop.reserve();
             shop.write();
             shop.sell();
@@ -92,11 +92,11 @@ class MigrationToolsTests {
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(shop.done())
                             .containsExactlyInAnyOrder("lock", "fence", "inbox", "once", "operation", "job"));
-            assertThat(beansWithTables(started.getBeanFactory()))
+            assertThat(findBeansThatUseTables(context.getBeanFactory()))
                     .contains("coordinationNodeIdClaim", "coordinationJobStore", "coordinationMailbox")
-                    .allMatch(bean -> dependsOnMigrations(started.getBeanFactory(), bean));
+                    .allMatch(bean -> hasMigrationDependency(context.getBeanFactory(), bean));
         }
-        assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
+        assertThat(database.describeSchema()).isEqualTo(Database.automaticSchema(server));
         assertThat(output).doesNotContain("from the jar of the starter");
     }
 
@@ -104,7 +104,7 @@ class MigrationToolsTests {
      * Returns the beans that use tables. They suppress some failures, so using a table before the migration might go
      * unnoticed.
      */
-    private static List<String> beansWithTables(ConfigurableListableBeanFactory beans) {
+    private static List<String> findBeansThatUseTables(ConfigurableListableBeanFactory beans) {
         Pattern types = Pattern.compile(
                 "io\\.coordination\\.(jdbc\\.\\w+|.*\\.(TableInitializerBean|LockConnections|JdbcWakeUps|NodeIdClaim|FallbackJobStore))");
         return Stream.of(beans.getSingletonNames())
@@ -114,7 +114,7 @@ class MigrationToolsTests {
                 .toList();
     }
 
-    private static boolean dependsOnMigrations(ConfigurableListableBeanFactory beans, String bean) {
+    private static boolean hasMigrationDependency(ConfigurableListableBeanFactory beans, String bean) {
         Set<String> earlier = new HashSet<>();
         addDependencies(beans, bean, earlier);
         return earlier.contains("flywayInitializer") || earlier.contains("liquibase");
@@ -129,14 +129,14 @@ class MigrationToolsTests {
     }
 
     @Test
-    void withRedisStateLocationIsChosenAfterMigration(CapturedOutput output) {
-        try (ConfigurableApplicationContext started = Shop.start(
-                Server.H2.emptyDatabase(),
+    void stateStoreIsChosenAfterMigrationWithRedis(CapturedOutput output) {
+        try (ConfigurableApplicationContext context = Shop.start(
+                Server.H2.createEmptyDatabase(),
                 List.of(EarlyBean.class, Shop.class),
-                FLYWAY,
+                FLYWAY_PROFILE,
                 "coordination.store=redis",
                 "spring.data.redis.port=" + RealRedis.connections().getPort())) {
-            assertThat(started.getBeansOfType(SharedStateStore.class)).hasSize(1);
+            assertThat(context.getBeansOfType(SharedStateStore.class)).hasSize(1);
             assertThat(output).contains("Shared states stay in the database");
         }
     }
@@ -144,11 +144,11 @@ class MigrationToolsTests {
     @ParameterizedTest
     @CsvSource({"flyway, POSTGRESQL", "flyway, MYSQL", "liquibase, POSTGRESQL", "liquibase, MARIADB"})
     void existingTablesAreAdoptedWithTheirRows(String tool, Server server) {
-        Database database = server.emptyDatabase();
+        Database database = server.createEmptyDatabase();
         if (tool.equals("flyway")) {
             migrate(database, "spring.flyway.enabled=true");
         }
-        assertThat(database.schema())
+        assertThat(database.describeSchema())
                 .as("without the configuration from the manual")
                 .isEmpty();
         AutomaticTables.create(database.dataSource());
@@ -158,21 +158,21 @@ class MigrationToolsTests {
         migrate(database, "spring.profiles.active=" + tool);
         migrate(database, "spring.profiles.active=" + tool);
 
-        assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
+        assertThat(database.describeSchema()).isEqualTo(Database.automaticSchema(server));
         assertThat(database.jdbc().queryForList("select token from coordination_fence", Long.class))
                 .containsExactly(7L);
     }
 
     @Test
-    void applicationKeepsAllVersionNumbers(@TempDir Path later) throws IOException {
-        Database database = Server.H2.emptyDatabase();
-        migrate(database, FLYWAY);
-        Files.writeString(later.resolve("V2__sales.sql"), "create table sale (id bigint primary key);");
+    void starterMigrationsUseNoVersionNumbers(@TempDir Path laterMigrations) throws IOException {
+        Database database = Server.H2.createEmptyDatabase();
+        migrate(database, FLYWAY_PROFILE);
+        Files.writeString(laterMigrations.resolve("V2__sales.sql"), "create table sale (id bigint primary key);");
 
         migrate(
                 database,
-                FLYWAY,
-                "spring.flyway.locations=classpath:db/migration,classpath:io/coordination/jdbc/h2,filesystem:" + later);
+                FLYWAY_PROFILE,
+                "spring.flyway.locations=classpath:db/migration,classpath:io/coordination/jdbc/h2,filesystem:" + laterMigrations);
 
         assertThat(database.jdbc()
                         .queryForList(
@@ -182,9 +182,9 @@ class MigrationToolsTests {
     }
 
     @Test
-    void rollbackStartsIfMissingMigrationsAreIgnored() {
-        Database database = Server.H2.emptyDatabase();
-        migrate(database, FLYWAY);
+    void olderReleaseStartsIfMissingMigrationsAreIgnored() {
+        Database database = Server.H2.createEmptyDatabase();
+        migrate(database, FLYWAY_PROFILE);
 
         assertThatThrownBy(() -> migrate(database, "spring.flyway.enabled=true"))
                 .hasMessageContaining("coordination tables");
@@ -194,26 +194,26 @@ class MigrationToolsTests {
     /** An earlier release has the same file with fewer tables. */
     @Test
     void releasesWithDifferentTablesStartInAnyOrder(@TempDir Path earlier) throws IOException {
-        Database database = Server.POSTGRESQL.emptyDatabase();
+        Database database = Server.POSTGRESQL.createEmptyDatabase();
         Files.writeString(
-                earlier.resolve("R__coordination_tables.sql"), Database.read(Server.POSTGRESQL.releaseScript("0.1")));
+                earlier.resolve("R__coordination_tables.sql"), Database.readResource(Server.POSTGRESQL.releaseScript("0.1")));
         String earlierRelease = "spring.flyway.locations=classpath:db/migration,filesystem:" + earlier;
 
-        migrate(database, FLYWAY, earlierRelease);
-        migrate(database, FLYWAY);
-        migrate(database, FLYWAY, earlierRelease);
+        migrate(database, FLYWAY_PROFILE, earlierRelease);
+        migrate(database, FLYWAY_PROFILE);
+        migrate(database, FLYWAY_PROFILE, earlierRelease);
 
-        assertThat(database.schema()).isEqualTo(Database.automaticSchema(Server.POSTGRESQL));
+        assertThat(database.describeSchema()).isEqualTo(Database.automaticSchema(Server.POSTGRESQL));
     }
 
     @ParameterizedTest
     @EnumSource
     void flywayRunsCopiesOfReleaseScripts(Server server, @TempDir Path folder) throws IOException {
-        Database database = server.emptyDatabase();
+        Database database = server.createEmptyDatabase();
         for (int minor = 1; minor <= 3; minor++) {
             Files.writeString(
                     folder.resolve("V" + minor + "__coordination.sql"),
-                    Database.read(server.releaseScript("0." + minor)));
+                    Database.readResource(server.releaseScript("0." + minor)));
         }
 
         Flyway.configure()
@@ -222,6 +222,6 @@ class MigrationToolsTests {
                 .load()
                 .migrate();
 
-        assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
+        assertThat(database.describeSchema()).isEqualTo(Database.automaticSchema(server));
     }
 }

@@ -52,28 +52,28 @@ class MissingTablesTests {
      */
     private record TableUsage(String feature, String table, String column, ThrowingCallable call) {}
 
-    private static List<TableUsage> usages(ConfigurableApplicationContext started, Database database, String prefix) {
-        Shop shop = started.getBean(Shop.class);
-        Inbox inbox = started.getBean(Inbox.class);
+    private static List<TableUsage> listTableUsages(ConfigurableApplicationContext context, Database database, String prefix) {
+        Shop shop = context.getBean(Shop.class);
+        Inbox inbox = context.getBean(Inbox.class);
         MessageId message = new MessageId(new ProcessId("box", 1), 1);
         // The application's own beans would use notifications on PostgreSQL, and fall back to memory for a minute
         var mailbox = new TableMailbox(database.dataSource(), new MailboxTable(prefix + "mailbox"), TIMEOUT);
         var jobs = new JdbcJobStore(database.dataSource(), new JobTable(prefix + "job", ""), TIMEOUT);
         return List.of(
                 new TableUsage("locks", "lock", "lease_until", shop::reserve),
-                new TableUsage("discovery", "lock", "lease_until", started.getBean(Registry.class)::list),
+                new TableUsage("discovery", "lock", "lease_until", context.getBean(Registry.class)::list),
                 new TableUsage("fencing", "fence", "token", shop::write),
                 new TableUsage(
                         "states",
                         "state",
                         "stamp",
-                        () -> started.getBean(SharedStateStore.class).load("order", "1")),
+                        () -> context.getBean(SharedStateStore.class).load("order", "1")),
                 new TableUsage("inbox", "inbox", "last_number", () -> inbox.handleOnce("board", message, () -> {})),
                 new TableUsage("inbox senders", "inbox", "sender", inbox::senders),
                 new TableUsage("outbox", "outbox", "topic", shop::sell),
                 new TableUsage("durable topics", "outbox_log", "payload", shop::sell),
                 new TableUsage(
-                        "listeners", "outbox_cursor", "seen_at", started.getBean(DurableListeners.class)::backlogs),
+                        "listeners", "outbox_cursor", "seen_at", context.getBean(DurableListeners.class)::backlogs),
                 new TableUsage(
                         "mailbox", "mailbox", "packet", () -> mailbox.send(List.of(new Packet("other", "text")))),
                 new TableUsage("intents", "operation", "arguments", shop::charge),
@@ -84,9 +84,9 @@ class MissingTablesTests {
     @ParameterizedTest
     @CsvSource({"H2, coordination_", "POSTGRESQL, shop_", "MARIADB, coordination_", "MYSQL, shop_"})
     void runningApplicationReportsRemedy(Server server, String prefix) {
-        Database database = withTables(server, prefix);
-        try (ConfigurableApplicationContext started = start(database, prefix)) {
-            for (TableUsage usage : usages(started, database, prefix)) {
+        Database database = createDatabaseWithTables(server, prefix);
+        try (ConfigurableApplicationContext context = start(database, prefix)) {
+            for (TableUsage usage : listTableUsages(context, database, prefix)) {
                 assertMissingTableIsReported(database, prefix, usage);
                 assertMissingColumnIsReported(database, prefix, usage);
             }
@@ -96,16 +96,16 @@ class MissingTablesTests {
     private static void assertMissingTableIsReported(Database database, String prefix, TableUsage usage) {
         String table = prefix + usage.table();
         database.jdbc().execute("alter table " + table + " rename to away");
-        Throwable failure = failureOf(usage);
+        Throwable failure = catchFailure(usage);
         database.jdbc().execute("alter table away rename to " + table);
 
-        assertThat(failure).as(usage.feature()).message().contains(advice(database.server(), prefix, usage.table()));
+        assertThat(failure).as(usage.feature()).message().contains(expectedAdvice(database.server(), prefix, usage.table()));
     }
 
     private static void assertMissingColumnIsReported(Database database, String prefix, TableUsage usage) {
         String rename = "alter table " + prefix + usage.table() + " rename column ";
         database.jdbc().execute(rename + usage.column() + " to away");
-        Throwable failure = failureOf(usage);
+        Throwable failure = catchFailure(usage);
         database.jdbc().execute(rename + "away to " + usage.column());
 
         assertThat(failure)
@@ -123,7 +123,7 @@ class MissingTablesTests {
      * Returns the failure of the call. For a durable operation, returns the cause, because the exception itself only
      * reports the outcome.
      */
-    private static Throwable failureOf(TableUsage usage) {
+    private static Throwable catchFailure(TableUsage usage) {
         Throwable failure = catchThrowable(usage.call());
         return failure instanceof DurableOperationException ? failure.getCause() : failure;
     }
@@ -140,34 +140,34 @@ class MissingTablesTests {
         "H2, shop_, operation_lock"
     })
     void startupFailsWithoutRequiredTable(Server server, String prefix, String table) {
-        Database database = withTables(server, prefix);
+        Database database = createDatabaseWithTables(server, prefix);
         database.jdbc().execute("drop table " + prefix + table);
 
         Throwable failure = catchThrowable(() -> start(database, prefix).close());
 
         assertThat(NestedExceptionUtils.getMostSpecificCause(failure))
                 .message()
-                .contains(advice(server, prefix, table));
+                .contains(expectedAdvice(server, prefix, table));
     }
 
     @Test
     void missingOptionalTablesLogWarning(CapturedOutput output) {
-        Database database = withTables(Server.MARIADB, "shop_");
+        Database database = createDatabaseWithTables(Server.MARIADB, "shop_");
         database.jdbc().execute("drop table shop_job, shop_mailbox");
 
-        try (ConfigurableApplicationContext started = start(database, "shop_")) {
-            Object unused = started.getBean(ScheduledJobs.class).statuses();
-            unused = catchThrowable(() -> started.getBean(TableMailbox.class).poll());
+        try (ConfigurableApplicationContext context = start(database, "shop_")) {
+            Object unused = context.getBean(ScheduledJobs.class).statuses();
+            unused = catchThrowable(() -> context.getBean(TableMailbox.class).poll());
         }
 
         assertThat(output.getAll().lines().filter(line -> line.contains("WARN")))
-                .anyMatch(line -> line.contains(advice(Server.MARIADB, "shop_", "job")))
-                .anyMatch(line -> line.contains(advice(Server.MARIADB, "shop_", "mailbox")));
+                .anyMatch(line -> line.contains(expectedAdvice(Server.MARIADB, "shop_", "job")))
+                .anyMatch(line -> line.contains(expectedAdvice(Server.MARIADB, "shop_", "mailbox")));
     }
 
     @Test
     void missingCreatePrivilegeErrorNamesScript() {
-        Database database = Server.POSTGRESQL.emptyDatabase();
+        Database database = Server.POSTGRESQL.createEmptyDatabase();
         database.jdbc().execute("revoke create on schema public from public; create role guest login");
         Database asGuest = new Database(Server.POSTGRESQL, database.url().replace("user=postgres", "user=guest"));
 
@@ -177,15 +177,15 @@ class MissingTablesTests {
                 .contains("could not be created. Create it with " + Server.POSTGRESQL.allTablesScript());
     }
 
-    private static String advice(Server server, String prefix, String table) {
-        String first = table.split("_")[0];
+    private static String expectedAdvice(Server server, String prefix, String table) {
+        String baseName = table.split("_")[0];
         return "table " + prefix + table + " is missing. Create it with " + server.allTablesScript()
                 + " from the jar of the starter. "
-                + (prefix.equals("shop_") ? "Replace coordination_" + first + " with shop_" + first + " in" : "Or set");
+                + (prefix.equals("shop_") ? "Replace coordination_" + baseName + " with shop_" + baseName + " in" : "Or set");
     }
 
-    private static Database withTables(Server server, String prefix) {
-        return server.emptyDatabase().run(server.allTablesScript(), sql -> sql.replace("coordination_", prefix));
+    private static Database createDatabaseWithTables(Server server, String prefix) {
+        return server.createEmptyDatabase().runScript(server.allTablesScript(), sql -> sql.replace("coordination_", prefix));
     }
 
     private static ConfigurableApplicationContext start(Database database, String prefix) {

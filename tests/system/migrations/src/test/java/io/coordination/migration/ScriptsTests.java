@@ -25,7 +25,7 @@ class ScriptsTests {
     @ParameterizedTest
     @EnumSource
     void oneScriptCreatesAllTables(Server server) {
-        assertThat(server.emptyDatabase().run(server.allTablesScript()).schema())
+        assertThat(server.createEmptyDatabase().runScript(server.allTablesScript()).describeSchema())
                 .isEqualTo(Database.automaticSchema(server))
                 .contains("coordination_outbox_delivery unique key_id log_position")
                 .anyMatch(line -> line.startsWith("coordination_job state "));
@@ -34,18 +34,18 @@ class ScriptsTests {
     @ParameterizedTest
     @EnumSource
     void releaseScriptsCreateAllTables(Server server) {
-        Database database = server.emptyDatabase();
-        List.of("0.1", "0.2", "0.3").forEach(release -> database.run(server.releaseScript(release)));
+        Database database = server.createEmptyDatabase();
+        List.of("0.1", "0.2", "0.3").forEach(release -> database.runScript(server.releaseScript(release)));
 
-        assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
+        assertThat(database.describeSchema()).isEqualTo(Database.automaticSchema(server));
     }
 
     @ParameterizedTest
     @EnumSource
     void oneScriptUpdatesTablesOfRelease02(Server server) throws IOException {
-        Database database = createdBy("0.2", server).run(server.releaseScript("0.3"));
+        Database database = createDatabaseOfRelease("0.2", server).runScript(server.releaseScript("0.3"));
 
-        assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
+        assertThat(database.describeSchema()).isEqualTo(Database.automaticSchema(server));
     }
 
     /**
@@ -56,22 +56,22 @@ class ScriptsTests {
     @EnumSource
     void tablesOfRelease01GetNoApplicationColumn(Server server) throws IOException {
         Database database =
-                createdBy("0.1", server).run(server.releaseScript("0.2")).run(server.releaseScript("0.3"));
+                createDatabaseOfRelease("0.1", server).runScript(server.releaseScript("0.2")).runScript(server.releaseScript("0.3"));
         List<String> expected = Database.automaticSchema(server).stream()
                 .filter(line -> !line.matches("coordination_(lock|fence|state) application .*"))
                 .toList();
-        assertThat(database.schema()).isEqualTo(expected);
+        assertThat(database.describeSchema()).isEqualTo(expected);
 
-        AutomaticTables.create(database.run(server.allTablesScript()).dataSource());
-        assertThat(database.schema()).isEqualTo(expected);
+        AutomaticTables.create(database.runScript(server.allTablesScript()).dataSource());
+        assertThat(database.describeSchema()).isEqualTo(expected);
     }
 
     @Test
     void psqlRunsTheScripts() throws Exception {
         Path psql = ServerProgram.POSTGRESQL.find().resolveSibling("psql");
-        Database database = Server.POSTGRESQL.emptyDatabase();
+        Database database = Server.POSTGRESQL.createEmptyDatabase();
 
-        runAll(
+        runScriptsWithClient(
                 database,
                 psql.toString(),
                 "-X",
@@ -82,11 +82,11 @@ class ScriptsTests {
 
     @Test
     void mariaDbClientRunsTheScripts() throws Exception {
-        Database database = Server.MARIADB.emptyDatabase();
+        Database database = Server.MARIADB.createEmptyDatabase();
         Path client = Path.of(database.jdbc().queryForObject("select @@basedir", String.class), "bin", "mariadb");
         URI address = address(database);
 
-        runAll(
+        runScriptsWithClient(
                 database,
                 client.toString(),
                 "--no-defaults",
@@ -105,7 +105,7 @@ class ScriptsTests {
      * Runs the scripts with a command-line client. The all-tables script runs when some tables already exist, and the
      * last release script runs when all of them exist.
      */
-    private static void runAll(Database database, String... command) throws Exception {
+    private static void runScriptsWithClient(Database database, String... command) throws Exception {
         Server server = database.server();
         Process client = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (OutputStream input = client.getOutputStream()) {
@@ -120,10 +120,10 @@ class ScriptsTests {
         String output = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(client.waitFor()).as(output).isZero();
-        assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
+        assertThat(database.describeSchema()).isEqualTo(Database.automaticSchema(server));
     }
 
-    private static Database createdBy(String release, Server server) throws IOException {
+    private static Database createDatabaseOfRelease(String release, Server server) throws IOException {
         ResourceDatabasePopulator scripts = new ResourceDatabasePopulator();
         // Keep the comments, as that release does, because MySQL and MariaDB execute them
         scripts.setBlockCommentStartDelimiter("/*-");
@@ -135,7 +135,7 @@ class ScriptsTests {
                         new ByteArrayResource(jar.getInputStream(script).readAllBytes()));
             }
         }
-        Database database = server.emptyDatabase();
+        Database database = server.createEmptyDatabase();
         scripts.execute(database.dataSource());
         return database;
     }

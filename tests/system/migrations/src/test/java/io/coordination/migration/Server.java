@@ -14,7 +14,7 @@ import org.springframework.util.function.SingletonSupplier;
 enum Server {
     H2 {
         @Override
-        String create(String name) {
+        String createDatabase(String name) {
             return "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1;DEFAULT_LOCK_TIMEOUT=60000;USER=sa";
         }
     },
@@ -22,7 +22,7 @@ enum Server {
         private final SingletonSupplier<EmbeddedPostgres> server = SingletonSupplier.of(Server::startPostgres);
 
         @Override
-        String create(String name) {
+        String createDatabase(String name) {
             new JdbcTemplate(server.obtain().getPostgresDatabase()).execute("create database " + name);
             return server.obtain().getJdbcUrl("postgres", name);
         }
@@ -32,25 +32,25 @@ enum Server {
                 SingletonSupplier.of(() -> MariaDb.start().getUrl());
 
         @Override
-        String create(String name) {
+        String createDatabase(String name) {
             return url.obtain().replace("/coordination?", "/" + name + "?");
         }
     },
     MYSQL {
         @Override
-        String create(String name) {
+        String createDatabase(String name) {
             // Liquibase's own history table has no primary key
             return MySql.url(name) + "&sessionVariables=sql_require_primary_key=off";
         }
     };
 
-    private static final AtomicInteger DATABASES = new AtomicInteger();
+    private static final AtomicInteger DATABASE_COUNTER = new AtomicInteger();
 
     /** Creates a database, and returns its URL including the user. */
-    abstract String create(String name);
+    abstract String createDatabase(String name);
 
-    Database emptyDatabase() {
-        return new Database(this, create("shop" + DATABASES.incrementAndGet()));
+    Database createEmptyDatabase() {
+        return new Database(this, createDatabase("shop" + DATABASE_COUNTER.incrementAndGet()));
     }
 
     String allTablesScript() {

@@ -30,11 +30,11 @@ class Shop {
 
     private final Set<String> done = ConcurrentHashMap.newKeySet();
     private final JdbcFencingGuard guard;
-    private final CrossInstanceSynchronizer messages;
+    private final CrossInstanceSynchronizer synchronizer;
 
-    Shop(JdbcFencingGuard guard, CrossInstanceSynchronizer messages) {
+    Shop(JdbcFencingGuard guard, CrossInstanceSynchronizer synchronizer) {
         this.guard = guard;
-        this.messages = messages;
+        this.synchronizer = synchronizer;
     }
 
     /**
@@ -76,7 +76,7 @@ class Shop {
 
     @Transactional
     public void sell() {
-        Object unused = messages.publish("sales", "A-12");
+        Object unused = synchronizer.publish("sales", "A-12");
     }
 
     @CausalListener(topic = "sales", name = "board", exactlyOnce = true)

@@ -36,27 +36,27 @@ class StatesInRedisTests {
 
     @Test
     void emptyTableLeavesStatesInRedis() throws Exception {
-        Database database = Server.H2.emptyDatabase();
-        Object unused = inRedis("first").replace("order", "1", "", PAID);
-        database.run(Server.H2.allTablesScript());
+        Database database = Server.H2.createEmptyDatabase();
+        Object unused = createRedisStore("first").replace("order", "1", "", PAID);
+        database.runScript(Server.H2.allTablesScript());
 
-        try (ConfigurableApplicationContext started = start(database, "first")) {
-            assertThat(started.getBean(SharedStateStore.class).load("order", "1"))
+        try (ConfigurableApplicationContext context = start(database, "first")) {
+            assertThat(context.getBean(SharedStateStore.class).load("order", "1"))
                     .isEqualTo(PAID);
         }
     }
 
     @Test
     void tableWithStatesStaysInUse() throws Exception {
-        Database database = Server.H2.emptyDatabase().run(Server.H2.allTablesScript());
-        try (ConfigurableApplicationContext started = start(database, "second")) {
-            Object unused = started.getBean(SharedStateStore.class).replace("order", "1", "", PAID);
+        Database database = Server.H2.createEmptyDatabase().runScript(Server.H2.allTablesScript());
+        try (ConfigurableApplicationContext context = start(database, "second")) {
+            Object unused = context.getBean(SharedStateStore.class).replace("order", "1", "", PAID);
         }
-        assertThat(inRedis("second").hasStates()).isFalse();
-        Object unused = inRedis("second").replace("order", "2", "", PAID);
+        assertThat(createRedisStore("second").hasStates()).isFalse();
+        Object unused = createRedisStore("second").replace("order", "2", "", PAID);
 
-        try (ConfigurableApplicationContext started = start(database, "second")) {
-            assertThat(started.getBean(SharedStateStore.class).load("order", "1"))
+        try (ConfigurableApplicationContext context = start(database, "second")) {
+            assertThat(context.getBean(SharedStateStore.class).load("order", "1"))
                     .isEqualTo(PAID);
         }
     }
@@ -112,7 +112,7 @@ class StatesInRedisTests {
         }
     }
 
-    private static RedisStateStore inRedis(String prefix) {
+    private static RedisStateStore createRedisStore(String prefix) {
         return new RedisStateStore(RealRedis.connections(), prefix);
     }
 

@@ -38,9 +38,9 @@ class ApplicationBrokerTests {
 
     @Test
     void applicationBrokerIsUnaffectedByPeerLinks() throws Exception {
-        try (Cluster cluster = new Cluster(WithBroker.class, WebApplicationType.SERVLET)) {
+        try (Cluster cluster = new Cluster(BrokerApplication.class, WebApplicationType.SERVLET)) {
             cluster.assertLocksAreExclusive();
-            Events events = cluster.app.getBean(Events.class);
+            EventRecorder events = cluster.app.getBean(EventRecorder.class);
             assertThat(events.received).isEmpty();
 
             String url = "ws://localhost:" + cluster.app.getEnvironment().getRequiredProperty("local.server.port")
@@ -81,7 +81,7 @@ class ApplicationBrokerTests {
             excludeName =
                     "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration")
     @EnableWebSocketMessageBroker
-    static class WithBroker implements WebSocketMessageBrokerConfigurer {
+    static class BrokerApplication implements WebSocketMessageBrokerConfigurer {
 
         @Override
         public void registerStompEndpoints(StompEndpointRegistry registry) {
@@ -94,12 +94,12 @@ class ApplicationBrokerTests {
         }
 
         @Bean
-        Events events() {
-            return new Events();
+        EventRecorder events() {
+            return new EventRecorder();
         }
     }
 
-    static class Events {
+    static class EventRecorder {
 
         final Queue<AbstractSubProtocolEvent> received = new ConcurrentLinkedQueue<>();
 

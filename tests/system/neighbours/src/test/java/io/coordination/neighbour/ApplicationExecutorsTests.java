@@ -28,8 +28,8 @@ class ApplicationExecutorsTests {
 
     @Test
     void peersDoNotChangeApplicationExecutors() throws Exception {
-        try (Cluster cluster = new Cluster(Scheduling.class, WebApplicationType.SERVLET);
-                ConfigurableApplicationContext withoutPeers = new SpringApplicationBuilder(Scheduling.class)
+        try (Cluster cluster = new Cluster(SchedulingApplication.class, WebApplicationType.SERVLET);
+                ConfigurableApplicationContext withoutPeers = new SpringApplicationBuilder(SchedulingApplication.class)
                         .web(WebApplicationType.SERVLET)
                         .run("--server.port=0", "--coordination.store=local")) {
             cluster.assertLocksAreExclusive();
@@ -37,24 +37,24 @@ class ApplicationExecutorsTests {
             for (Class<?> type : new Class<?>[] {
                 Executor.class, TaskScheduler.class, ScheduledExecutorService.class, MessageChannel.class
             }) {
-                assertThat(namesOf(cluster.app, type)).as(type.getName()).isEqualTo(namesOf(withoutPeers, type));
+                assertThat(beanNamesOfType(cluster.app, type)).as(type.getName()).isEqualTo(beanNamesOfType(withoutPeers, type));
             }
-            assertThat(namesOf(cluster.app, Executor.class)).contains("applicationTaskExecutor");
+            assertThat(beanNamesOfType(cluster.app, Executor.class)).contains("applicationTaskExecutor");
         }
     }
 
     @Test
     void customExecutorRemainsTheOnlyOne() throws Exception {
-        try (Cluster cluster = new Cluster(WithCustomExecutor.class, WebApplicationType.SERVLET)) {
+        try (Cluster cluster = new Cluster(CustomExecutorApplication.class, WebApplicationType.SERVLET)) {
             cluster.assertLocksAreExclusive();
 
-            assertThat(namesOf(cluster.app, Executor.class)).containsExactly("customExecutor");
+            assertThat(beanNamesOfType(cluster.app, Executor.class)).containsExactly("customExecutor");
         }
     }
 
     @Test
     void peersAreNotConfiguredWithoutMembers() {
-        try (ConfigurableApplicationContext withoutPeers = new SpringApplicationBuilder(Scheduling.class)
+        try (ConfigurableApplicationContext withoutPeers = new SpringApplicationBuilder(SchedulingApplication.class)
                 .web(WebApplicationType.NONE)
                 .run("--coordination.store=local")) {
             assertThat(withoutPeers.getBeansOfType(CoordinationPeersAutoConfiguration.class))
@@ -62,18 +62,18 @@ class ApplicationExecutorsTests {
         }
     }
 
-    private static TreeSet<String> namesOf(ApplicationContext context, Class<?> type) {
+    private static TreeSet<String> beanNamesOfType(ApplicationContext context, Class<?> type) {
         return new TreeSet<>(context.getBeansOfType(type).keySet());
     }
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableScheduling
-    static class Scheduling {}
+    static class SchedulingApplication {}
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    static class WithCustomExecutor {
+    static class CustomExecutorApplication {
 
         @Bean
         Executor customExecutor() {

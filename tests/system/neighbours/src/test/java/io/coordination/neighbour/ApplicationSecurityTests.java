@@ -20,33 +20,33 @@ class ApplicationSecurityTests {
 
     @Test
     void defaultSecurityStillProtectsEverything() throws Exception {
-        try (Cluster cluster = new Cluster(Protected.class, WebApplicationType.SERVLET)) {
+        try (Cluster cluster = new Cluster(SecuredApplication.class, WebApplicationType.SERVLET)) {
             cluster.assertLocksAreExclusive();
 
-            assertThat(cluster.status("/")).isEqualTo(401);
-            assertThat(cluster.status("/coordination")).isEqualTo(401);
-            assertThat(cluster.status("/anything")).isEqualTo(401);
+            assertThat(cluster.fetchStatus("/")).isEqualTo(401);
+            assertThat(cluster.fetchStatus("/coordination")).isEqualTo(401);
+            assertThat(cluster.fetchStatus("/anything")).isEqualTo(401);
         }
     }
 
     @Test
     void customFilterChainRemainsTheOnlyOne() throws Exception {
-        try (Cluster cluster = new Cluster(WithCustomFilterChain.class, WebApplicationType.SERVLET)) {
+        try (Cluster cluster = new Cluster(CustomFilterChainApplication.class, WebApplicationType.SERVLET)) {
             cluster.assertLocksAreExclusive();
 
             assertThat(cluster.app.getBeansOfType(SecurityFilterChain.class)).containsOnlyKeys("chain");
-            assertThat(cluster.status("/open")).isEqualTo(200);
-            assertThat(cluster.status("/closed")).isEqualTo(403);
+            assertThat(cluster.fetchStatus("/open")).isEqualTo(200);
+            assertThat(cluster.fetchStatus("/closed")).isEqualTo(403);
         }
     }
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    static class Protected {}
+    static class SecuredApplication {}
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    static class WithCustomFilterChain {
+    static class CustomFilterChainApplication {
 
         @Bean
         SecurityFilterChain chain(HttpSecurity http) {

@@ -30,25 +30,25 @@ class ApplicationTypesTests {
             cluster.assertLocksAreExclusive();
 
             assertThat(cluster.app.getClass().getName()).contains("Reactive");
-            assertThat(cluster.status("/open")).isEqualTo(200);
+            assertThat(cluster.fetchStatus("/open")).isEqualTo(200);
         }
     }
 
     @Test
-    void lazyApplicationLinksAndReceivesMemberEvents() throws Exception {
+    void lazyApplicationConnectsAndReceivesMemberEvents() throws Exception {
         try (Cluster cluster =
-                new Cluster(WithListener.class, WebApplicationType.NONE, "--spring.main.lazy-initialization=true")) {
+                new Cluster(ListenerApplication.class, WebApplicationType.NONE, "--spring.main.lazy-initialization=true")) {
             cluster.assertLocksAreExclusive();
 
-            Listener listener = cluster.app.getBean(Listener.class);
-            Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> listener.up.contains("plain"));
+            MemberListener listener = cluster.app.getBean(MemberListener.class);
+            Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> listener.upNodes.contains("plain"));
         }
     }
 
     @Test
     void virtualThreadsAreUsedIfEnabled() throws Exception {
         try (Cluster cluster =
-                new Cluster(WithListener.class, WebApplicationType.NONE, "--spring.threads.virtual.enabled=true")) {
+                new Cluster(ListenerApplication.class, WebApplicationType.NONE, "--spring.threads.virtual.enabled=true")) {
             cluster.assertLocksAreExclusive();
 
             String thread = cluster.app
@@ -66,16 +66,16 @@ class ApplicationTypesTests {
     void managementPortExposesCoordinationEndpoint() throws Exception {
         int port = Cluster.freePort();
         try (Cluster cluster = new Cluster(
-                Managed.class,
+                ManagementPortApplication.class,
                 WebApplicationType.SERVLET,
                 "--management.server.port=" + port,
                 "--management.endpoints.web.exposure.include=coordination,health")) {
             cluster.assertLocksAreExclusive();
 
-            assertThat(cluster.status(port, "/actuator/coordination")).isEqualTo(200);
-            assertThat(cluster.status(port, "/actuator/health")).isEqualTo(200);
-            assertThat(cluster.status("/actuator/coordination")).isEqualTo(404);
-            assertThat(cluster.status("/open")).isEqualTo(200);
+            assertThat(cluster.fetchStatus(port, "/actuator/coordination")).isEqualTo(200);
+            assertThat(cluster.fetchStatus(port, "/actuator/health")).isEqualTo(200);
+            assertThat(cluster.fetchStatus("/actuator/coordination")).isEqualTo(404);
+            assertThat(cluster.fetchStatus("/open")).isEqualTo(200);
         }
     }
 
@@ -102,7 +102,7 @@ class ApplicationTypesTests {
                 "org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterAutoConfiguration",
                 "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration"
             })
-    static class Managed {
+    static class ManagementPortApplication {
 
         @Bean
         Open controller() {
@@ -112,22 +112,22 @@ class ApplicationTypesTests {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    static class WithListener {
+    static class ListenerApplication {
 
         @Bean
-        Listener listener() {
-            return new Listener();
+        MemberListener listener() {
+            return new MemberListener();
         }
     }
 
-    static class Listener {
+    static class MemberListener {
 
-        final Queue<String> up = new ConcurrentLinkedQueue<>();
+        final Queue<String> upNodes = new ConcurrentLinkedQueue<>();
 
         @EventListener
-        void changed(MemberChange change) {
+        void onMemberChange(MemberChange change) {
             if (change.now().state() == MemberState.UP) {
-                up.add(change.now().node());
+                upNodes.add(change.now().node());
             }
         }
     }

@@ -16,7 +16,7 @@ class BrokerRelayTests {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableWebSocketMessageBroker
-    static class WithRelay implements WebSocketMessageBrokerConfigurer {
+    static class RelayApplication implements WebSocketMessageBrokerConfigurer {
         @Override
         public void registerStompEndpoints(StompEndpointRegistry registry) {
             registry.addEndpoint("/stomp");
@@ -31,7 +31,7 @@ class BrokerRelayTests {
     @Test
     void brokerRelayCannotSpanInstances() {
         assertThatThrownBy(() -> SpringApplication.run(
-                        WithRelay.class, "--server.port=0", "--coordination.websocket.span-instances=true"))
+                        RelayApplication.class, "--server.port=0", "--coordination.websocket.span-instances=true"))
                 .rootCause()
                 .hasMessageContaining("relays to an external broker");
     }

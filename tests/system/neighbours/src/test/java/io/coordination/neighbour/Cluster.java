@@ -35,14 +35,14 @@ final class Cluster implements AutoCloseable {
     private static final Ports FREE_PORTS = new Ports(ProcessHandle.current().pid());
     private static final int APP_PORT = FREE_PORTS.next();
     private static final int PLAIN_PORT = FREE_PORTS.next();
-    private static final ConfigurableApplicationContext PLAIN = start(Plain.class, WebApplicationType.NONE, "plain");
+    private static final ConfigurableApplicationContext PLAIN_CONTEXT = start(Plain.class, WebApplicationType.NONE, "plain");
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final HttpClient httpClient = HttpClient.newHttpClient();
     final ConfigurableApplicationContext app;
 
     Cluster(Class<?> application, WebApplicationType type, String... settings) {
         app = start(application, type, "app", settings);
-        for (ConfigurableApplicationContext instance : List.of(app, PLAIN)) {
+        for (ConfigurableApplicationContext instance : List.of(app, PLAIN_CONTEXT)) {
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> instance.getBean(PeerLeaseStore.class).state() == PeerState.READY);
@@ -51,8 +51,8 @@ final class Cluster implements AutoCloseable {
 
     /** Asserts that a lock held by either instance blocks the other one. */
     void assertLocksAreExclusive() throws InterruptedException {
-        for (ConfigurableApplicationContext holder : List.of(app, PLAIN)) {
-            ConfigurableApplicationContext other = holder == app ? PLAIN : app;
+        for (ConfigurableApplicationContext holder : List.of(app, PLAIN_CONTEXT)) {
+            ConfigurableApplicationContext other = holder == app ? PLAIN_CONTEXT : app;
             Lease lease = locks(holder).acquire(LOCK);
             CompletableFuture<Lease> waiting = locks(other).acquireAsync(LOCK, LockOptions.defaults());
             try (lease) {
@@ -71,12 +71,12 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    int status(String path) throws Exception {
-        return status(Integer.parseInt(app.getEnvironment().getRequiredProperty("local.server.port")), path);
+    int fetchStatus(String path) throws Exception {
+        return fetchStatus(Integer.parseInt(app.getEnvironment().getRequiredProperty("local.server.port")), path);
     }
 
-    int status(int port, String path) throws Exception {
-        return http.send(
+    int fetchStatus(int port, String path) throws Exception {
+        return httpClient.send(
                         HttpRequest.newBuilder(URI.create("http://localhost:" + port + path))
                                 .build(),
                         HttpResponse.BodyHandlers.discarding())

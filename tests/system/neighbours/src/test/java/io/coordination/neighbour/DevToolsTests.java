@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 /** DevTools restarts an application within its JVM, with new class loaders and on the same ports. */
 class DevToolsTests {
 
-    private static final Pattern LINE = Pattern.compile("run (\\d) token (\\d+) loader (\\w+)");
+    private static final Pattern RUN_LINE_PATTERN = Pattern.compile("run (\\d) token (\\d+) loader (\\w+)");
 
     @Test
     @Timeout(180)
@@ -40,7 +40,7 @@ class DevToolsTests {
             child.destroyForcibly();
         }
 
-        List<MatchResult> runs = LINE.matcher(output).results().toList();
+        List<MatchResult> runs = RUN_LINE_PATTERN.matcher(output).results().toList();
         assertThat(runs)
                 .as(output)
                 .hasSize(2)

@@ -24,23 +24,23 @@ import tools.jackson.databind.json.JsonMapper;
 
 @ExtendWith(OutputCaptureExtension.class)
 class PageBehindSecurityTests {
-    private static final String EXPOSED = "--management.endpoints.web.exposure.include=coordinationpage";
-    private final HttpClient http =
+    private static final String EXPOSE_PAGE = "--management.endpoints.web.exposure.include=coordinationpage";
+    private final HttpClient httpClient =
             HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
-    private URI page;
+    private URI pageUri;
 
     private ConfigurableApplicationContext start(String... arguments) {
         var app = new SpringApplicationBuilder(Cluster.Plain.class)
                 .properties("server.port=0", "spring.security.user.name=ada", "spring.security.user.password=test")
                 .run(arguments);
-        page = URI.create("http://127.0.0.1:" + app.getEnvironment().getProperty("local.server.port")
+        pageUri = URI.create("http://127.0.0.1:" + app.getEnvironment().getProperty("local.server.port")
                 + "/actuator/coordinationpage");
         return app;
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
-        return http.send(
-                request.uri(page)
+        return httpClient.send(
+                request.uri(pageUri)
                         .header(
                                 "Authorization",
                                 "Basic "
@@ -50,8 +50,8 @@ class PageBehindSecurityTests {
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    private String get(String type) throws Exception {
-        return send(HttpRequest.newBuilder().header("Accept", type)).body();
+    private String get(String mediaType) throws Exception {
+        return send(HttpRequest.newBuilder().header("Accept", mediaType)).body();
     }
 
     private HttpResponse<String> post(String json) throws Exception {
@@ -65,8 +65,8 @@ class PageBehindSecurityTests {
     }
 
     @Test
-    void actionRequiresItsTokenAndIsLoggedWithUser(CapturedOutput log) throws Exception {
-        try (var app = start(EXPOSED, "--coordination.page.actions=true")) {
+    void actionRequiresItsTokenAndIsLoggedWithUser(CapturedOutput output) throws Exception {
+        try (var app = start(EXPOSE_PAGE, "--coordination.page.actions=true")) {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             Lease lease = locks.acquire(Resource.named("order"));
             JsonNode action = new JsonMapper().readTree(get("application/json")).at("/locks/0/action");
@@ -76,7 +76,7 @@ class PageBehindSecurityTests {
             lease.ensureHeld();
             post(action.toString());
             assertThat(lease.state()).isEqualTo(LeaseState.LOST);
-            assertThat(log).contains("ada requested release of order");
+            assertThat(output).contains("ada requested release of order");
             try (Lease next = locks.acquire(Resource.named("order"))) {
                 assertThat(post(action.toString()).body()).contains("has already ended");
                 next.ensureHeld();
@@ -86,7 +86,7 @@ class PageBehindSecurityTests {
 
     @Test
     void actionsAreOffByDefault() throws Exception {
-        try (var app = start(EXPOSED);
+        try (var app = start(EXPOSE_PAGE);
                 Lease lease = app.getBean(DistributedLockManager.class).acquire(Resource.named("order"))) {
             assertThat(get("application/json"))
                     .contains(lease.token().toString())
@@ -106,7 +106,7 @@ class PageBehindSecurityTests {
 
     @Test
     void pageWorksOnReactiveServer() throws Exception {
-        try (var app = start(EXPOSED, "--spring.main.web-application-type=reactive")) {
+        try (var app = start(EXPOSE_PAGE, "--spring.main.web-application-type=reactive")) {
             assertThat(app.getClass().getName()).contains("Reactive");
             assertThat(get("text/html")).startsWith("<!doctype html>").hasSizeLessThan(100_000);
             assertThat(get("application/json")).contains("askedAt");

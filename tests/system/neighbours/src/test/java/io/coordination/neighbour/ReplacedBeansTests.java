@@ -54,7 +54,7 @@ class ReplacedBeansTests {
         private Warehouse warehouse;
 
         @Autowired
-        private CrossInstanceSynchronizer messages;
+        private CrossInstanceSynchronizer synchronizer;
 
         @Test
         void annotationsDoNothing() {
@@ -67,7 +67,7 @@ class ReplacedBeansTests {
 
         @Test
         void mockReceivesNoMessages() {
-            messages.publish("orders", "17", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
+            synchronizer.publish("orders", "17", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                     .toCompletableFuture()
                     .join();
             verifyNoInteractions(orders);
@@ -120,14 +120,14 @@ class ReplacedBeansTests {
         private Orders orders;
 
         @Autowired
-        private CrossInstanceSynchronizer messages;
+        private CrossInstanceSynchronizer synchronizer;
 
         @Test
         void annotationsWork() {
             assertThat(orders.ship(new Order(7))).isEqualTo("shipped under \"order\" [7]");
             verify(orders).ship(new Order(7));
 
-            messages.publish("orders", "17");
+            synchronizer.publish("orders", "17");
             await().untilAsserted(() -> verify(orders).on("17"));
         }
     }

@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Configuration;
 @EnableAutoConfiguration
 public class RestartingApplication {
 
-    private static final String RUNS = "restarting.runs";
+    private static final String RUN_COUNT_PROPERTY = "restarting.runs";
 
     public static void main(String[] args) {
         SpringApplication application = new SpringApplication(RestartingApplication.class);
@@ -32,15 +32,15 @@ public class RestartingApplication {
     ApplicationRunner lockAndRestart(DistributedLockManager locks) {
         return arguments -> {
             // Use a system property, because static state is lost with the class loader on a restart
-            int run = Integer.getInteger(RUNS, 0) + 1;
-            System.setProperty(RUNS, Integer.toString(run));
-            Thread next = new Thread(() -> lock(locks, run), "next");
-            next.setContextClassLoader(Thread.currentThread().getContextClassLoader());
-            next.start();
+            int run = Integer.getInteger(RUN_COUNT_PROPERTY, 0) + 1;
+            System.setProperty(RUN_COUNT_PROPERTY, Integer.toString(run));
+            Thread lockThread = new Thread(() -> lockAndReport(locks, run), "next");
+            lockThread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
+            lockThread.start();
         };
     }
 
-    private static void lock(DistributedLockManager locks, int run) {
+    private static void lockAndReport(DistributedLockManager locks, int run) {
         LockOptions longWait = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(30));
         try (Lease lease = acquire(locks, longWait)) {
             System.out.println("run " + run + " token " + lease.token() + " loader "
@@ -57,12 +57,12 @@ public class RestartingApplication {
 
     /** Acquires the lock with retries, because an instance that has just started cannot request locks yet. */
     private static Lease acquire(DistributedLockManager locks, LockOptions options) throws InterruptedException {
-        long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+        long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (true) {
             try {
                 return locks.acquire(Resource.named("restarted"), options);
             } catch (LockNotAcquiredException e) {
-                if (System.nanoTime() > end) {
+                if (System.nanoTime() > deadline) {
                     throw e;
                 }
                 LockSupport.parkNanos(50_000_000);

@@ -31,9 +31,9 @@ class ManyLeasesTests {
         LeaseStoreFixture fixture = new LeaseStoreFixture(kind);
         SystemTimeSource time = new SystemTimeSource();
         LockOptions options = LockOptions.defaults().withLease(Duration.ofSeconds(15));
-        try (SystemScheduler timer = new SystemScheduler(time);
+        try (SystemScheduler scheduler = new SystemScheduler(time);
                 ThreadedLeaseStore store =
-                        new ThreadedLeaseStore(fixture.store, "test", Duration.ofSeconds(30), time, timer);
+                        new ThreadedLeaseStore(fixture.store, "test", Duration.ofSeconds(30), time, scheduler);
                 DistributedLockManager locks =
                         new LockManagerBuilder().store(store).timeSource(time).build()) {
             List<Lease> leases = IntStream.range(0, LEASES)

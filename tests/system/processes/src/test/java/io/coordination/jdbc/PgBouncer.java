@@ -19,13 +19,13 @@ public final class PgBouncer implements AutoCloseable {
     /**
      * Starts PgBouncer.
      *
-     * @param postgres the port of the database
-     * @param settings the configuration file to write
+     * @param postgresPort the port of the database
+     * @param configFile the configuration file to write
      */
-    public PgBouncer(int postgres, Path settings) throws IOException {
+    public PgBouncer(int postgresPort, Path configFile) throws IOException {
         String program = Program.find("Install PgBouncer", "pgbouncer").toString();
         Files.writeString(
-                settings,
+                configFile,
                 """
                 [databases]
                 * = host=127.0.0.1 port=%d user=postgres
@@ -36,17 +36,17 @@ public final class PgBouncer implements AutoCloseable {
                 auth_type = any
                 pool_mode = transaction
                 ignore_startup_parameters = extra_float_digits
-                """.formatted(postgres, port)
+                """.formatted(postgresPort, port)
                         // PgBouncer refuses to run as root
                         + (System.getProperty("user.name").equals("root") ? "user = nobody\n" : ""));
-        process = new ProcessBuilder(List.of(program, "-q", settings.toString()))
+        process = new ProcessBuilder(List.of(program, "-q", configFile.toString()))
                 .inheritIO()
                 .start();
         Awaitility.await("PgBouncer is listening")
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> {
-                    try (Socket connected = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                        return connected.isConnected();
+                    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                        return socket.isConnected();
                     }
                 });
     }

@@ -62,13 +62,13 @@ class SilentConnectionsTests {
             try (DedicatedRedisConnections connections = new DedicatedRedisConnections(factory);
                     RedisWakeUps wakeUps = new RedisWakeUps(connections, client, new ProcessId("a", 1))) {
                 RedisLeaseStore store = new RedisLeaseStore(connections, client, 0);
-                LeaseRequest held = LeaseStoreFixture.request(SEAT, "a");
-                store.acquire(held);
+                LeaseRequest heldRequest = LeaseStoreFixture.request(SEAT, "a");
+                store.acquire(heldRequest);
                 awaitWakeUp(wakeUps, client);
 
                 firewall.dropConnections();
 
-                awaitLocks(store, held);
+                awaitLockRecovery(store, heldRequest);
                 awaitWakeUp(wakeUps, client);
             } finally {
                 ((DisposableBean) factory).destroy();
@@ -80,11 +80,11 @@ class SilentConnectionsTests {
     @EnumSource(names = {"POSTGRESQL", "MARIADB"})
     void locksRecoverAndOutboxCallTimesOutOnADatabase(RealDatabase database) throws Exception {
         String url = database == RealDatabase.POSTGRESQL
-                ? ((PGSimpleDataSource) database.unpooled()).getURL() + "&user=postgres"
-                : ((MariaDbDataSource) database.unpooled()).getUrl();
+                ? ((PGSimpleDataSource) database.unpooledDataSource()).getURL() + "&user=postgres"
+                : ((MariaDbDataSource) database.unpooledDataSource()).getUrl();
         int port = URI.create(url.substring("jdbc:".length())).getPort();
         LockTable table = StoppedClock.newTable(database.dataSource());
-        RealDatabase.run(database.dataSource(), OutboxTable.SCRIPT, sql -> sql);
+        RealDatabase.runScript(database.dataSource(), OutboxTable.SCRIPT, sql -> sql);
         try (Firewall firewall = new Firewall(port)) {
             DataSource behindFirewall = new DriverManagerDataSource(url.replace(":" + port, ":" + firewall.port()));
             try (DedicatedConnections connections = new DedicatedConnections(behindFirewall, table);
@@ -93,20 +93,20 @@ class SilentConnectionsTests {
                 JdbcOutbox outbox = new JdbcOutbox(
                         new SingleConnectionDataSource(outboxConnection, true),
                         new OutboxTable(OutboxTable.DEFAULT_NAME, "shop"));
-                LeaseRequest held = LeaseStoreFixture.request(SEAT, "a");
-                store.acquire(held);
+                LeaseRequest heldRequest = LeaseStoreFixture.request(SEAT, "a");
+                store.acquire(heldRequest);
 
                 firewall.dropConnections();
 
                 CompletableFuture<?> hangingCall = CompletableFuture.runAsync(outbox::senders);
-                awaitLocks(store, held);
+                awaitLockRecovery(store, heldRequest);
                 assertThatException().isThrownBy(hangingCall::join).withCauseInstanceOf(DataAccessException.class);
             }
         }
     }
 
-    private static void awaitLocks(BlockingLeaseStore store, LeaseRequest held) {
-        awaitRecovery().until(() -> store.renew(held) instanceof RenewAnswer.Renewed);
+    private static void awaitLockRecovery(BlockingLeaseStore store, LeaseRequest heldRequest) {
+        awaitRecovery().until(() -> store.renew(heldRequest) instanceof RenewAnswer.Renewed);
         awaitRecovery().until(() -> store.acquire(LeaseStoreFixture.request(SEAT, "b")) instanceof AcquireAnswer.Busy);
     }
 
@@ -127,34 +127,34 @@ class SilentConnectionsTests {
 
     private static final class Firewall implements AutoCloseable {
 
-        private final Wire oldConnections;
-        private final Wire entrance;
-        private final int server;
+        private final Wire proxyForOldConnections;
+        private final Wire frontProxy;
+        private final int serverPort;
         private volatile boolean hasDropped;
 
-        Firewall(int server) {
-            this.server = server;
-            this.oldConnections = new Wire(0, server);
-            this.entrance = new Wire(0, this::target);
+        Firewall(int serverPort) {
+            this.serverPort = serverPort;
+            this.proxyForOldConnections = new Wire(0, serverPort);
+            this.frontProxy = new Wire(0, this::targetPort);
         }
 
-        private int target() {
-            return hasDropped ? server : oldConnections.port();
+        private int targetPort() {
+            return hasDropped ? serverPort : proxyForOldConnections.port();
         }
 
         int port() {
-            return entrance.port();
+            return frontProxy.port();
         }
 
         void dropConnections() {
             hasDropped = true;
-            oldConnections.silence(true, true);
+            proxyForOldConnections.silence(true, true);
         }
 
         @Override
         public void close() {
-            entrance.close();
-            oldConnections.close();
+            frontProxy.close();
+            proxyForOldConnections.close();
         }
     }
 }

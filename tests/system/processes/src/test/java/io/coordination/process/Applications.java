@@ -24,26 +24,26 @@ final class Applications implements AutoCloseable {
 
     final JdbcTemplate jdbc;
 
-    private final Path logs;
+    private final Path logDirectory;
     private final Journal database;
     private final List<String> settings;
     private final Map<String, Process> processes = new ConcurrentHashMap<>();
 
     /** Starts the database and creates the starter's tables and an event table. */
     Applications(String name) throws IOException {
-        this(name, Store.POSTGRESQL::journal, List.of("--coordination.peers.enabled=false"));
+        this(name, Store.POSTGRESQL::startDatabase, List.of("--coordination.peers.enabled=false"));
     }
 
     /**
      * Starts the given database and creates the tables.
      *
-     * @param server starts the database, given the path of its log file
+     * @param databaseFactory starts the database, given the path of its log file
      * @param settings additional arguments for each process
      */
-    Applications(String name, Function<Path, Journal> server, List<String> settings) throws IOException {
+    Applications(String name, Function<Path, Journal> databaseFactory, List<String> settings) throws IOException {
         this.settings = settings;
-        logs = Files.createDirectories(Path.of("target", "processes", name));
-        database = server.apply(logs.resolve("postgres.log"));
+        logDirectory = Files.createDirectories(Path.of("target", "processes", name));
+        database = databaseFactory.apply(logDirectory.resolve("postgres.log"));
         jdbc = new JdbcTemplate(new DriverManagerDataSource(database.url()));
         Product.today(List.of()).createTables(database.url());
         jdbc.execute("create table event (name text)");
@@ -70,7 +70,7 @@ final class Applications implements AutoCloseable {
         properties.putAll(overrides);
         List<String> arguments = new ArrayList<>(settings);
         properties.forEach((name, value) -> arguments.add("--" + name + "=" + value));
-        processes.put(node, Jvm.start(application, arguments, logs.resolve(node + ".log")));
+        processes.put(node, Jvm.start(application, arguments, logDirectory.resolve(node + ".log")));
     }
 
     /** Returns the database URL with simulated network latency. */
@@ -114,8 +114,8 @@ final class Applications implements AutoCloseable {
         sendLine(node);
         await("the process holds its lock", () -> events().contains("holds"));
         signal(node, "STOP");
-        long before = queryLong(laterWritesQuery);
-        await("another process writes under that lock", () -> queryLong(laterWritesQuery) > before);
+        long writesBefore = queryLong(laterWritesQuery);
+        await("another process writes under that lock", () -> queryLong(laterWritesQuery) > writesBefore);
         signal(node, "CONT");
         sendLine(node);
         await("the process has attempted its transaction", () -> events().size() == 2);
@@ -128,11 +128,11 @@ final class Applications implements AutoCloseable {
      * {@code node}.
      */
     void awaitRows(String table, int rows, String... nodes) {
-        long last = queryLong("select coalesce(max(id), 0) from " + table);
+        long lastId = queryLong("select coalesce(max(id), 0) from " + table);
         for (String node : nodes) {
             await(
                     node + " makes progress",
-                    () -> queryLong("select count(*) from " + table + " where id > ? and node = ?", last, node)
+                    () -> queryLong("select count(*) from " + table + " where id > ? and node = ?", lastId, node)
                             >= rows);
         }
     }

@@ -47,9 +47,9 @@ class BankInstance {
         ConfigurableApplicationContext context = application.run(arguments);
         Bank bank = context.getBean(Bank.class);
         for (int i = 0; i < THREADS; i++) {
-            Thread teller = new Thread(() -> transferRandomly(bank), "teller-" + i);
-            teller.setDaemon(true);
-            teller.start();
+            Thread worker = new Thread(() -> transferRandomly(bank), "teller-" + i);
+            worker.setDaemon(true);
+            worker.start();
         }
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         while (input.readLine() != null) {
@@ -58,7 +58,7 @@ class BankInstance {
                     context.getBean(DistributedLockManager.class).acquireAll(List.of(account(0), account(1)))) {
                 bank.report("holds");
                 if (input.readLine() != null) {
-                    bank.transferUnder(lease, 0, 1, 1);
+                    bank.transferWithLease(lease, 0, 1, 1);
                     bank.report("committed");
                 }
             } catch (StaleTokenException stale) {
@@ -85,17 +85,17 @@ class BankInstance {
 
     static class Bank {
         private final DistributedLockManager locks;
-        private final JdbcFencingGuard guard;
+        private final JdbcFencingGuard fencingGuard;
         private final JdbcTemplate jdbc;
         private final String node;
 
         Bank(
                 DistributedLockManager locks,
-                JdbcFencingGuard guard,
+                JdbcFencingGuard fencingGuard,
                 JdbcTemplate jdbc,
                 @Value("${coordination.node-id}") String node) {
             this.locks = locks;
-            this.guard = guard;
+            this.fencingGuard = fencingGuard;
             this.jdbc = jdbc;
             this.node = node;
         }
@@ -103,14 +103,14 @@ class BankInstance {
         @WithLock(name = "account", key = "{#from, #to}")
         @Transactional
         public void transfer(int from, int to, int amount) {
-            transferUnder(locks.current().orElseThrow(), from, to, amount);
+            transferWithLease(locks.current().orElseThrow(), from, to, amount);
         }
 
         @Transactional
-        public void transferUnder(Lease lease, int from, int to, int amount) {
-            guard.check(lease);
-            add(lease, from, -amount);
-            add(lease, to, amount);
+        public void transferWithLease(Lease lease, int from, int to, int amount) {
+            fencingGuard.check(lease);
+            addToBalance(lease, from, -amount);
+            addToBalance(lease, to, amount);
         }
 
         public void report(String event) {
@@ -118,7 +118,7 @@ class BankInstance {
         }
 
         /** Reads and writes in two statements, so that an overlapping transfer would be lost. */
-        private void add(Lease lease, int id, int amount) {
+        private void addToBalance(Lease lease, int id, int amount) {
             long balance = Objects.requireNonNull(
                     jdbc.queryForObject("select balance from account where id = ?", Long.class, id));
             jdbc.update("update account set balance = ? where id = ?", balance + amount, id);

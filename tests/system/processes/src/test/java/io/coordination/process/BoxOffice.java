@@ -14,7 +14,7 @@ class BoxOffice {
         this.locks = locks;
     }
 
-    @WithLock(name = Load.NAME, key = "#seat")
+    @WithLock(name = Load.LOCK_NAME, key = "#seat")
     public void sell(String seat, Consumer<? super Lease> sale) {
         sale.accept(locks.current().orElseThrow());
     }

@@ -2,7 +2,7 @@ package io.coordination.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.process.TicketInstance.Purchase;
+import io.coordination.process.TicketInstance.PurchaseMode;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,7 @@ final class Buyers implements AutoCloseable {
      * The number of clients per instance and kind of purchase. Together they need more connections than the instance's
      * pool has.
      */
-    private static final int CLIENTS = 10;
+    private static final int CLIENTS_PER_INSTANCE = 10;
 
     private static final int HOT_SEATS = 4;
     private static final int MAX_ATTEMPTS = 4;
@@ -33,7 +33,7 @@ final class Buyers implements AutoCloseable {
     record Confirmation(String order, String payment) {}
 
     private final List<Integer> ports;
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ExecutorService executor = Executors.newCachedThreadPool();
     private final AtomicInteger orders = new AtomicInteger();
     private final Queue<Confirmation> confirmations = new ConcurrentLinkedQueue<>();
 
@@ -43,11 +43,11 @@ final class Buyers implements AutoCloseable {
 
     void start(long seed) {
         Random seeds = new Random(seed);
-        for (int client = 0; client < CLIENTS * ports.size(); client++) {
+        for (int client = 0; client < CLIENTS_PER_INSTANCE * ports.size(); client++) {
             int instance = client % ports.size();
-            for (Purchase purchase : Purchase.values()) {
+            for (PurchaseMode purchase : PurchaseMode.values()) {
                 Random random = new Random(seeds.nextLong());
-                threads.execute(() -> buyUntilStopped(purchase, instance, random));
+                executor.execute(() -> buyUntilStopped(purchase, instance, random));
             }
         }
     }
@@ -55,7 +55,7 @@ final class Buyers implements AutoCloseable {
     /** Stops the clients. The instances may still be processing requests afterwards. */
     void stop() throws InterruptedException {
         close();
-        assertThat(threads.awaitTermination(1, TimeUnit.MINUTES))
+        assertThat(executor.awaitTermination(1, TimeUnit.MINUTES))
                 .as("the clients have stopped")
                 .isTrue();
     }
@@ -70,36 +70,36 @@ final class Buyers implements AutoCloseable {
 
     @Override
     public void close() {
-        threads.shutdownNow();
+        executor.shutdownNow();
     }
 
-    private void buyUntilStopped(Purchase purchase, int instance, Random random) {
+    private void buyUntilStopped(PurchaseMode purchase, int instance, Random random) {
         try {
-            while (!threads.isShutdown()) {
+            while (!executor.isShutdown()) {
                 buy(purchase, instance, random);
             }
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void buy(Purchase purchase, int firstInstance, Random random) throws InterruptedException {
+    private void buy(PurchaseMode purchase, int firstInstance, Random random) throws InterruptedException {
         String order = purchase + "-" + orders.incrementAndGet();
-        String seat = purchase == Purchase.WITH_LOCK ? "seat-" + random.nextInt(HOT_SEATS) : "any";
+        String seat = purchase == PurchaseMode.WITH_LOCK ? "seat-" + random.nextInt(HOT_SEATS) : "any";
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Thread.sleep(random.nextInt(MAX_PAUSE_MILLIS));
             int port = ports.get((firstInstance + attempt) % ports.size());
-            if (isConfirmed(port, purchase, order, seat) && random.nextInt(REPEAT_SUCCESS_ONE_IN) > 0) {
+            if (tryPurchase(port, purchase, order, seat) && random.nextInt(REPEAT_SUCCESS_ONE_IN) > 0) {
                 return;
             }
         }
     }
 
-    private boolean isConfirmed(int port, Purchase purchase, String order, String seat) throws InterruptedException {
+    private boolean tryPurchase(int port, PurchaseMode purchase, String order, String seat) throws InterruptedException {
         try {
             confirmations.add(new Confirmation(order, Http.call(port, TIMEOUT, purchase.name(), order, seat)));
             return true;
-        } catch (UncheckedIOException failed) {
+        } catch (UncheckedIOException failure) {
             // The instance has logged the failure, or is affected by an injected fault
             return false;
         }

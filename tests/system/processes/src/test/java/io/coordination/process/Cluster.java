@@ -33,7 +33,7 @@ final class Cluster implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     final List<String> nodes;
-    final boolean areListed;
+    final boolean hasMemberList;
     private final long seed;
     private final Product product;
     private final List<String> extraArguments;
@@ -42,8 +42,8 @@ final class Cluster implements AutoCloseable {
     private final Journal journal;
     private final Map<String, Integer> ports = new TreeMap<>();
     private final Wires wires;
-    private final Map<String, Child> children = new TreeMap<>();
-    private int runs;
+    private final Map<String, ChildProcess> children = new TreeMap<>();
+    private int runCount;
 
     /**
      * Starts all instances with the peers store.
@@ -65,7 +65,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Starts instances without a member list, which discover each other through the store. */
-    static Cluster ofDiscovered(String name, int count, Store store, Product product, String... extraArguments) {
+    static Cluster withDiscovery(String name, int count, Store store, Product product, String... extraArguments) {
         return new Cluster(
                 name,
                 count,
@@ -79,7 +79,7 @@ final class Cluster implements AutoCloseable {
 
     private Cluster(String name, long seed, Store store, Product product, List<String> nodes, String[] extraArguments) {
         this.nodes = nodes;
-        this.areListed = nodes.equals(NODES);
+        this.hasMemberList = nodes.equals(NODES);
         this.seed = seed;
         this.product = product;
         this.extraArguments = Stream.concat(store.arguments().stream(), Stream.of(extraArguments))
@@ -90,7 +90,7 @@ final class Cluster implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        this.journal = store.journal(directory.resolve("postgres.log"));
+        this.journal = store.startDatabase(directory.resolve("postgres.log"));
         product.createTables(journal.url());
         Ports freePorts = new Ports(ProcessHandle.current().pid());
         NODES.forEach(node -> ports.put(node, freePorts.next()));
@@ -111,8 +111,8 @@ final class Cluster implements AutoCloseable {
         return wires;
     }
 
-    Child child(String node) {
-        Child child = children.get(node);
+    ChildProcess child(String node) {
+        ChildProcess child = children.get(node);
         if (child == null) {
             throw new IllegalArgumentException("There is no instance with the node id " + node + ".");
         }
@@ -124,8 +124,8 @@ final class Cluster implements AutoCloseable {
     }
 
     void start(String node, Product release) {
-        runs++;
-        Run run = new Run(node, runs);
+        runCount++;
+        Run run = new Run(node, runCount);
         List<String> arguments = arguments(run);
         for (String argument : release.arguments()) {
             // Spring would join the values of a repeated argument
@@ -133,11 +133,11 @@ final class Cluster implements AutoCloseable {
             arguments.removeIf(existing -> existing.startsWith(name));
             arguments.add(argument);
         }
-        children.put(node, new Child(run, release.classPath(), arguments, directory.resolve(node + ".log"), history));
+        children.put(node, new ChildProcess(run, release.classPath(), arguments, directory.resolve(node + ".log"), history));
     }
 
     /** Makes an instance acquire the lock of one seat and keep it until it receives another command. */
-    private Line hold(String node) {
+    private Line holdSeat(String node) {
         child(node).send("hold " + SEAT);
         return child(node).awaitResponse(Kind.GRANTED);
     }
@@ -148,11 +148,11 @@ final class Cluster implements AutoCloseable {
      * @param whilePaused called with the node id of the paused instance, after other instances have taken over its seat
      *     and the leadership
      */
-    void pauseLeaderPastItsLeases(Consumer<String> whilePaused) {
-        Hold leadership = awaitLeader();
-        Child paused = child(leadership.run.node);
-        Line held = hold(leadership.run.node);
-        paused.stop();
+    void pauseLeaderUntilItsLeasesExpire(Consumer<String> whilePaused) {
+        ReportedLease leadership = awaitLeader();
+        ChildProcess paused = child(leadership.run.node);
+        Line held = holdSeat(leadership.run.node);
+        paused.pause();
         awaitSuccessors(leadership, held);
         whilePaused.accept(leadership.run.node);
         paused.resume();
@@ -174,16 +174,16 @@ final class Cluster implements AutoCloseable {
      * and restarts it.
      */
     void killLeaderAndRestartIt() {
-        Hold leadership = awaitLeader();
-        Line held = hold(leadership.run.node);
+        ReportedLease leadership = awaitLeader();
+        Line held = holdSeat(leadership.run.node);
         child(leadership.run.node).kill();
         awaitSuccessors(leadership, held);
-        heal();
+        clearFaults();
         awaitLinks();
         awaitProgress(nodes);
     }
 
-    private void awaitSuccessors(Hold leadership, Line held) {
+    private void awaitSuccessors(ReportedLease leadership, Line held) {
         await("another instance has written to the seat", () -> journal.lastToken(SEAT) > held.token());
         await(
                 "another instance leads and has written",
@@ -191,7 +191,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Removes all faults, so that every instance is running and reachable. */
-    void heal() {
+    void clearFaults() {
         wires.heal();
         for (String node : nodes) {
             if (child(node).isAlive()) {
@@ -225,7 +225,7 @@ final class Cluster implements AutoCloseable {
             await(node + " makes progress", () -> history.progress().hasReported(node, Kind.ACCEPTED, now));
             await(
                     node + " receives messages from other instances",
-                    () -> history.progress().hasReported(node, Kind.HEARD, now));
+                    () -> history.progress().hasReported(node, Kind.RECEIVED, now));
         }
     }
 
@@ -233,10 +233,10 @@ final class Cluster implements AutoCloseable {
     void awaitLinks() {
         for (String node : nodes) {
             await(node + " has its links", () -> {
-                String links = links(node);
-                return nodes.stream().allMatch(other -> other.equals(node) || links.contains(other))
-                        && !links.contains("GONE")
-                        && !links.contains("SUSPECTED");
+                String linkStates = links(node);
+                return nodes.stream().allMatch(other -> other.equals(node) || linkStates.contains(other))
+                        && !linkStates.contains("GONE")
+                        && !linkStates.contains("SUSPECTED");
             });
         }
     }
@@ -263,23 +263,23 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Waits until there is a leader, and returns its lease. */
-    Hold awaitLeader() {
+    ReportedLease awaitLeader() {
         long now = System.nanoTime();
         await(
                 "an instance leads",
-                () -> history.newest(LeaderWorkload.GROUP)
-                        .filter(hold -> hold.heldAfter(now))
+                () -> history.latestHold(LeaderWorkload.GROUP)
+                        .filter(hold -> hold.wasHeldAfter(now))
                         .isPresent());
-        return history.newest(LeaderWorkload.GROUP).orElseThrow();
+        return history.latestHold(LeaderWorkload.GROUP).orElseThrow();
     }
 
-    void check() {
+    void checkHistory() {
         history.check(journal);
     }
 
     @Override
     public void close() {
-        children.values().stream().filter(Child::isAlive).forEach(Child::kill);
+        children.values().stream().filter(ChildProcess::isAlive).forEach(ChildProcess::kill);
         wires.close();
         journal.close();
     }
@@ -297,7 +297,7 @@ final class Cluster implements AutoCloseable {
                 "--spring.main.banner-mode=off",
                 "--process.writer=" + run,
                 "--process.seed=" + (seed * 1_000 + run.number)));
-        if (areListed) {
+        if (hasMemberList) {
             addMembers(run, arguments);
         }
         arguments.addAll(extraArguments);

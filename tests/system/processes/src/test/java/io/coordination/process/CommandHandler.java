@@ -49,7 +49,7 @@ final class CommandHandler {
                 case "hold" -> new Thread(() -> hold(parts[1]), "holder").start();
                 case "write", "release" -> holderCommands.add(parts[0]);
                 case "links" -> reporter.report(Kind.LINKS, links());
-                case "link-types" -> reporter.report(Kind.LINKS, linkTypes());
+                case "link-types" -> reporter.report(Kind.LINKS, describeLinkTypes());
                 default -> reporter.report(Kind.BROKEN, "Unknown command: " + command);
             }
         }
@@ -62,7 +62,7 @@ final class CommandHandler {
     }
 
     /** Describes the link types. Not supported by release 0.1. */
-    private String linkTypes() {
+    private String describeLinkTypes() {
         return channel.members().stream()
                 .filter(member -> member.linked() != null)
                 .map(member -> member.node() + "=" + (member.detour() == null ? LinkType.DIRECT : LinkType.STORE))
@@ -72,7 +72,7 @@ final class CommandHandler {
 
     private void hold(String seat) {
         long requestedAt = System.nanoTime();
-        Resource resource = Resource.of(Load.NAME, seat);
+        Resource resource = Resource.of(Load.LOCK_NAME, seat);
         try {
             Lease lease = locks.acquire(resource, locks.optionsFor(resource).withWaitAtMost(Duration.ofSeconds(30)));
             LeaseSession session = new LeaseSession(reporter, ledger, lease, requestedAt, LEASE_DETAIL);

@@ -16,7 +16,7 @@ class DiscoveredInstancesTests {
     @CsvSource({"POSTGRESQL,true", "REDIS,false"})
     void instancesSurviveAPauseAKillAndARestart(Store store, boolean direct) {
         String name = "discovered-" + store + "-" + direct;
-        try (Cluster cluster = Cluster.ofDiscovered(
+        try (Cluster cluster = Cluster.withDiscovery(
                 name,
                 Integer.getInteger("instances", 3),
                 store,
@@ -25,10 +25,10 @@ class DiscoveredInstancesTests {
                 "--coordination.peers.direct=" + direct)) {
             cluster.awaitLinks();
 
-            cluster.pauseLeaderPastItsLeases(paused -> {});
+            cluster.pauseLeaderUntilItsLeasesExpire(paused -> {});
             cluster.killLeaderAndRestartIt();
 
-            cluster.check();
+            cluster.checkHistory();
             assertThat(cluster.history().violations()).isEmpty();
         }
     }

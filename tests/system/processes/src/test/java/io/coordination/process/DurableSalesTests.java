@@ -27,33 +27,33 @@ class DurableSalesTests {
 
     /** The database of a failed test is kept, because its tables show the cause. */
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    private Path data;
+    private Path dataDirectory;
 
     @Test
     void everyChargeEndsWithATicketOrARefund() throws Exception {
-        try (TicketShop shop = new TicketShop("durable-sales", TicketSales.Durable.class, data)) {
-            shop.open(SEED);
+        try (TicketShop shop = new TicketShop("durable-sales", TicketSales.Durable.class, dataDirectory)) {
+            shop.start(SEED);
             // A short run needs one takeover that does not depend on the seed
-            shop.begin(ServerFault.LONG_PAUSE, shop.servers.get(0));
-            await("another process undoes a sale of the paused process", () -> shop.records.undoneDuringPause() > 0);
-            shop.end(ServerFault.LONG_PAUSE, shop.servers.get(0));
+            shop.beginFault(ServerFault.LONG_PAUSE, shop.servers.get(0));
+            await("another process undoes a sale of the paused process", () -> shop.records.countRefundsDuringPause() > 0);
+            shop.endFault(ServerFault.LONG_PAUSE, shop.servers.get(0));
 
             new RandomFaults(shop, SEED).inject(FAULTS);
             shop.stopSales(shop.servers);
             shop.records.awaitNoOpenOperation();
 
             assertThat(shop.records.violations()).isEmpty();
-            assertThat(shop.records.undoneByOthers()).isGreaterThan(FAULTS / 2);
-            assertThat(shop.records.undoneDuringPause()).isGreaterThan(FAULTS / 10);
-            assertThat(shop.records.undoneAgainAfterPause()).isGreaterThanOrEqualTo(FAULTS / 10);
+            assertThat(shop.records.countRefundsByOthers()).isGreaterThan(FAULTS / 2);
+            assertThat(shop.records.countRefundsDuringPause()).isGreaterThan(FAULTS / 10);
+            assertThat(shop.records.countRepeatedRefundsAfterPause()).isGreaterThanOrEqualTo(FAULTS / 10);
         }
     }
 
     /** One fault is enough, because the first fault is a kill. */
     @Test
     void nonDurableSalesLeaveUnsettledCharges() throws Exception {
-        try (TicketShop shop = new TicketShop("sales-in-memory", TicketSales.class, data)) {
-            shop.open(SEED);
+        try (TicketShop shop = new TicketShop("sales-in-memory", TicketSales.class, dataDirectory)) {
+            shop.start(SEED);
 
             new RandomFaults(shop, SEED).inject(Integer.getInteger(FAULTS_PROPERTY, 1));
             shop.stopSales(shop.servers);
@@ -64,20 +64,20 @@ class DurableSalesTests {
 
     @Test
     void nextInstanceUndoesSalesAfterAllWereKilled() throws Exception {
-        try (TicketShop shop = new TicketShop("all-killed", TicketSales.Durable.class, data)) {
-            shop.open(SEED);
+        try (TicketShop shop = new TicketShop("all-killed", TicketSales.Durable.class, dataDirectory)) {
+            shop.start(SEED);
             for (TicketServer server : shop.servers) {
-                shop.begin(ServerFault.KILL, server);
+                shop.beginFault(ServerFault.KILL, server);
             }
             assertThat(shop.records.violations()).containsKey(SalesRecords.UNSETTLED_CHARGES);
 
-            TicketServer next = shop.servers.get(0);
-            shop.end(ServerFault.KILL, next);
-            shop.stopSales(List.of(next));
+            TicketServer restartedServer = shop.servers.get(0);
+            shop.endFault(ServerFault.KILL, restartedServer);
+            shop.stopSales(List.of(restartedServer));
             shop.records.awaitNoOpenOperation();
 
             assertThat(shop.records.violations()).isEmpty();
-            assertThat(shop.records.undoneByOthers()).isPositive();
+            assertThat(shop.records.countRefundsByOthers()).isPositive();
         }
     }
 }

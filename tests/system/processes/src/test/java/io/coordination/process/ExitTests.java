@@ -49,7 +49,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
  */
 class ExitTests {
 
-    private static final int STATUS = 3;
+    private static final int EXIT_CODE = 3;
     private static final Resource EXPORT = Resource.named("export");
 
     enum ExitPoint {
@@ -74,7 +74,7 @@ class ExitTests {
         String prefix = "exit-" + UUID.randomUUID();
         Path log = folder.resolve("log");
         Process process = Jvm.start(
-                Batch.class,
+                BatchApplication.class,
                 List.of(
                         "--exit-point=" + exitPoint,
                         "--port=" + RealRedis.connections().getPort(),
@@ -96,7 +96,7 @@ class ExitTests {
             process.destroyForcibly();
         }
 
-        assertThat(process.exitValue()).as(Files.readString(log)).isEqualTo(STATUS);
+        assertThat(process.exitValue()).as(Files.readString(log)).isEqualTo(EXIT_CODE);
         try (RedisLeaseStore store = new RedisLeaseStore(RealRedis.connections(), prefix, 0)) {
             assertThat(store.free(List.of(EXPORT))).hasSize(exitPoint.releasesLock ? 1 : 0);
         }
@@ -113,7 +113,7 @@ class ExitTests {
         LifecycleAutoConfiguration.class
     })
     @Import(Export.class)
-    static class Batch {
+    static class BatchApplication {
 
         @Bean
         LettuceConnectionFactory redis(@Value("${port}") int port) {
@@ -121,7 +121,7 @@ class ExitTests {
         }
 
         public static void main(String[] arguments) throws InterruptedException {
-            ConfigurableApplicationContext app = new SpringApplicationBuilder(Batch.class)
+            ConfigurableApplicationContext app = new SpringApplicationBuilder(BatchApplication.class)
                     .web(WebApplicationType.NONE)
                     .run(arguments);
             Export export = app.getBean(Export.class);
@@ -145,10 +145,10 @@ class ExitTests {
                     locks.run(
                             EXPORT,
                             LockOptions.defaults().withMinimumHold(Duration.ofMinutes(10)),
-                            lease -> System.exit(STATUS));
+                            lease -> System.exit(EXIT_CODE));
                 case WITHOUT_A_FRAME -> {
                     Lease unused = locks.acquire(EXPORT);
-                    System.exit(STATUS);
+                    System.exit(EXIT_CODE);
                 }
             }
         }
@@ -158,25 +158,25 @@ class ExitTests {
 
         @WithLock("export")
         public void run() {
-            System.exit(STATUS);
+            System.exit(EXIT_CODE);
         }
 
         @AtomicOperation
         @WithLock("export")
         public void runAsOperation() {
-            System.exit(STATUS);
+            System.exit(EXIT_CODE);
         }
 
         @LeaderOnly("jobs")
         @WithLock("export")
         public void runAsLeader() {
-            System.exit(STATUS);
+            System.exit(EXIT_CODE);
         }
 
         @CausalListener("exports")
         @WithLock("export")
         public void on(String message) {
-            System.exit(STATUS);
+            System.exit(EXIT_CODE);
         }
     }
 }

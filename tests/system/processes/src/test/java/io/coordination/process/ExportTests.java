@@ -19,35 +19,35 @@ class ExportTests {
      * Queries the maximum number of transactions that had passed the fencing guard and were still open when a committed
      * transaction began.
      */
-    private static final String OVERLAPS =
+    private static final String MAX_OVERLAP_QUERY =
             "select coalesce(max((select count(*) from export other where other.began <= one.began and one.began < other.ended)), 0) from export one";
 
     @Test
     @Timeout(300)
     void overlappingTransactionsMatchThePermitCount() throws Exception {
-        try (Applications shop = new Applications("exports")) {
-            shop.jdbc.execute(
+        try (Applications applications = new Applications("exports")) {
+            applications.jdbc.execute(
                     "create table export (id bigint generated always as identity, permit text, token bigint, node text,"
                             + " began timestamptz, ended timestamptz)");
-            shop.jdbc.execute("create table paused (permit text, token bigint)");
-            shop.start(ExportingInstance.class, "a", "b", "c");
-            shop.awaitRows("export", EXPORTS_PER_PHASE, "a", "b", "c");
-            shop.assertReplacedHolderIsRefused(
+            applications.jdbc.execute("create table paused (permit text, token bigint)");
+            applications.start(ExportingInstance.class, "a", "b", "c");
+            applications.awaitRows("export", EXPORTS_PER_PHASE, "a", "b", "c");
+            applications.assertReplacedHolderIsRefused(
                     "a", "select count(*) from export join paused using (permit) where export.token > paused.token");
-            shop.kill("b");
-            shop.signal("c", "STOP");
-            shop.awaitRows("export", EXPORTS_PER_PHASE, "a");
-            shop.signal("c", "CONT");
-            long afterFaults = shop.queryLong("select max(id) from export");
+            applications.kill("b");
+            applications.signal("c", "STOP");
+            applications.awaitRows("export", EXPORTS_PER_PHASE, "a");
+            applications.signal("c", "CONT");
+            long lastIdAfterFaults = applications.queryLong("select max(id) from export");
             Awaitility.await("all permits are in use again")
                     .atMost(Duration.ofSeconds(90))
                     .until(() ->
-                            shop.queryLong(OVERLAPS + " where one.id > ?", afterFaults) >= ExportingInstance.PERMITS);
-            shop.killAll();
+                            applications.queryLong(MAX_OVERLAP_QUERY + " where one.id > ?", lastIdAfterFaults) >= ExportingInstance.PERMITS);
+            applications.killAll();
 
-            assertThat(shop.queryLong(OVERLAPS)).isEqualTo(ExportingInstance.PERMITS);
+            assertThat(applications.queryLong(MAX_OVERLAP_QUERY)).isEqualTo(ExportingInstance.PERMITS);
             assertThat(
-                            shop.jdbc.queryForList(
+                            applications.jdbc.queryForList(
                                     "select * from (select *, lag(token) over (partition by permit order by id) as earlier from export) e where token < earlier"))
                     .as("exports out of token order")
                     .isEmpty();

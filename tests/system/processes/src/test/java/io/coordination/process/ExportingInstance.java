@@ -57,7 +57,7 @@ class ExportingInstance {
                         permit.token().value());
                 jdbc.update("insert into event values ('holds')");
                 if (input.readLine() != null) {
-                    exports.exportUnder(permit);
+                    exports.exportWithPermit(permit);
                     jdbc.update("insert into event values ('committed')");
                 }
             } catch (StaleTokenException stale) {
@@ -80,24 +80,24 @@ class ExportingInstance {
     static class Exports {
 
         private final DistributedLockManager locks;
-        private final JdbcFencingGuard guard;
+        private final JdbcFencingGuard fencingGuard;
         private final JdbcTemplate jdbc;
 
-        Exports(DistributedLockManager locks, JdbcFencingGuard guard, JdbcTemplate jdbc) {
+        Exports(DistributedLockManager locks, JdbcFencingGuard fencingGuard, JdbcTemplate jdbc) {
             this.locks = locks;
-            this.guard = guard;
+            this.fencingGuard = fencingGuard;
             this.jdbc = jdbc;
         }
 
         @WithLock(name = "exports", permits = PERMITS)
         @Transactional
         public void export() {
-            exportUnder(locks.current().orElseThrow());
+            exportWithPermit(locks.current().orElseThrow());
         }
 
         @Transactional
-        public void exportUnder(Lease permit) {
-            guard.check(permit);
+        public void exportWithPermit(Lease permit) {
+            fencingGuard.check(permit);
             jdbc.update(
                     "insert into export (permit, token, node, began, ended) select ?, ?, ?, statement_timestamp(), clock_timestamp() from pg_sleep(0.01)",
                     permit.resource().key(),

@@ -30,7 +30,7 @@ enum Fault {
     STOP {
         @Override
         void begin(Cluster cluster, String node, Random random) {
-            cluster.child(node).stop();
+            cluster.child(node).pause();
         }
 
         @Override
@@ -42,7 +42,7 @@ enum Fault {
     STOP_AND_KILL {
         @Override
         void begin(Cluster cluster, String node, Random random) {
-            cluster.child(node).stop();
+            cluster.child(node).pause();
         }
 
         @Override

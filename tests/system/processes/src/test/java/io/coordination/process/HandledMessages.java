@@ -14,14 +14,14 @@ final class HandledMessages {
     private final History history;
 
     /** Messages that need no further checks; initially those published before all instances had joined. */
-    private Set<String> settled;
+    private Set<String> verifiedMessages;
 
     /** Tracks the messages that are published from now on. */
     HandledMessages(Cluster cluster) {
         this.cluster = cluster;
         this.history = cluster.history();
-        cluster.check();
-        this.settled = history.published();
+        cluster.checkHistory();
+        this.verifiedMessages = history.published();
     }
 
     /**
@@ -30,26 +30,26 @@ final class HandledMessages {
      * Discovered instances do not wait for an instance that has left.
      */
     void check() {
-        cluster.check();
+        cluster.checkHistory();
         Set<String> published = history.published();
         for (String node : cluster.nodes) {
-            Set<String> missing = new TreeSet<>(cluster.areListed ? published : Set.of());
-            missing.removeAll(settled);
+            Set<String> missing = new TreeSet<>(cluster.hasMemberList ? published : Set.of());
+            missing.removeAll(verifiedMessages);
             try {
                 cluster.await(node + " has handled all messages", () -> {
                     // A process reports a message before it knows whether publishing is refused
                     missing.retainAll(history.published());
-                    missing.removeAll(new HashSet<>(cluster.journal().handled(node)));
+                    missing.removeAll(new HashSet<>(cluster.journal().handledMessages(node)));
                     return missing.isEmpty();
                 });
             } catch (IllegalStateException timeout) {
                 history.addViolation(node + " did not receive " + missing.size() + " messages: " + missing);
             }
             Set<String> seen = new HashSet<>();
-            cluster.journal().handled(node).stream()
+            cluster.journal().handledMessages(node).stream()
                     .filter(message -> !seen.add(message))
                     .forEach(message -> history.addViolation(node + " has handled the message " + message + " twice."));
         }
-        settled = published;
+        verifiedMessages = published;
     }
 }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class History {
 
-    private final Map<String, TreeMap<Long, Hold>> seats = new TreeMap<>();
-    private final Map<String, Long> latestHeld = new HashMap<>();
+    private final Map<String, TreeMap<Long, ReportedLease>> holdsBySeat = new TreeMap<>();
+    private final Map<String, Long> lastHeldAtByNode = new HashMap<>();
     private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
     private final Map<String, Long> accepted = new HashMap<>();
     private final Map<String, Line> refusals = new HashMap<>();
@@ -34,7 +34,7 @@ final class History {
     private final Progress progress = new Progress();
     private final Set<String> stateVersions = new HashSet<>();
     private long handovers;
-    private long leaders;
+    private long leaderCount;
     private long maxTimeWithoutLeader;
 
     synchronized void record(Run run, Line line) {
@@ -42,34 +42,34 @@ final class History {
         progress.add(run, line);
         boolean concernsLease = line.token() != 0;
         if (concernsLease && line.isHeld() && line.kind() != Kind.RELEASED) {
-            latestHeld.merge(run.node, line.at(), Math::max);
+            lastHeldAtByNode.merge(run.node, line.at(), Math::max);
         }
         if (line.kind() == Kind.REFUSED) {
             refusals.put(run.node, line);
         }
-        if (line.kind() == Kind.SAID || line.kind() == Kind.UNSAID || line.kind() == Kind.HEARD) {
+        if (line.kind() == Kind.PUBLISHING || line.kind() == Kind.PUBLISH_REFUSED || line.kind() == Kind.RECEIVED) {
             messages.add(run, line);
         } else if (line.kind() == Kind.CHANGED && !stateVersions.add(line.detail())) {
             violations.add("Shared state: " + run + " wrote version " + line.detail() + ", which already existed.");
         } else if (line.kind() == Kind.BROKEN) {
             violations.add(run + " is broken: " + line.detail());
         } else if (line.kind() == Kind.GRANTED) {
-            granted(run, line);
+            recordGrant(run, line);
         } else if (concernsLease) {
             recordLeaseEvent(run, line);
         }
     }
 
-    private void granted(Run run, Line line) {
+    private void recordGrant(Run run, Line line) {
         if (line.seat().equals(LeaderWorkload.GROUP)) {
-            leaders++;
-            newest(line.seat())
+            leaderCount++;
+            latestHold(line.seat())
                     .ifPresent(previous ->
-                            maxTimeWithoutLeader = Math.max(maxTimeWithoutLeader, line.at() - previous.lastHeld()));
+                            maxTimeWithoutLeader = Math.max(maxTimeWithoutLeader, line.at() - previous.lastHeldAt()));
         }
-        Hold hold = new Hold(run, line);
-        Hold duplicate =
-                seats.computeIfAbsent(line.seat(), seat -> new TreeMap<>()).putIfAbsent(line.token(), hold);
+        ReportedLease hold = new ReportedLease(run, line);
+        ReportedLease duplicate =
+                holdsBySeat.computeIfAbsent(line.seat(), seat -> new TreeMap<>()).putIfAbsent(line.token(), hold);
         if (duplicate != null) {
             violations.add("Seat " + line.seat() + ": duplicate token: " + duplicate + "; and " + hold);
         }
@@ -83,7 +83,7 @@ final class History {
         if (line.kind() == Kind.ACCEPTED) {
             accepted.merge(run.toString(), 1L, Long::sum);
         }
-        Hold hold = hold(line.seat(), line.token());
+        ReportedLease hold = hold(line.seat(), line.token());
         if (hold == null || hold.run != run) {
             // A loss may be reported after all other events of the lease
             if (line.kind() != Kind.LOST) {
@@ -113,22 +113,22 @@ final class History {
         return Map.copyOf(accepted);
     }
 
-    synchronized void checkLeases(long journalChecked) {
-        seats.forEach((seat, holds) -> {
+    synchronized void checkLeases(long journalCheckedAt) {
+        holdsBySeat.forEach((seat, holds) -> {
             checkTokens(seat, holds);
             checkHolders(seat, holds);
-            prune(holds, journalChecked);
+            prune(holds, journalCheckedAt);
         });
     }
 
-    private void checkTokens(String seat, TreeMap<Long, Hold> holds) {
+    private void checkTokens(String seat, TreeMap<Long, ReportedLease> holds) {
         FencedMutexHistory mutex = new FencedMutexHistory();
-        for (Hold hold : holds.values()) {
+        for (ReportedLease hold : holds.values()) {
             FencingToken token = new FencingToken(hold.token);
             mutex.granted(token, hold.requestedAt, hold.granted);
             Line released = hold.released();
             if (released != null) {
-                mutex.released(token, released.began(), released.at());
+                mutex.released(token, released.startedAt(), released.at());
             }
         }
         String problem = mutex.objection();
@@ -137,17 +137,17 @@ final class History {
         }
     }
 
-    private void checkHolders(String seat, TreeMap<Long, Hold> holds) {
-        List<Hold> byGrantTime = new ArrayList<>(holds.values());
+    private void checkHolders(String seat, TreeMap<Long, ReportedLease> holds) {
+        List<ReportedLease> byGrantTime = new ArrayList<>(holds.values());
         byGrantTime.removeIf(hold -> !hold.wasEverHeld());
         byGrantTime.sort(Comparator.comparingLong(hold -> hold.granted));
-        Hold latestEnding = null;
-        for (Hold hold : byGrantTime) {
-            if (latestEnding != null && latestEnding.end() > hold.granted) {
+        ReportedLease latestEnding = null;
+        for (ReportedLease hold : byGrantTime) {
+            if (latestEnding != null && latestEnding.ownedUntil() > hold.granted) {
                 violations.add(
                         "Seat " + seat + ": two holders with overlapping leases: " + latestEnding + "; and " + hold);
             }
-            if (latestEnding == null || hold.end() > latestEnding.end()) {
+            if (latestEnding == null || hold.ownedUntil() > latestEnding.ownedUntil()) {
                 latestEnding = hold;
             }
         }
@@ -156,32 +156,32 @@ final class History {
     /**
      * Discards all leases except the latest and those that may overlap with a lease whose events are still incomplete.
      */
-    private static void prune(TreeMap<Long, Hold> holds, long journalChecked) {
+    private static void prune(TreeMap<Long, ReportedLease> holds, long journalCheckedAt) {
         long oldestOpen = Long.MAX_VALUE;
-        for (Hold hold : holds.values()) {
-            if (!hold.wasFinished(journalChecked)) {
+        for (ReportedLease hold : holds.values()) {
+            if (!hold.wasFinishedAt(journalCheckedAt)) {
                 oldestOpen = Math.min(oldestOpen, hold.requestedAt);
             }
         }
-        long from = oldestOpen;
-        long last = holds.isEmpty() ? 0 : holds.lastKey();
+        long cutoff = oldestOpen;
+        long lastToken = holds.isEmpty() ? 0 : holds.lastKey();
         holds.values()
-                .removeIf(hold -> hold.token != last
-                        && hold.wasFinished(journalChecked)
-                        && hold.granted < from
-                        && hold.end() < from);
+                .removeIf(hold -> hold.token != lastToken
+                        && hold.wasFinishedAt(journalCheckedAt)
+                        && hold.granted < cutoff
+                        && hold.ownedUntil() < cutoff);
     }
 
     // ---- queries
 
-    synchronized @Nullable Hold hold(String seat, long token) {
-        TreeMap<Long, Hold> holds = seats.get(seat);
+    synchronized @Nullable ReportedLease hold(String seat, long token) {
+        TreeMap<Long, ReportedLease> holds = holdsBySeat.get(seat);
         return holds == null ? null : holds.get(token);
     }
 
     /** Returns the seat's lease with the highest token. */
-    synchronized Optional<Hold> newest(String seat) {
-        TreeMap<Long, Hold> holds = seats.getOrDefault(seat, new TreeMap<>());
+    synchronized Optional<ReportedLease> latestHold(String seat) {
+        TreeMap<Long, ReportedLease> holds = holdsBySeat.getOrDefault(seat, new TreeMap<>());
         return Optional.ofNullable(holds.lastEntry()).map(Map.Entry::getValue);
     }
 
@@ -191,32 +191,32 @@ final class History {
 
     /** Returns the messages that all instances should receive. */
     synchronized Set<String> published() {
-        return messages.published();
+        return messages.publishedMessages();
     }
 
-    /** See {@link MessageHistory#published(long, long)}. */
-    synchronized Set<String> published(long from, long until) {
-        return messages.published(from, until);
+    /** See {@link MessageHistory#publishedMessages(long, long)}. */
+    synchronized Set<String> published(long cutoff, long until) {
+        return messages.publishedMessages(cutoff, until);
     }
 
-    /** See {@link MessageHistory#missed}. */
-    synchronized Set<String> missed(Run run, long from, long until) {
-        return messages.missed(run, from, until);
+    /** See {@link MessageHistory#findMissed}. */
+    synchronized Set<String> missed(Run run, long cutoff, long until) {
+        return messages.findMissed(run, cutoff, until);
     }
 
     /** Returns the last refused request of an instance, if that request started after the given time. */
-    synchronized Optional<Line> refusal(String node, long since) {
-        return Optional.ofNullable(refusals.get(node)).filter(line -> line.began() > since);
+    synchronized Optional<Line> lastRefusal(String node, long since) {
+        return Optional.ofNullable(refusals.get(node)).filter(line -> line.startedAt() > since);
     }
 
     /** Returns the last time at which an instance observed that it held a lease. */
     synchronized long lastHeld(String node) {
-        return latestHeld.getOrDefault(node, Long.MIN_VALUE);
+        return lastHeldAtByNode.getOrDefault(node, Long.MIN_VALUE);
     }
 
     /** Returns the number of retained leases. */
     synchronized int size() {
-        return seats.values().stream().mapToInt(TreeMap::size).sum();
+        return holdsBySeat.values().stream().mapToInt(TreeMap::size).sum();
     }
 
     synchronized long count(Kind kind) {
@@ -234,9 +234,9 @@ final class History {
     synchronized String summary() {
         return count(Kind.GRANTED) + " grants, " + handovers + " of them to a different process; "
                 + count(Kind.ACCEPTED) + " writes accepted, " + count(Kind.REJECTED) + " rejected, "
-                + count(Kind.FAILED) + " failed; " + leaders + " leaders, at most "
+                + count(Kind.FAILED) + " failed; " + leaderCount + " leaders, at most "
                 + TimeUnit.NANOSECONDS.toMillis(maxTimeWithoutLeader) + " ms apart; " + count(Kind.LOST)
-                + " leases lost, " + count(Kind.REFUSED) + " acquisitions refused; " + count(Kind.SAID) + " messages, "
-                + count(Kind.HEARD) + " deliveries";
+                + " leases lost, " + count(Kind.REFUSED) + " acquisitions refused; " + count(Kind.PUBLISHING) + " messages, "
+                + count(Kind.RECEIVED) + " deliveries";
     }
 }

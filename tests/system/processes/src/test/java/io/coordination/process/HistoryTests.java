@@ -17,27 +17,27 @@ class HistoryTests {
 
     @Test
     void handoverIsValid() {
-        granted(a, 1, 0, 10, 1_000);
-        reported(a, Kind.RELEASING, 1, 20, 1_000);
-        released(a, 1, 20, 25);
-        granted(b, 2, 5, 22, 2_000);
+        recordGrant(a, 1, 0, 10, 1_000);
+        recordEvent(a, Kind.RELEASING, 1, 20, 1_000);
+        recordRelease(a, 1, 20, 25);
+        recordGrant(b, 2, 5, 22, 2_000);
         assertViolations();
     }
 
     @Test
     void grantBeforeTheReleaseIsDetected() {
-        granted(a, 1, 0, 10, 1_000);
-        reported(a, Kind.RELEASING, 1, 20, 1_000);
-        granted(b, 2, 5, 15, 2_000);
+        recordGrant(a, 1, 0, 10, 1_000);
+        recordEvent(a, Kind.RELEASING, 1, 20, 1_000);
+        recordGrant(b, 2, 5, 15, 2_000);
         assertViolations("two holders");
     }
 
     @Test
     void grantBeforeAPausedHoldersDeadlineIsDetected() {
-        granted(a, 1, 0, 10, 1_000);
-        granted(b, 2, 5, 900, 2_000);
-        reported(b, Kind.RELEASING, 2, 950, 2_000);
-        released(b, 2, 950, 960);
+        recordGrant(a, 1, 0, 10, 1_000);
+        recordGrant(b, 2, 5, 900, 2_000);
+        recordEvent(b, Kind.RELEASING, 2, 950, 2_000);
+        recordRelease(b, 2, 950, 960);
         assertViolations();
 
         history.record(a, new Line(Kind.LOST, SEAT, 1, 5_000, 5_000, 5_000, "EXPIRED"));
@@ -47,52 +47,52 @@ class HistoryTests {
 
     @Test
     void grantAfterAPausedHoldersDeadlineIsValid() {
-        granted(a, 1, 0, 10, 1_000);
-        granted(b, 2, 5, 1_001, 2_000);
+        recordGrant(a, 1, 0, 10, 1_000);
+        recordGrant(b, 2, 5, 1_001, 2_000);
         history.record(a, new Line(Kind.LOST, SEAT, 1, 5_000, 5_000, 5_000, "EXPIRED"));
-        reported(a, Kind.RELEASING, 1, 5_001, 5_001);
+        recordEvent(a, Kind.RELEASING, 1, 5_001, 5_001);
         assertViolations();
     }
 
     @Test
     void grantBeforeTheHolderWasKilledIsDetected() {
-        granted(a, 1, 0, 10, 1_000);
-        a.ended(500);
-        granted(b, 2, 5, 400, 2_000);
+        recordGrant(a, 1, 0, 10, 1_000);
+        a.markEnded(500);
+        recordGrant(b, 2, 5, 400, 2_000);
         assertViolations("two holders");
     }
 
     @Test
     void grantAfterTheHolderWasKilledIsValid() {
-        granted(a, 1, 0, 10, 1_000);
-        a.ended(500);
-        granted(b, 2, 5, 600, 2_000);
+        recordGrant(a, 1, 0, 10, 1_000);
+        a.markEnded(500);
+        recordGrant(b, 2, 5, 600, 2_000);
         assertViolations();
     }
 
     @Test
     void decreasingTokenIsDetected() {
-        granted(a, 7, 0, 10, 1_000);
-        reported(a, Kind.RELEASING, 7, 20, 1_000);
-        released(a, 7, 20, 25);
+        recordGrant(a, 7, 0, 10, 1_000);
+        recordEvent(a, Kind.RELEASING, 7, 20, 1_000);
+        recordRelease(a, 7, 20, 25);
         assertViolations();
 
-        granted(b, 6, 30, 40, 2_000);
+        recordGrant(b, 6, 30, 40, 2_000);
 
         assertViolations("not valid for a mutex with increasing tokens");
     }
 
     @Test
     void duplicateTokenIsDetected() {
-        granted(a, 1, 0, 10, 1_000);
-        granted(b, 1, 2_000, 2_010, 3_000);
+        recordGrant(a, 1, 0, 10, 1_000);
+        recordGrant(b, 1, 2_000, 2_010, 3_000);
         assertViolations("duplicate token");
     }
 
     @Test
     void writeRejectedUnderAHeldLeaseIsDetected() {
-        granted(a, 1, 0, 10, 1_000);
-        reported(a, Kind.REJECTED, 1, 20, 1_000);
+        recordGrant(a, 1, 0, 10, 1_000);
+        recordEvent(a, Kind.REJECTED, 1, 20, 1_000);
         assertViolations("refused by the guard");
     }
 
@@ -111,24 +111,24 @@ class HistoryTests {
     void finishedLeasesArePruned() {
         for (int token = 1; token <= 1_000; token++) {
             long at = token * 100L;
-            granted(a, token, at, at + 10, at + 1_000);
-            reported(a, Kind.RELEASING, token, at + 20, at + 1_000);
-            released(a, token, at + 20, at + 25);
+            recordGrant(a, token, at, at + 10, at + 1_000);
+            recordEvent(a, Kind.RELEASING, token, at + 20, at + 1_000);
+            recordRelease(a, token, at + 20, at + 25);
         }
         assertViolations();
         assertThat(history.size()).isEqualTo(1);
     }
 
-    private void granted(Run run, long token, long requestedAt, long at, long until) {
+    private void recordGrant(Run run, long token, long requestedAt, long at, long until) {
         history.record(run, new Line(Kind.GRANTED, SEAT, token, requestedAt, at, until, "acquired"));
     }
 
-    private void reported(Run run, Kind kind, long token, long at, long until) {
+    private void recordEvent(Run run, Kind kind, long token, long at, long until) {
         history.record(run, new Line(kind, SEAT, token, at, at, until, "acquired"));
     }
 
-    private void released(Run run, long token, long began, long at) {
-        history.record(run, new Line(Kind.RELEASED, SEAT, token, began, at, at + 1, "acquired"));
+    private void recordRelease(Run run, long token, long startedAt, long at) {
+        history.record(run, new Line(Kind.RELEASED, SEAT, token, startedAt, at, at + 1, "acquired"));
     }
 
     private void assertViolations(String... fragments) {

@@ -21,7 +21,7 @@ final class Http {
     private static final String HOST = "127.0.0.1";
     private static final int THREADS = 200;
     private static final int OK = 200;
-    private static final int FAILED = 500;
+    private static final int INTERNAL_SERVER_ERROR = 500;
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -66,7 +66,7 @@ final class Http {
             try {
                 send(exchange, OK, handler.respond(request.lines().toList()));
             } catch (RuntimeException | InterruptedException e) {
-                send(exchange, FAILED, e.toString());
+                send(exchange, INTERNAL_SERVER_ERROR, e.toString());
             }
         }
     }

@@ -19,7 +19,7 @@ final class Journal implements AutoCloseable {
     private final String url;
     private final AutoCloseable server;
     private final JdbcTemplate jdbc;
-    private final Map<String, Entry> last = new HashMap<>();
+    private final Map<String, Entry> lastEntryBySeat = new HashMap<>();
 
     /**
      * Creates the tables.
@@ -42,7 +42,7 @@ final class Journal implements AutoCloseable {
     }
 
     /** Returns the messages that an instance has handled with its inbox. */
-    List<String> handled(String node) {
+    List<String> handledMessages(String node) {
         return jdbc.queryForList("select word from handled where node = ?", String.class, node);
     }
 
@@ -55,15 +55,15 @@ final class Journal implements AutoCloseable {
      * Checks the entries committed since the last check: tokens must follow commit order, and each must be used by the
      * process that it was granted to.
      *
-     * @param accepted the number of commits that were confirmed to each process
+     * @param confirmedCommits the number of commits that were confirmed to each process
      */
-    void check(History history, Map<String, Long> accepted) {
+    void check(History history, Map<String, Long> confirmedCommits) {
         List<String> seats = new ArrayList<>(List.of(LeaderWorkload.GROUP));
         for (int number = 0; number < Load.SEATS; number++) {
             seats.add(String.valueOf(number));
         }
         for (String seat : seats) {
-            Entry previous = last.getOrDefault(seat, new Entry(0, 0, "nobody"));
+            Entry previous = lastEntryBySeat.getOrDefault(seat, new Entry(0, 0, "nobody"));
             List<Entry> entries = jdbc.query(
                     "select id, token, writer from entry where seat = ? and id > ? order by id",
                     (row, i) -> new Entry(row.getLong(1), row.getLong(2), row.getString(3)),
@@ -74,7 +74,7 @@ final class Journal implements AutoCloseable {
                     history.addViolation(
                             "Seat " + seat + ": accepted out of token order: " + entry + " after " + previous);
                 }
-                Hold hold = awaitHold(history, seat, entry.token());
+                ReportedLease hold = awaitHold(history, seat, entry.token());
                 if (hold == null || !hold.run.toString().equals(entry.writer())) {
                     history.addViolation(
                             "Seat " + seat + ": " + entry + " was written with a token that belongs to " + hold);
@@ -82,13 +82,13 @@ final class Journal implements AutoCloseable {
                 }
                 previous = entry;
             }
-            last.put(seat, previous);
+            lastEntryBySeat.put(seat, previous);
         }
         Map<String, Long> stored = new HashMap<>();
         jdbc.query("select writer, count(*) from entry group by writer", row -> {
             stored.put(row.getString(1), row.getLong(2));
         });
-        accepted.forEach((writer, count) -> {
+        confirmedCommits.forEach((writer, count) -> {
             if (stored.getOrDefault(writer, 0L) < count) {
                 history.addViolation(writer + " had " + count + " commits confirmed, but the database contains "
                         + stored.get(writer) + ".");
@@ -97,7 +97,7 @@ final class Journal implements AutoCloseable {
     }
 
     /** Waits for the report of a grant. The grant precedes the write, but its report may still be in flight. */
-    private static @Nullable Hold awaitHold(History history, String seat, long token) {
+    private static @Nullable ReportedLease awaitHold(History history, String seat, long token) {
         try {
             Awaitility.await()
                     .pollDelay(Duration.ZERO)

@@ -9,7 +9,7 @@ final class Jvm {
 
     private Jvm() {}
 
-    static ProcessBuilder of(Class<?> main, String classPath, List<String> arguments) {
+    static ProcessBuilder command(Class<?> main, String classPath, List<String> arguments) {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xms96m",
@@ -26,7 +26,7 @@ final class Jvm {
 
     /** Starts the application with the test class path. */
     static Process start(Class<?> main, List<String> arguments, Path log) throws IOException {
-        ProcessBuilder builder = of(main, System.getProperty("java.class.path"), arguments);
+        ProcessBuilder builder = command(main, System.getProperty("java.class.path"), arguments);
         // Skipping bytecode verification saves a quarter of the startup time
         builder.command().addAll(1, List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
         return builder.redirectErrorStream(true)

@@ -54,8 +54,8 @@ class KilledJobTests {
             // Start the first process alone, so that it runs both jobs
             start(cluster, store, "a");
             awaitTicks(cluster, 1);
-            Attempt lost = hold(cluster, PLAIN);
-            Attempt killed = hold(cluster, RELIABLE);
+            Attempt lostAttempt = blockNextRun(cluster, PLAIN);
+            Attempt killedAttempt = blockNextRun(cluster, RELIABLE);
             start(cluster, store, "b", "c");
             await("three processes are running", () -> cluster.queryLong("select count(*) from event") == 3);
 
@@ -63,18 +63,18 @@ class KilledJobTests {
             start(cluster, store, "d");
             awaitTicks(cluster, 2);
 
-            Attempt paused = hold(cluster, RELIABLE);
-            cluster.signal(paused.node(), "STOP");
+            Attempt pausedAttempt = blockNextRun(cluster, RELIABLE);
+            cluster.signal(pausedAttempt.node(), "STOP");
             await(
                     "another process repeats the paused run",
-                    () -> doneTicks(cluster, RELIABLE).contains(paused.tick()));
-            cluster.signal(paused.node(), "CONT");
-            cluster.sendLine(paused.node());
+                    () -> completedTicks(cluster, RELIABLE).contains(pausedAttempt.tick()));
+            cluster.signal(pausedAttempt.node(), "CONT");
+            cluster.sendLine(pausedAttempt.node());
             awaitTicks(cluster, 3);
             cluster.killAll();
 
-            assertLostOnlyTheInterruptedTick(cluster, lost);
-            assertEachTickDoneOnce(cluster, List.of(killed, paused));
+            assertLostOnlyTheInterruptedTick(cluster, lostAttempt);
+            assertEachTickCompletedOnce(cluster, List.of(killedAttempt, pausedAttempt));
             assertNoOverlap(cluster);
             assertHistoryMatches(cluster);
         }
@@ -108,29 +108,29 @@ class KilledJobTests {
     }
 
     /** Makes the next run of the job wait before its commit, and returns that run. */
-    private static Attempt hold(Applications cluster, String job) {
+    private static Attempt blockNextRun(Applications cluster, String job) {
         cluster.jdbc.update("insert into hold values (?)", job);
         await("a run of " + job + " is waiting", () -> cluster.queryLong("select count(*) from hold") == 0);
-        return attempts(cluster, "attempt where held and job = ? order by id desc", job)
+        return queryAttempts(cluster, "attempt where held and job = ? order by id desc", job)
                 .get(0);
     }
 
-    private static void assertLostOnlyTheInterruptedTick(Applications cluster, Attempt lost) {
-        assertThat(attempts(cluster, "attempt where job = ? order by id", PLAIN))
+    private static void assertLostOnlyTheInterruptedTick(Applications cluster, Attempt lostAttempt) {
+        assertThat(queryAttempts(cluster, "attempt where job = ? order by id", PLAIN))
                 .as("runs of the job with default settings")
                 .allMatch(attempt -> attempt.number() == 1)
                 .extracting(Attempt::tick)
                 .doesNotHaveDuplicates()
                 .isSorted();
-        assertThat(doneTicks(cluster, PLAIN))
+        assertThat(completedTicks(cluster, PLAIN))
                 .as("ticks completed by the job with default settings")
-                .doesNotContain(lost.tick(), lost.tick() + PERIOD_MILLIS);
-        assertThat(attempts(cluster, "history where job = ? and outcome = 'CRASHED'", PLAIN))
-                .contains(lost);
+                .doesNotContain(lostAttempt.tick(), lostAttempt.tick() + PERIOD_MILLIS);
+        assertThat(queryAttempts(cluster, "history where job = ? and outcome = 'CRASHED'", PLAIN))
+                .contains(lostAttempt);
     }
 
-    private static void assertEachTickDoneOnce(Applications cluster, List<Attempt> interrupted) {
-        List<Long> ticks = doneTicks(cluster, RELIABLE);
+    private static void assertEachTickCompletedOnce(Applications cluster, List<Attempt> interrupted) {
+        List<Long> ticks = completedTicks(cluster, RELIABLE);
         assertThat(ticks)
                 .as("ticks completed by the reliable job")
                 .isEqualTo(LongStream.iterate(ticks.get(0), tick -> tick + PERIOD_MILLIS)
@@ -139,17 +139,17 @@ class KilledJobTests {
                         .toList());
         for (Attempt first : interrupted) {
             List<Attempt> tickAttempts =
-                    attempts(cluster, "attempt where job = ? and tick = ? order by id", RELIABLE, first.tick());
+                    queryAttempts(cluster, "attempt where job = ? and tick = ? order by id", RELIABLE, first.tick());
             assertThat(tickAttempts).extracting(Attempt::number).containsExactly(1, 2);
-            assertThat(attempts(cluster, "done where job = ? and tick = ?", RELIABLE, first.tick()))
+            assertThat(queryAttempts(cluster, "done where job = ? and tick = ?", RELIABLE, first.tick()))
                     .containsExactly(tickAttempts.get(1));
         }
         assertThat(cluster.queryLong("select count(*) - count(distinct tick) from attempt where job = ?", RELIABLE))
                 .as("repeated runs")
                 .isEqualTo(interrupted.size());
-        assertThat(attempts(cluster, "history where job = ? and outcome = 'CRASHED' order by tick", RELIABLE))
+        assertThat(queryAttempts(cluster, "history where job = ? and outcome = 'CRASHED' order by tick", RELIABLE))
                 .isEqualTo(interrupted);
-        assertThat(attempts(cluster, "done where job = ? and cause = 'CATCH_UP'", RELIABLE))
+        assertThat(queryAttempts(cluster, "done where job = ? and cause = 'CATCH_UP'", RELIABLE))
                 .isNotEmpty();
     }
 
@@ -176,11 +176,11 @@ class KilledJobTests {
     }
 
     /** Returns the completed ticks in run order. */
-    private static List<Long> doneTicks(Applications cluster, String job) {
+    private static List<Long> completedTicks(Applications cluster, String job) {
         return cluster.jdbc.queryForList("select tick from done where job = ? order by id", Long.class, job);
     }
 
-    private static List<Attempt> attempts(Applications cluster, String from, Object... arguments) {
+    private static List<Attempt> queryAttempts(Applications cluster, String from, Object... arguments) {
         return cluster.jdbc.query(
                 "select tick, number, node from " + from,
                 (row, index) -> new Attempt(row.getLong(1), row.getInt(2), row.getString(3)),

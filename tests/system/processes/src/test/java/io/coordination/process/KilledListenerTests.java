@@ -48,52 +48,52 @@ class KilledListenerTests {
             CrossInstanceSynchronizer messages = publisher.getBean(CrossInstanceSynchronizer.class);
             int published = 0;
             for (int run = 0; run <= KILLS; run++) {
-                Process listener = listener(postgres.getJdbcUrl("postgres", "postgres"));
+                Process listenerProcess = listener(postgres.getJdbcUrl("postgres", "postgres"));
                 try {
                     awaitListenerJoined(messages, jdbc);
                     int target = published + SALES_BETWEEN_KILLS;
                     while (published < target
-                            || run < KILLS && booked(jdbc).size() < target - SALES_BETWEEN_KILLS / 2) {
+                            || run < KILLS && bookedSales(jdbc).size() < target - SALES_BETWEEN_KILLS / 2) {
                         messages.publish("sales", ++published);
                     }
-                    int last = published;
+                    int lastSale = published;
                     if (run == KILLS) {
-                        await("all sales are booked", () -> booked(jdbc).contains(last));
+                        await("all sales are booked", () -> bookedSales(jdbc).contains(lastSale));
                     }
                 } finally {
-                    terminate(listener, run);
+                    terminate(listenerProcess, run);
                 }
             }
 
-            List<Integer> booked = booked(jdbc);
-            assertThat(booked).doesNotHaveDuplicates().isSorted();
+            List<Integer> bookedSales = bookedSales(jdbc);
+            assertThat(bookedSales).doesNotHaveDuplicates().isSorted();
             List<Integer> missing =
                     new ArrayList<>(IntStream.rangeClosed(1, published).boxed().toList());
-            missing.removeAll(Set.copyOf(booked));
+            missing.removeAll(Set.copyOf(bookedSales));
             assertThat(missing).isEmpty();
         }
     }
 
     /** Stops the first process gracefully, and kills the later ones. */
-    private static void terminate(Process listener, int run) throws InterruptedException {
+    private static void terminate(Process listenerProcess, int run) throws InterruptedException {
         if (run == 0) {
-            listener.destroy();
+            listenerProcess.destroy();
         } else {
-            listener.destroyForcibly();
+            listenerProcess.destroyForcibly();
         }
-        listener.waitFor();
+        listenerProcess.waitFor();
     }
 
     /** Publishes probe messages, which are not counted as sales, until the current listener has booked one. */
     private static void awaitListenerJoined(CrossInstanceSynchronizer messages, JdbcTemplate jdbc) {
-        int before = probeCount(jdbc);
+        int initialProbeCount = probeCount(jdbc);
         Awaitility.await("the listener has joined")
                 .atMost(TIMEOUT)
                 // The publisher itself joins only shortly after it has started
                 .ignoreExceptionsInstanceOf(MessageRefusedException.class)
                 .until(() -> {
                     messages.publish("sales", 0);
-                    return probeCount(jdbc) > before;
+                    return probeCount(jdbc) > initialProbeCount;
                 });
     }
 
@@ -102,7 +102,7 @@ class KilledListenerTests {
         return probeCount == null ? 0 : probeCount;
     }
 
-    private static List<Integer> booked(JdbcTemplate jdbc) {
+    private static List<Integer> bookedSales(JdbcTemplate jdbc) {
         return jdbc.queryForList("select number from booked where number > 0 order by id", Integer.class);
     }
 

@@ -43,29 +43,29 @@ class KilledPublisherTests {
             ConfigurableApplicationContext bookkeeper = bookkeeper(database);
             try (bookkeeper) {
                 for (int run = 0; run < KILLS; run++) {
-                    int target = numbers(jdbc, "sold").size() + SALES_BETWEEN_KILLS;
+                    int target = querySaleNumbers(jdbc, "sold").size() + SALES_BETWEEN_KILLS;
                     Process seller = seller(database);
                     try {
                         await(
                                 "the seller has made enough sales",
-                                () -> numbers(jdbc, "sold").size() >= target);
+                                () -> querySaleNumbers(jdbc, "sold").size() >= target);
                     } finally {
                         seller.destroyForcibly().waitFor();
                     }
                 }
 
-                List<Integer> sold = numbers(jdbc, "sold");
-                await("all sales are booked", () -> numbers(jdbc, "booked").size() >= sold.size());
+                List<Integer> sold = querySaleNumbers(jdbc, "sold");
+                await("all sales are booked", () -> querySaleNumbers(jdbc, "booked").size() >= sold.size());
                 await(
                         "the outbox is empty",
                         () -> jdbc.queryForList("select id from coordination_outbox")
                                 .isEmpty());
-                assertThat(numbers(jdbc, "booked")).isEqualTo(sold);
+                assertThat(querySaleNumbers(jdbc, "booked")).isEqualTo(sold);
             }
         }
     }
 
-    private static List<Integer> numbers(JdbcTemplate jdbc, String table) {
+    private static List<Integer> querySaleNumbers(JdbcTemplate jdbc, String table) {
         return jdbc.queryForList("select number from " + table + " order by number", Integer.class);
     }
 

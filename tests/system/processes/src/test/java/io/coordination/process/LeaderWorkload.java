@@ -43,39 +43,39 @@ class LeaderWorkload implements LeadershipListener {
 
     @Override
     public void elected(Leadership leadership) {
-        LeaseSession started = new LeaseSession(reporter, ledger, leadership.lease(), createdAt, "leads");
-        started.begin();
-        session = started;
+        LeaseSession newSession = new LeaseSession(reporter, ledger, leadership.lease(), createdAt, "leads");
+        newSession.begin();
+        session = newSession;
     }
 
     @Override
     public void revoked(Leadership leadership) {
-        LeaseSession ended = session;
-        if (ended != null) {
-            releaseStartedAt = ended.reportReleasing();
+        LeaseSession endedSession = session;
+        if (endedSession != null) {
+            releaseStartedAt = endedSession.reportReleasing();
         }
     }
 
     /** Reports that the release has completed. This callback is also invoked after the lease has been released. */
     @Override
     public void changed(String group, @Nullable Leader leader) {
-        LeaseSession ended = session;
-        if (ended != null && releaseStartedAt != 0) {
-            ended.reportReleased(releaseStartedAt);
+        LeaseSession endedSession = session;
+        if (endedSession != null && releaseStartedAt != 0) {
+            endedSession.reportReleased(releaseStartedAt);
             session = null;
             releaseStartedAt = 0;
         }
     }
 
     @EventListener
-    void begin(ApplicationReadyEvent ready) {
+    void onApplicationReady(ApplicationReadyEvent ready) {
         Thread worker = new Thread(this::work, "leader");
         worker.setDaemon(true);
         worker.start();
     }
 
     @EventListener
-    void end(ContextClosedEvent closed) {
+    void onContextClosed(ContextClosedEvent closed) {
         stopped.countDown();
     }
 

@@ -12,7 +12,7 @@ package io.coordination.process;
  *     as held then
  * @param detail a human-readable text, or the name under which a test requested the event
  */
-record Line(Kind kind, String seat, long token, long began, long at, long until, String detail) {
+record Line(Kind kind, String seat, long token, long startedAt, long at, long until, String detail) {
 
     enum Kind {
         /** The instance is ready, because its vote counts. */
@@ -41,11 +41,11 @@ record Line(Kind kind, String seat, long token, long began, long at, long until,
         /** The instance's view of the other instances. */
         LINKS,
         /** The instance is about to publish a message to all instances. */
-        SAID,
+        PUBLISHING,
         /** The message that the instance was about to publish was refused, so no instance receives it. */
-        UNSAID,
+        PUBLISH_REFUSED,
         /** The instance has received a message. */
-        HEARD,
+        RECEIVED,
         /** The instance has changed the shared state. The detail is the new version. */
         CHANGED,
         /** An unexpected failure. */
@@ -55,7 +55,7 @@ record Line(Kind kind, String seat, long token, long began, long at, long until,
     static final String NO_SEAT = "-";
 
     /** Marks a complete line, because a killed process may have written only part of one. */
-    private static final String END = " .";
+    private static final String END_MARKER = " .";
 
     private static final int FIELDS = 7;
 
@@ -65,11 +65,11 @@ record Line(Kind kind, String seat, long token, long began, long at, long until,
     }
 
     static boolean isComplete(String text) {
-        return text.endsWith(END);
+        return text.endsWith(END_MARKER);
     }
 
     static Line parse(String text) {
-        String[] fields = text.substring(0, text.length() - END.length()).split(" ", FIELDS);
+        String[] fields = text.substring(0, text.length() - END_MARKER.length()).split(" ", FIELDS);
         return new Line(
                 Kind.valueOf(fields[0]),
                 fields[1],
@@ -87,7 +87,7 @@ record Line(Kind kind, String seat, long token, long began, long at, long until,
 
     @Override
     public String toString() {
-        return kind + " " + seat + " " + token + " " + began + " " + at + " " + until + " "
-                + detail.replaceAll("\\s+", " ") + END;
+        return kind + " " + seat + " " + token + " " + startedAt + " " + at + " " + until + " "
+                + detail.replaceAll("\\s+", " ") + END_MARKER;
     }
 }

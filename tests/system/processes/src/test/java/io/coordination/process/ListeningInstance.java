@@ -31,7 +31,7 @@ class ListeningInstance {
     }
 
     @CausalListener(topic = "sales", name = "books", exactlyOnce = true)
-    void sold(int number) {
+    void onSale(int number) {
         jdbc.update("insert into booked (number) values (?)", number);
     }
 }

@@ -23,7 +23,7 @@ import org.springframework.context.SmartLifecycle;
  */
 class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 
-    static final String NAME = "seat";
+    static final String LOCK_NAME = "seat";
     static final int SEATS = 4;
 
     /**
@@ -59,24 +59,24 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
                 Random random = new Random(seed + i);
                 boolean annotated = i == 0;
                 boolean slow = i == WORKERS - 1;
-                Thread worker = new Thread(() -> work(annotated, slow, random), "worker-" + i);
+                Thread worker = new Thread(() -> runWorker(annotated, slow, random), "worker-" + i);
                 workers.add(worker);
                 worker.start();
             }
         }
     }
 
-    private void work(boolean annotated, boolean slow, Random random) {
+    private void runWorker(boolean annotated, boolean slow, Random random) {
         try {
             while (!pause(random.nextInt(40))) {
                 String seat = String.valueOf(random.nextInt(SEATS));
-                int hold = slow ? slowHold(random) : random.nextInt(20);
+                int holdMillis = slow ? randomSlowHoldMillis(random) : random.nextInt(20);
                 long requestedAt = System.nanoTime();
                 try {
                     if (annotated) {
-                        sell(seat, hold, requestedAt);
+                        sell(seat, holdMillis, requestedAt);
                     } else {
-                        acquire(seat, hold, requestedAt);
+                        acquire(seat, holdMillis, requestedAt);
                     }
                 } catch (LockNotAcquiredException refused) {
                     long now = System.nanoTime();
@@ -90,42 +90,42 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
     }
 
     /** Returns a hold time that is long enough to overlap with a fault, and sometimes long enough to need renewals. */
-    private static int slowHold(Random random) {
+    private static int randomSlowHoldMillis(Random random) {
         return random.nextInt(LONG_HOLD_ONE_IN) == 0 ? 1_000 + random.nextInt(1_000) : 50 + random.nextInt(400);
     }
 
-    private void acquire(String seat, int hold, long requestedAt) throws InterruptedException {
-        Lease lease = locks.acquire(Resource.of(NAME, seat));
+    private void acquire(String seat, int holdMillis, long requestedAt) throws InterruptedException {
+        Lease lease = locks.acquire(Resource.of(LOCK_NAME, seat));
         LeaseSession session = new LeaseSession(reporter, ledger, lease, requestedAt, "acquired");
-        useLease(session, hold);
+        useLease(session, holdMillis);
         session.release();
     }
 
-    private void sell(String seat, int hold, long requestedAt) {
-        AtomicReference<LeaseSession> created = new AtomicReference<>();
-        long[] began = {requestedAt};
+    private void sell(String seat, int holdMillis, long requestedAt) {
+        AtomicReference<LeaseSession> sessionReference = new AtomicReference<>();
+        long[] releaseStartedAt = {requestedAt};
         try {
             boxOffice.sell(seat, lease -> {
                 LeaseSession session = new LeaseSession(reporter, ledger, lease, requestedAt, "annotated");
-                created.set(session);
-                useLease(session, hold);
-                began[0] = session.reportReleasing();
+                sessionReference.set(session);
+                useLease(session, holdMillis);
+                releaseStartedAt[0] = session.reportReleasing();
             });
         } catch (LeaseLostException lost) {
             // Already reported by the loss listener
         } finally {
-            LeaseSession session = created.get();
+            LeaseSession session = sessionReference.get();
             if (session != null) {
-                session.reportReleased(began[0]);
+                session.reportReleased(releaseStartedAt[0]);
             }
         }
     }
 
-    private void useLease(LeaseSession session, int hold) {
+    private void useLease(LeaseSession session, int holdMillis) {
         session.begin();
-        pause(hold / 2);
+        pause(holdMillis / 2);
         session.write();
-        pause(hold / 2);
+        pause(holdMillis / 2);
         session.reportHeld();
     }
 

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 final class MessageHistory {
 
     private final Map<Run, ProcessLog> processLogs = new LinkedHashMap<>();
-    private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<String, Integer> messageIndexes = new HashMap<>();
     private final List<BitSet> causalPasts = new ArrayList<>();
     private final Map<String, Long> publishedAt = new HashMap<>();
     private final Map<String, Run> publishers = new HashMap<>();
@@ -34,7 +34,7 @@ final class MessageHistory {
     }
 
     void add(Run run, Line line) {
-        if (line.kind() == Kind.SAID) {
+        if (line.kind() == Kind.PUBLISHING) {
             publishedAt.put(line.detail(), line.at());
         }
         add(run, line.kind(), line.detail());
@@ -63,7 +63,7 @@ final class MessageHistory {
      * Returns the messages, among those reported so far, that all instances should receive. A killed process loses the
      * messages that had not reached another process.
      */
-    Set<String> published() {
+    Set<String> publishedMessages() {
         replayAll();
         return publishers.keySet().stream()
                 .filter(message -> !publishers.get(message).isKilled || receivedElsewhere.contains(message))
@@ -71,8 +71,8 @@ final class MessageHistory {
     }
 
     /** Returns the messages that were published between two {@link System#nanoTime} values. */
-    Set<String> published(long from, long until) {
-        return published().stream()
+    Set<String> publishedMessages(long from, long until) {
+        return publishedMessages().stream()
                 .filter(message -> publishedAt.getOrDefault(message, Long.MIN_VALUE) > from)
                 .filter(message -> publishedAt.getOrDefault(message, Long.MAX_VALUE) < until)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -82,14 +82,14 @@ final class MessageHistory {
      * Returns the messages published since {@code from} that a process has not received: those published up to
      * {@code until}, and later ones whose successors it has received.
      */
-    Set<String> missed(Run run, long from, long until) {
-        Set<String> due = published(from, until);
+    Set<String> findMissed(Run run, long from, long until) {
+        Set<String> expected = publishedMessages(from, until);
         ProcessLog processLog = processLogs.getOrDefault(run, new ProcessLog());
-        return published(from, Long.MAX_VALUE).stream()
+        return publishedMessages(from, Long.MAX_VALUE).stream()
                 .filter(message -> {
-                    int number = Objects.requireNonNull(numbers.get(message));
+                    int number = Objects.requireNonNull(messageIndexes.get(message));
                     return !processLog.received.get(number)
-                            && (due.contains(message) || processLog.pastOfReceived.get(number));
+                            && (expected.contains(message) || processLog.causalPastOfReceived.get(number));
                 })
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -97,15 +97,15 @@ final class MessageHistory {
     private boolean replay(Run run, ProcessLog processLog) {
         boolean progressed = false;
         for (Event next = processLog.events.peek(); next != null; next = processLog.events.peek()) {
-            Integer message = numbers.get(next.message);
-            if (next.kind == Kind.SAID) {
-                numbers.put(next.message, causalPasts.size());
+            Integer message = messageIndexes.get(next.message);
+            if (next.kind == Kind.PUBLISHING) {
+                messageIndexes.put(next.message, causalPasts.size());
                 publishers.put(next.message, run);
                 causalPasts.add((BitSet) processLog.known.clone());
                 processLog.known.set(causalPasts.size() - 1);
             } else if (message == null) {
                 return progressed;
-            } else if (next.kind == Kind.HEARD) {
+            } else if (next.kind == Kind.RECEIVED) {
                 receive(run, processLog, next.message, message);
             } else {
                 publishers.remove(next.message);
@@ -116,17 +116,17 @@ final class MessageHistory {
         return progressed;
     }
 
-    private void receive(Run run, ProcessLog processLog, String text, int message) {
+    private void receive(Run run, ProcessLog processLog, String messageId, int message) {
         if (processLog.received.get(message)) {
-            violations.add(run + " has received " + text + " twice.");
-        } else if (processLog.pastOfReceived.get(message)) {
-            violations.add(run + " has received " + text + " after a message that causally depends on it.");
+            violations.add(run + " has received " + messageId + " twice.");
+        } else if (processLog.causalPastOfReceived.get(message)) {
+            violations.add(run + " has received " + messageId + " after a message that causally depends on it.");
         }
-        if (!run.equals(publishers.get(text))) {
-            receivedElsewhere.add(text);
+        if (!run.equals(publishers.get(messageId))) {
+            receivedElsewhere.add(messageId);
         }
         processLog.received.set(message);
-        processLog.pastOfReceived.or(causalPasts.get(message));
+        processLog.causalPastOfReceived.or(causalPasts.get(message));
         processLog.known.or(causalPasts.get(message));
         processLog.known.set(message);
     }
@@ -137,6 +137,6 @@ final class MessageHistory {
         private final Queue<Event> events = new ArrayDeque<>();
         private final BitSet known = new BitSet();
         private final BitSet received = new BitSet();
-        private final BitSet pastOfReceived = new BitSet();
+        private final BitSet causalPastOfReceived = new BitSet();
     }
 }

@@ -44,12 +44,12 @@ class MessageLoad {
      * after this one.
      */
     @CausalListener("talk")
-    void onMessage(String text) {
-        reporter.report(Kind.HEARD, text);
+    void onMessage(String message) {
+        reporter.report(Kind.RECEIVED, message);
     }
 
     @EventListener
-    void begin(ApplicationReadyEvent ready) {
+    void onApplicationReady(ApplicationReadyEvent ready) {
         publisher.setDaemon(true);
         publisher.start();
     }
@@ -59,7 +59,7 @@ class MessageLoad {
      * reported as refused.
      */
     @EventListener
-    void end(ContextClosedEvent closed) throws InterruptedException {
+    void onContextClosed(ContextClosedEvent closed) throws InterruptedException {
         stopped.countDown();
         publisher.join();
     }
@@ -74,15 +74,15 @@ class MessageLoad {
         }
     }
 
-    private void publish(String text) {
+    private void publish(String message) {
         // Report the message before any instance can receive it
-        reporter.report(Kind.SAID, text);
+        reporter.report(Kind.PUBLISHING, message);
         try {
             Object unused =
-                    messages.publish("talk", text, PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
+                    messages.publish("talk", message, PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
         } catch (MessageRefusedException refused) {
-            log.info("The message {} was refused: {}", text, refused.reason());
-            reporter.report(Kind.UNSAID, text);
+            log.info("The message {} was refused: {}", message, refused.reason());
+            reporter.report(Kind.PUBLISH_REFUSED, message);
         }
     }
 }

@@ -23,18 +23,18 @@ final class MessageLossChecker {
 
     /** Waits until the process of an instance has received all messages published so far. */
     void awaitAll(String node) {
-        Child child = cluster.child(node);
+        ChildProcess child = cluster.child(node);
         long now = System.nanoTime();
         for (String publisher : cluster.nodes) {
             // Output is read in order, so a later event shows that the events of all earlier messages have been read
             cluster.await(
                     publisher + " receives messages from other instances",
-                    () -> history.progress().hasReported(publisher, Kind.HEARD, now));
+                    () -> history.progress().hasReported(publisher, Kind.RECEIVED, now));
         }
         try {
-            cluster.await(node + " has all messages", () -> missed(child, now).isEmpty());
+            cluster.await(node + " has all messages", () -> missedMessages(child, now).isEmpty());
         } catch (IllegalStateException timedOut) {
-            report(child, missed(child, now));
+            report(child, missedMessages(child, now));
         }
     }
 
@@ -42,21 +42,21 @@ final class MessageLossChecker {
      * Checks the messages of a stopped process. It need not receive the messages that were published while it was
      * stopping, but it must not have skipped any.
      */
-    void checkStopped(Child child) {
+    void checkStopped(ChildProcess child) {
         report(child, history.missed(child.run(), child.readyAt(), child.readyAt()));
     }
 
-    private Set<String> missed(Child child, long until) {
-        Set<String> missed = history.published(child.readyAt(), until);
-        missed.removeAll(new HashSet<>(cluster.journal().handled(child.run().node)));
-        missed.addAll(history.missed(child.run(), child.readyAt(), until));
-        return missed;
+    private Set<String> missedMessages(ChildProcess child, long until) {
+        Set<String> missedMessages = history.published(child.readyAt(), until);
+        missedMessages.removeAll(new HashSet<>(cluster.journal().handledMessages(child.run().node)));
+        missedMessages.addAll(history.missed(child.run(), child.readyAt(), until));
+        return missedMessages;
     }
 
-    private void report(Child child, Set<String> missed) {
-        if (!missed.isEmpty()) {
-            history.addViolation(child.run() + " has missed " + missed.size() + " messages, such as "
-                    + missed.stream().limit(MAX_REPORTED).toList() + ".");
+    private void report(ChildProcess child, Set<String> missedMessages) {
+        if (!missedMessages.isEmpty()) {
+            history.addViolation(child.run() + " has missed " + missedMessages.size() + " messages, such as "
+                    + missedMessages.stream().limit(MAX_REPORTED).toList() + ".");
         }
     }
 }

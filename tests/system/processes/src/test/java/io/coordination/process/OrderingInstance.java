@@ -43,7 +43,7 @@ class OrderingInstance {
      * Inserts the next order of a random customer. The customer's row stays locked until the commit, so the sequence is
      * the commit order. Rows that a paused process has locked are skipped.
      */
-    private static final String NEXT_ORDER = """
+    private static final String NEXT_ORDER_SQL = """
             with next as (
                 update customer set sequence = sequence + 1
                 where id = (select id from customer, shop where open order by random() limit 1 for update of customer skip locked)
@@ -57,7 +57,7 @@ class OrderingInstance {
     private final TransactionTemplate transaction;
     private final CrossInstanceSynchronizer messages;
     private final String node;
-    private final ScheduledExecutorService customers = Executors.newScheduledThreadPool(THREADS);
+    private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(THREADS);
 
     OrderingInstance(
             JdbcTemplate jdbc,
@@ -91,18 +91,18 @@ class OrderingInstance {
     }
 
     @EventListener(ApplicationReadyEvent.class)
-    void open() {
+    void startOrdering() {
         for (int thread = 0; thread < THREADS; thread++) {
-            customers.scheduleWithFixedDelay(this::tryToOrder, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            scheduler.scheduleWithFixedDelay(this::tryPlaceOrder, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
     @EventListener(ContextClosedEvent.class)
-    void close() {
-        customers.shutdown();
+    void stopOrdering() {
+        scheduler.shutdown();
     }
 
-    private void tryToOrder() {
+    private void tryPlaceOrder() {
         try {
             transaction.executeWithoutResult(this::order);
         } catch (RuntimeException e) {
@@ -111,7 +111,7 @@ class OrderingInstance {
     }
 
     private void order(TransactionStatus status) {
-        jdbc.query(NEXT_ORDER, (row, number) -> new Order(row.getLong(1), row.getInt(2)), node)
+        jdbc.query(NEXT_ORDER_SQL, (row, number) -> new Order(row.getLong(1), row.getInt(2)), node)
                 .forEach(order -> messages.publish(TOPIC, order));
         if (ThreadLocalRandom.current().nextInt(ROLLBACK_ONE_IN) == 0) {
             status.setRollbackOnly();

@@ -40,7 +40,7 @@ class OutboxOutageTests {
     private static final int SALES_PER_PHASE = 200;
 
     private final List<Integer> handled = new CopyOnWriteArrayList<>();
-    private int number;
+    private int saleCounter;
 
     @Test
     @Timeout(300)
@@ -59,17 +59,17 @@ class OutboxOutageTests {
             pool.setJdbcUrl("jdbc:postgresql://localhost:" + wire.port() + "/postgres?user=postgres");
             pool.setConnectionTimeout(500);
 
-            try (CrossInstanceSynchronizer messages = instance(1, pool, direct, locks)) {
+            try (CrossInstanceSynchronizer messages = startInstance(1, pool, direct, locks)) {
                 sell(messages, pool, SALES_PER_PHASE, 0);
                 wire.cut();
                 sell(messages, pool, 0, 3);
                 wire.heal();
                 sell(messages, pool, SALES_PER_PHASE, 0);
             }
-            try (CrossInstanceSynchronizer next = instance(2, pool, direct, locks)) {
+            try (CrossInstanceSynchronizer restarted = startInstance(2, pool, direct, locks)) {
                 List<Integer> sold = jdbc.queryForList("select number from sold order by number", Integer.class);
                 assertThat(sold).hasSizeGreaterThanOrEqualTo(2 * SALES_PER_PHASE);
-                Awaitility.await(next + " sends the remaining messages")
+                Awaitility.await(restarted + " sends the remaining messages")
                         .atMost(Duration.ofSeconds(60))
                         .until(() -> jdbc.queryForList("select id from coordination_outbox")
                                 .isEmpty());
@@ -79,13 +79,13 @@ class OutboxOutageTests {
     }
 
     /** Sells until the given numbers of transactions have committed and failed. */
-    private void sell(CrossInstanceSynchronizer messages, DataSource pool, int committed, int failed) {
+    private void sell(CrossInstanceSynchronizer messages, DataSource pool, int minCommits, int minFailures) {
         TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
         JdbcTemplate jdbc = new JdbcTemplate(pool);
         int commits = 0;
         int failures = 0;
-        while (commits < committed || failures < failed) {
-            int sale = ++number;
+        while (commits < minCommits || failures < minFailures) {
+            int sale = ++saleCounter;
             try {
                 transaction.executeWithoutResult(status -> {
                     jdbc.update("insert into sold (number) values (?)", sale);
@@ -98,7 +98,7 @@ class OutboxOutageTests {
         }
     }
 
-    private CrossInstanceSynchronizer instance(
+    private CrossInstanceSynchronizer startInstance(
             long incarnation, DataSource outbox, DataSource inbox, DistributedLockManager locks) {
         CrossInstanceSynchronizer messages = new SynchronizerBuilder(
                         new ProcessId("box-a", incarnation), new PlainPayloadCodec())

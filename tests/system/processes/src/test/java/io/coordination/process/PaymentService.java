@@ -16,13 +16,13 @@ final class PaymentService {
     private static final int MAX_REQUEST_DELAY_MILLIS = 100;
     private static final int MAX_RESPONSE_DELAY_MILLIS = 200;
 
-    private static final String CHARGE = """
+    private static final String CHARGE_SQL = """
             insert into payment (attempt, order_id, seat, node, charged) values (?, ?, ?, ?, true)
             on conflict (attempt) do update set order_id = excluded.order_id, node = excluded.node
             returning refunded
             """;
 
-    private static final String REFUND = """
+    private static final String REFUND_SQL = """
             with call as (insert into refund (attempt, node) values (?, ?) returning attempt)
             insert into payment (attempt, refunded) select attempt, true from call
             on conflict (attempt) do update set refunded = true
@@ -47,8 +47,8 @@ final class PaymentService {
         Object[] parameters = request.subList(1, request.size()).toArray();
         Thread.sleep(ThreadLocalRandom.current().nextInt(MAX_REQUEST_DELAY_MILLIS));
         if (request.get(0).equals("refund")) {
-            jdbc.update(REFUND, parameters);
-        } else if (Boolean.TRUE.equals(jdbc.queryForObject(CHARGE, Boolean.class, parameters))) {
+            jdbc.update(REFUND_SQL, parameters);
+        } else if (Boolean.TRUE.equals(jdbc.queryForObject(CHARGE_SQL, Boolean.class, parameters))) {
             throw new IllegalStateException(
                     "The charge " + request.get(1) + " is rejected: it has already been refunded.");
         }

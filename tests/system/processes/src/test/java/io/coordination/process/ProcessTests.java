@@ -42,7 +42,7 @@ class ProcessTests {
 
     @AfterEach
     void verifyHistory() {
-        cluster.heal();
+        cluster.clearFaults();
         messages.check();
         assertThat(history.violations()).isEmpty();
     }
@@ -65,7 +65,7 @@ class ProcessTests {
      */
     @Test
     void lateWriteOfPausedProcessIsFencedOff() {
-        cluster.pauseLeaderPastItsLeases(paused -> cluster.await(
+        cluster.pauseLeaderUntilItsLeasesExpire(paused -> cluster.await(
                 paused + " is gone",
                 () -> cluster.links(paused.equals(A) ? B : A).contains(paused + "=GONE")));
         cluster.awaitProgress(Cluster.NODES);
@@ -73,16 +73,16 @@ class ProcessTests {
 
     @Test
     void nothingIsAcquiredUntilMajorityReturns() {
-        cluster.child(B).stop();
-        cluster.child(C).stop();
-        long lastLease = System.nanoTime() + Cluster.LEASE.toNanos();
+        cluster.child(B).pause();
+        cluster.child(C).pause();
+        long latestLeaseEnd = System.nanoTime() + Cluster.LEASE.toNanos();
 
         // Messages in flight when the voters stopped may have briefly extended a lease in this instance's own vote.
-        assertThat(awaitRefusal(A, lastLease + Cluster.LEASE.toNanos()))
+        assertThat(awaitRefusal(A, latestLeaseEnd + Cluster.LEASE.toNanos()))
                 .contains("1 of 3 voters answered")
                 .contains(B)
                 .contains(C);
-        assertThat(history.lastHeld(A)).isLessThan(lastLease);
+        assertThat(history.lastHeld(A)).isLessThan(latestLeaseEnd);
 
         cluster.child(B).resume();
         cluster.child(C).resume();
@@ -94,7 +94,7 @@ class ProcessTests {
     void othersContinueDuringGracefulRestart() {
         cluster.child(A).terminate();
         cluster.awaitProgress(List.of(B, C));
-        cluster.heal();
+        cluster.clearFaults();
         cluster.awaitProgress(Cluster.NODES);
     }
 
@@ -112,15 +112,15 @@ class ProcessTests {
     @Test
     void isolatedInstanceHoldsNothingUntilReconnected() {
         cluster.wires().silence(C);
-        long lastLease = System.nanoTime() + Cluster.LEASE.toNanos();
+        long latestLeaseEnd = System.nanoTime() + Cluster.LEASE.toNanos();
 
         // Messages in flight when the links were silenced may have briefly extended a lease in this instance's own
         // vote.
-        assertThat(awaitRefusal(C, lastLease + Cluster.LEASE.toNanos()))
+        assertThat(awaitRefusal(C, latestLeaseEnd + Cluster.LEASE.toNanos()))
                 .contains("1 of 3 voters answered")
                 .contains(A)
                 .contains(B);
-        assertThat(history.lastHeld(C)).isLessThan(lastLease);
+        assertThat(history.lastHeld(C)).isLessThan(latestLeaseEnd);
         cluster.awaitProgress(List.of(A, B));
 
         cluster.wires().heal();
@@ -135,7 +135,7 @@ class ProcessTests {
     private static String awaitRefusal(String node, long since) {
         AtomicReference<String> refusal = new AtomicReference<>("");
         cluster.await(node + " is refused because too few voters respond", () -> {
-            history.refusal(node, since).ifPresent(line -> refusal.set(line.detail()));
+            history.lastRefusal(node, since).ifPresent(line -> refusal.set(line.detail()));
             return refusal.get().contains("voters answered");
         });
         return refusal.get();

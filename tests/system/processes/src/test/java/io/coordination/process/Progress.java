@@ -11,10 +11,10 @@ import java.util.Map;
  */
 final class Progress {
 
-    private record Work(String node, Kind kind) {}
+    private record ProgressKey(String node, Kind kind) {}
 
-    private final Map<Work, Long> latest = new HashMap<>();
-    private final Map<Work, Long> longestPauses = new HashMap<>();
+    private final Map<ProgressKey, Long> lastReportedAt = new HashMap<>();
+    private final Map<ProgressKey, Long> longestPauses = new HashMap<>();
 
     synchronized void add(Run run, Line line) {
         // Ignore progress that needs no other instance: a leader writes without waiting for a seat, and an instance
@@ -22,21 +22,21 @@ final class Progress {
         if (line.seat().equals(LeaderWorkload.GROUP) || line.detail().startsWith(run + ":")) {
             return;
         }
-        Work work = new Work(run.node, line.kind());
-        Long previous = latest.put(work, line.at());
+        ProgressKey key = new ProgressKey(run.node, line.kind());
+        Long previous = lastReportedAt.put(key, line.at());
         if (previous != null) {
-            longestPauses.merge(work, line.at() - previous, Math::max);
+            longestPauses.merge(key, line.at() - previous, Math::max);
         }
     }
 
     /** Returns whether an instance has reported an event of this kind after the given time. */
     synchronized boolean hasReported(String node, Kind kind, long since) {
-        return latest.getOrDefault(new Work(node, kind), Long.MIN_VALUE) > since;
+        return lastReportedAt.getOrDefault(new ProgressKey(node, kind), Long.MIN_VALUE) > since;
     }
 
     /** Returns the longest pause that has ended since the pauses were last reset. */
     synchronized Duration longestPause(String node, Kind kind) {
-        return Duration.ofNanos(longestPauses.getOrDefault(new Work(node, kind), 0L));
+        return Duration.ofNanos(longestPauses.getOrDefault(new ProgressKey(node, kind), 0L));
     }
 
     synchronized void resetPauses() {

@@ -26,12 +26,12 @@ class ProgressTests {
     @Test
     void localOnlyWorkDoesNotCountAsProgress() {
         report(1, Kind.ACCEPTED, LeaderWorkload.GROUP, 1, "leads");
-        report(1, Kind.HEARD, Line.NO_SEAT, 1, "box-a/1:17");
+        report(1, Kind.RECEIVED, Line.NO_SEAT, 1, "box-a/1:17");
         assertThat(progress.hasReported("box-a", Kind.ACCEPTED, 0)).isFalse();
-        assertThat(progress.hasReported("box-a", Kind.HEARD, 0)).isFalse();
+        assertThat(progress.hasReported("box-a", Kind.RECEIVED, 0)).isFalse();
 
-        report(1, Kind.HEARD, Line.NO_SEAT, 1, "box-b/2:17");
-        assertThat(progress.hasReported("box-a", Kind.HEARD, 0)).isTrue();
+        report(1, Kind.RECEIVED, Line.NO_SEAT, 1, "box-b/2:17");
+        assertThat(progress.hasReported("box-a", Kind.RECEIVED, 0)).isTrue();
     }
 
     private void report(int run, Kind kind, String seat, int seconds, String detail) {

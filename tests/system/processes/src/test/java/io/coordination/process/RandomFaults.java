@@ -46,24 +46,24 @@ final class RandomFaults {
      * counts once for each server.
      */
     void inject(int faults) throws InterruptedException, ExecutionException {
-        ExecutorService threads = Executors.newCachedThreadPool();
-        Map<TicketServer, Future<?>> latest = new HashMap<>();
+        ExecutorService executor = Executors.newCachedThreadPool();
+        Map<TicketServer, Future<?>> lastFaultByServer = new HashMap<>();
         try {
             for (PlannedFault plannedFault : plan(faults)) {
-                List<Future<?>> earlier = new ArrayList<>();
+                List<Future<?>> earlierFaults = new ArrayList<>();
                 plannedFault.servers().stream()
-                        .filter(latest::containsKey)
-                        .forEach(server -> earlier.add(latest.get(server)));
-                Future<?> ended = threads.submit(() -> {
-                    awaitAll(earlier);
+                        .filter(lastFaultByServer::containsKey)
+                        .forEach(server -> earlierFaults.add(lastFaultByServer.get(server)));
+                Future<?> completion = executor.submit(() -> {
+                    awaitAll(earlierFaults);
                     run(plannedFault);
                     return null;
                 });
-                plannedFault.servers().forEach(server -> latest.put(server, ended));
+                plannedFault.servers().forEach(server -> lastFaultByServer.put(server, completion));
             }
-            awaitAll(latest.values());
+            awaitAll(lastFaultByServer.values());
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
     }
 
@@ -74,23 +74,23 @@ final class RandomFaults {
     private List<PlannedFault> plan(int faults) {
         List<PlannedFault> plannedFaults = new ArrayList<>();
         List<ServerFault> kinds = new ArrayList<>(KINDS);
-        Map<TicketServer, Duration> busy = new HashMap<>();
-        shop.servers.forEach(server -> busy.put(server, Duration.ZERO));
+        Map<TicketServer, Duration> busyUntil = new HashMap<>();
+        shop.servers.forEach(server -> busyUntil.put(server, Duration.ZERO));
         int planned = 0;
         while (planned < faults) {
             if (kinds.isEmpty()) {
                 kinds.addAll(KINDS);
                 Collections.shuffle(kinds, random);
             }
-            boolean mayHitAll = planned >= KINDS.size() && planned + shop.servers.size() <= faults;
-            List<TicketServer> servers = mayHitAll && random.nextInt(ALL_SERVERS_ONE_IN) == 0
+            boolean mayAffectAllServers = planned >= KINDS.size() && planned + shop.servers.size() <= faults;
+            List<TicketServer> servers = mayAffectAllServers && random.nextInt(ALL_SERVERS_ONE_IN) == 0
                     ? shop.servers
-                    : List.of(Collections.min(shop.servers, Comparator.comparing(busy::get)));
+                    : List.of(Collections.min(shop.servers, Comparator.comparing(busyUntil::get)));
             ServerFault fault = kinds.remove(0);
             Duration delay = Duration.ofMillis(random.nextInt(MAX_DELAY_MILLIS));
-            PlannedFault plannedFault = new PlannedFault(fault, servers, delay, fault.length(random));
-            Duration begin = Collections.max(servers.stream().map(busy::get).toList());
-            servers.forEach(server -> busy.put(server, begin.plus(plannedFault.estimatedTime())));
+            PlannedFault plannedFault = new PlannedFault(fault, servers, delay, fault.randomDuration(random));
+            Duration startOffset = Collections.max(servers.stream().map(busyUntil::get).toList());
+            servers.forEach(server -> busyUntil.put(server, startOffset.plus(plannedFault.estimatedTime())));
             plannedFaults.add(plannedFault);
             planned += servers.size();
         }
@@ -101,11 +101,11 @@ final class RandomFaults {
         plannedFault.servers().forEach(TicketServer::awaitSales);
         Thread.sleep(plannedFault.delayBefore().toMillis());
         for (TicketServer server : plannedFault.servers()) {
-            shop.begin(plannedFault.fault(), server);
+            shop.beginFault(plannedFault.fault(), server);
         }
         Thread.sleep(plannedFault.length().toMillis());
         for (TicketServer server : plannedFault.servers()) {
-            shop.end(plannedFault.fault(), server);
+            shop.endFault(plannedFault.fault(), server);
         }
     }
 

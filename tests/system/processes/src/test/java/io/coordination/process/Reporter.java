@@ -23,10 +23,10 @@ final class Reporter {
     }
 
     /** Reports an event of a lease, including whether the holder considers the lease held. */
-    void report(Kind kind, Lease lease, long began, String details) {
+    void report(Kind kind, Lease lease, long startedAt, String details) {
         // Read the time before querying the lease, so that a lease found to be held was also held at this time
         long at = System.nanoTime();
         long until = at + lease.remaining().toNanos();
-        report(new Line(kind, lease.resource().key(), lease.token().value(), began, at, until, details));
+        report(new Line(kind, lease.resource().key(), lease.token().value(), startedAt, at, until, details));
     }
 }

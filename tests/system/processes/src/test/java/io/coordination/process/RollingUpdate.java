@@ -24,7 +24,7 @@ final class RollingUpdate {
 
     private static final Map<Kind, String> WORK_DESCRIPTIONS = Map.of(
             Kind.ACCEPTED, "write under a lock",
-            Kind.HEARD, "message from another instance",
+            Kind.RECEIVED, "message from another instance",
             Kind.CHANGED, "change of the shared state");
 
     private static final int MAX_PRINTED = 10;
@@ -40,7 +40,7 @@ final class RollingUpdate {
         /** A request may wait this long for a lock even without a restart. */
         private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
-        boolean isExplained() {
+        boolean isExplainedByRestart() {
             // The replaced instance may wait once before it stops, and once after it starts
             return length.compareTo(restart.plus(TOLERANCE.multipliedBy(node.equals(replaced) ? 2 : 1))) <= 0;
         }
@@ -81,13 +81,13 @@ final class RollingUpdate {
 
     public static void main(String[] arguments) {
         Product released = Product.released(Path.of(arguments[0]));
-        List<String> chosen = List.of(arguments).subList(1, arguments.length);
+        List<String> options = List.of(arguments).subList(1, arguments.length);
         Product current = Product.today(
-                chosen.stream().filter(argument -> argument.startsWith("--")).toList());
+                options.stream().filter(argument -> argument.startsWith("--")).toList());
         List<String> names =
-                chosen.stream().filter(argument -> !argument.startsWith("--")).toList();
-        List<Store> stores = named(Store.values(), names);
-        List<LinkType> linkTypes = named(LinkType.values(), names);
+                options.stream().filter(argument -> !argument.startsWith("--")).toList();
+        List<Store> stores = selected(Store.values(), names);
+        List<LinkType> linkTypes = selected(LinkType.values(), names);
         List<String> known = Stream.concat(Stream.of(Store.values()), Stream.of(LinkType.values()))
                 .map(RollingUpdate::name)
                 .toList();
@@ -113,10 +113,10 @@ final class RollingUpdate {
     }
 
     /** Returns the named values, or all values if none is named. */
-    private static <E extends Enum<E>> List<E> named(E[] values, List<String> names) {
-        List<E> named =
+    private static <E extends Enum<E>> List<E> selected(E[] values, List<String> names) {
+        List<E> selected =
                 Stream.of(values).filter(value -> names.contains(name(value))).toList();
-        return named.isEmpty() ? List.of(values) : named;
+        return selected.isEmpty() ? List.of(values) : selected;
     }
 
     private static String name(Enum<?> value) {
@@ -133,8 +133,8 @@ final class RollingUpdate {
                 passed &= update.runAndCheck(name + " to " + next.name(), next);
             }
             return passed;
-        } catch (IllegalStateException stuck) {
-            out.println(name + ": FAILED before the update. " + stuck.getMessage());
+        } catch (IllegalStateException failure) {
+            out.println(name + ": FAILED before the update. " + failure.getMessage());
             return false;
         }
     }
@@ -151,65 +151,65 @@ final class RollingUpdate {
         // Publish about 40 messages per second from each instance, so that messages are in flight during every start
         // and stop
         arguments.add("--process.talk-pause=50");
-        return Cluster.ofDiscovered(name, Cluster.NODES.size(), store, released, arguments.toArray(String[]::new));
+        return Cluster.withDiscovery(name, Cluster.NODES.size(), store, released, arguments.toArray(String[]::new));
     }
 
     /** Runs one update, and prints its result. */
     private boolean runAndCheck(String title, Product next) {
         int known = history.violations().size();
         String details = "";
-        long began = System.nanoTime();
-        long refused = history.count(Kind.UNSAID);
+        long startedAt = System.nanoTime();
+        long refusedBefore = history.count(Kind.PUBLISH_REFUSED);
         try {
             List<Pause> pauses = cluster.nodes.stream()
                     .flatMap(node -> replace(node, next).stream())
                     .toList();
             details = "; at most " + Collections.max(pauses, Comparator.comparing(Pause::length));
             pauses.stream()
-                    .filter(pause -> !pause.isExplained())
+                    .filter(pause -> !pause.isExplainedByRestart())
                     .forEach(pause ->
                             history.addViolation("The pause is longer than the restart explains: " + pause + "."));
             if (linkType != null) {
                 cluster.nodes.forEach(lossChecker::awaitAll);
             }
             messages.check();
-            details += "; " + history.published(began, Long.MAX_VALUE).size() + " messages published, "
-                    + (history.count(Kind.UNSAID) - refused) + " refused";
-        } catch (IllegalStateException stuck) {
-            cluster.check();
-            history.addViolation(String.valueOf(stuck.getMessage()));
+            details += "; " + history.published(startedAt, Long.MAX_VALUE).size() + " messages published, "
+                    + (history.count(Kind.PUBLISH_REFUSED) - refusedBefore) + " refused";
+        } catch (IllegalStateException failure) {
+            cluster.checkHistory();
+            history.addViolation(String.valueOf(failure.getMessage()));
         }
         List<String> violations = history.violations();
-        List<String> found = violations.subList(known, violations.size());
-        out.println(title + ": " + (found.isEmpty() ? "passed" : "FAILED") + details);
-        found.stream().limit(MAX_PRINTED).forEach(violation -> out.println("    " + violation));
-        if (found.size() > MAX_PRINTED) {
-            out.println("    and " + (found.size() - MAX_PRINTED) + " more");
+        List<String> newViolations = violations.subList(known, violations.size());
+        out.println(title + ": " + (newViolations.isEmpty() ? "passed" : "FAILED") + details);
+        newViolations.stream().limit(MAX_PRINTED).forEach(violation -> out.println("    " + violation));
+        if (newViolations.size() > MAX_PRINTED) {
+            out.println("    and " + (newViolations.size() - MAX_PRINTED) + " more");
         }
-        return found.isEmpty();
+        return newViolations.isEmpty();
     }
 
     private List<Pause> replace(String replaced, Product next) {
-        Child stopping = cluster.child(replaced);
+        ChildProcess stopping = cluster.child(replaced);
         if (linkType != null) {
             lossChecker.awaitAll(replaced);
         }
         Progress progress = history.progress();
         progress.resetPauses();
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         stopping.terminate();
         cluster.start(replaced, next);
         cluster.awaitReady(replaced);
-        long ready = System.nanoTime();
+        long readyAt = System.nanoTime();
         List<Pause> pauses = new ArrayList<>();
         for (String node : cluster.nodes) {
             for (Kind kind : WORK_DESCRIPTIONS.keySet()) {
                 cluster.await(
                         "a " + WORK_DESCRIPTIONS.get(kind) + " at " + node + " after " + replaced + " started with "
                                 + next.name(),
-                        () -> progress.hasReported(node, kind, ready));
+                        () -> progress.hasReported(node, kind, readyAt));
                 pauses.add(new Pause(
-                        node, kind, progress.longestPause(node, kind), replaced, Duration.ofNanos(ready - began)));
+                        node, kind, progress.longestPause(node, kind), replaced, Duration.ofNanos(readyAt - startedAt)));
             }
         }
         if (linkType != null) {

@@ -17,7 +17,7 @@ final class Run {
     }
 
     /** Records the last time at which the process is known to have been alive. */
-    void ended(long at) {
+    void markEnded(long at) {
         endedAt = at;
     }
 

@@ -82,26 +82,26 @@ final class SalesRecords {
     Map<String, List<?>> violations() {
         Map<String, List<?>> violations = new TreeMap<>();
         RULES.forEach((rule, query) -> violations.put(rule, jdbc.queryForList(query)));
-        violations.put("confirmed purchases without their ticket", confirmationsWithoutTicket());
+        violations.put("confirmed purchases without their ticket", findConfirmationsWithoutTicket());
         violations.values().removeIf(List::isEmpty);
         return violations;
     }
 
     /** Counts the charges that a process other than their owner has refunded. */
-    long undoneByOthers() {
+    long countRefundsByOthers() {
         return applications.queryLong("select count(distinct attempt) from refund_by_another");
     }
 
     /** Counts the charges that another process refunded while their owner was paused. */
-    long undoneDuringPause() {
-        return undoneDuringPause("true");
+    long countRefundsDuringPause() {
+        return countRefundsDuringPause("true");
     }
 
     /**
      * Counts the charges from {@link #countRefundsDuringPause()} that were refunded again after their owner resumed.
      */
-    long undoneAgainAfterPause() {
-        return undoneDuringPause("exists (select from refund where attempt = r.attempt and at > f.ended)");
+    long countRepeatedRefundsAfterPause() {
+        return countRefundsDuringPause("exists (select from refund where attempt = r.attempt and at > f.ended)");
     }
 
     String summary() {
@@ -114,24 +114,24 @@ final class SalesRecords {
                 + ", purchases " + applications.queryLong("select count(*) from ticket")
                 + ", charges " + applications.queryLong("select count(*) from payment where charged")
                 + ", refunds " + applications.queryLong("select count(*) from payment where charged and refunded")
-                + ", recovered by others " + undoneByOthers()
-                + " (while their owner was paused " + undoneDuringPause()
-                + ", and again after it woke up " + undoneAgainAfterPause() + ")"
+                + ", recovered by others " + countRefundsByOthers()
+                + " (while their owner was paused " + countRefundsDuringPause()
+                + ", and again after it woke up " + countRepeatedRefundsAfterPause() + ")"
                 + ", late charges refused "
                 + applications.queryLong("select count(*) from payment where not charged and node is not null")
                 + "; broken rules " + violations().keySet();
     }
 
-    private long undoneDuringPause(String condition) {
+    private long countRefundsDuringPause(String condition) {
         return applications.queryLong("""
                 select count(distinct attempt) from refund_by_another r join fault f on f.node = r.owner
                 where f.kind like '%PAUSE' and r.at between f.began and coalesce(f.ended, 'infinity') and\s""" + condition);
     }
 
-    private List<Confirmation> confirmationsWithoutTicket() {
+    private List<Confirmation> findConfirmationsWithoutTicket() {
         Set<Confirmation> tickets = new HashSet<>(jdbc.query(
                 "select order_id, payment from ticket",
-                (row, number) -> new Confirmation(row.getString(1), row.getString(2))));
+                (row, rowNumber) -> new Confirmation(row.getString(1), row.getString(2))));
         return buyers.confirmations().stream()
                 .filter(confirmation -> !tickets.contains(confirmation))
                 .toList();

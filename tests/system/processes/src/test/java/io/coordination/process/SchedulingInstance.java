@@ -40,17 +40,17 @@ class SchedulingInstance {
     static final String PLAIN = "plain";
     static final String RELIABLE = "reliable";
 
-    private static final String EACH_SECOND = "* * * * * *";
-    private static final Semaphore lines = new Semaphore(0);
+    private static final String EVERY_SECOND = "* * * * * *";
+    private static final Semaphore inputLines = new Semaphore(0);
 
     private final JdbcTemplate jdbc;
-    private final JdbcTemplate outsideTransaction;
+    private final JdbcTemplate nonTransactionalJdbc;
     private final ScheduledJobs jobs;
     private final String node;
 
     SchedulingInstance(DataSource dataSource, ScheduledJobs jobs, @Value("${coordination.node-id}") String node) {
         this.jdbc = new JdbcTemplate(dataSource);
-        this.outsideTransaction = new JdbcTemplate(new DelegatingDataSource(dataSource));
+        this.nonTransactionalJdbc = new JdbcTemplate(new DelegatingDataSource(dataSource));
         this.jobs = jobs;
         this.node = node;
     }
@@ -59,17 +59,17 @@ class SchedulingInstance {
         OrderingInstance.start(arguments, SchedulingInstance.class, DelayedRedisConfiguration.class)
                 .getBean(JdbcTemplate.class)
                 .update("insert into event values ('ready')");
-        OrderingInstance.forEachLine(lines::release);
+        OrderingInstance.forEachLine(inputLines::release);
     }
 
-    @Scheduled(cron = EACH_SECOND)
+    @Scheduled(cron = EVERY_SECOND)
     @SchedulerLock(name = PLAIN)
     @Transactional
     void plain() {
         run(PLAIN);
     }
 
-    @Scheduled(cron = EACH_SECOND)
+    @Scheduled(cron = EVERY_SECOND)
     @SchedulerLock(name = RELIABLE, retriesAfterCrash = 2, catchUp = 1_000)
     @Transactional
     void reliable() {
@@ -79,7 +79,7 @@ class SchedulingInstance {
     private void run(String job) {
         JobTick tick = jobs.currentTick().orElseThrow();
         copyHistory(job);
-        Long attempt = outsideTransaction.queryForObject(
+        Long attempt = nonTransactionalJdbc.queryForObject(
                 """
                 with taken as (delete from hold where job = ? returning job)
                 insert into attempt (job, tick, number, cause, node, held)
@@ -93,15 +93,15 @@ class SchedulingInstance {
                 tick.cause().name(),
                 node);
         if (Boolean.TRUE.equals(
-                outsideTransaction.queryForObject("select held from attempt where id = ?", Boolean.class, attempt))) {
-            lines.acquireUninterruptibly();
+                nonTransactionalJdbc.queryForObject("select held from attempt where id = ?", Boolean.class, attempt))) {
+            inputLines.acquireUninterruptibly();
         }
         jdbc.update("insert into work (attempt) values (?)", attempt);
     }
 
     /** Copies the job's history to a table, because the job store keeps only the last 20 runs. */
     private void copyHistory(String job) {
-        outsideTransaction.batchUpdate(
+        nonTransactionalJdbc.batchUpdate(
                 "insert into history values (?, ?, ?, ?, ?, ?) on conflict do nothing",
                 jobs.histories().getOrDefault(job, List.of()).stream()
                         .map(run -> new Object[] {
@@ -121,7 +121,7 @@ class SchedulingInstance {
 
         @Bean
         LettuceConnectionFactory redis(@Value("${process.redis}") int port) {
-            NettyCustomizer delay = new NettyCustomizer() {
+            NettyCustomizer delayingCustomizer = new NettyCustomizer() {
                 @Override
                 public void afterChannelInitialized(Channel channel) {
                     channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
@@ -137,7 +137,7 @@ class SchedulingInstance {
                     new RedisStandaloneConfiguration("localhost", port),
                     LettuceClientConfiguration.builder()
                             .clientResources(ClientResources.builder()
-                                    .nettyCustomizer(delay)
+                                    .nettyCustomizer(delayingCustomizer)
                                     .build())
                             .build());
         }

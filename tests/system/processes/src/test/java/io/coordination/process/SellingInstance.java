@@ -23,8 +23,8 @@ class SellingInstance {
     public static void main(String[] arguments) throws IOException {
         SpringApplication application = new SpringApplication(SellingInstance.class);
         application.setWebApplicationType(WebApplicationType.NONE);
-        ConfigurableApplicationContext started = application.run(arguments);
-        Thread seller = new Thread(() -> sell(started), "seller");
+        ConfigurableApplicationContext context = application.run(arguments);
+        Thread seller = new Thread(() -> sell(context), "seller");
         seller.setDaemon(true);
         seller.start();
         System.in.transferTo(java.io.OutputStream.nullOutputStream());
@@ -35,8 +35,8 @@ class SellingInstance {
         JdbcTemplate jdbc = application.getBean(JdbcTemplate.class);
         TransactionTemplate transaction = application.getBean(TransactionTemplate.class);
         CrossInstanceSynchronizer messages = application.getBean(CrossInstanceSynchronizer.class);
-        Integer last = jdbc.queryForObject("select coalesce(max(number), 0) from sold", Integer.class);
-        for (int number = last == null ? 1 : last + 1; application.isActive(); number++) {
+        Integer lastNumber = jdbc.queryForObject("select coalesce(max(number), 0) from sold", Integer.class);
+        for (int number = lastNumber == null ? 1 : lastNumber + 1; application.isActive(); number++) {
             int sale = number;
             transaction.executeWithoutResult(status -> {
                 jdbc.update("insert into sold (number) values (?)", sale);

@@ -30,7 +30,7 @@ enum ServerFault {
         this.maxLeases = maxLeases;
     }
 
-    Duration length(Random random) {
+    Duration randomDuration(Random random) {
         return Duration.ofMillis(Math.round(TicketShop.LEASE.toMillis() * random.nextDouble(minLeases, maxLeases)));
     }
 

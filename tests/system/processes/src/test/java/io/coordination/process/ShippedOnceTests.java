@@ -47,7 +47,7 @@ class ShippedOnceTests {
             shop.start(ShippingInstance.class, "a", "b");
             awaitWork(shop, "a", "b");
 
-            holdShipment(shop, "a");
+            blockShipmentBeforeCommit(shop, "a");
             shop.signal("a", "STOP");
             shop.start(ShippingInstance.class, "c");
             await(
@@ -57,7 +57,7 @@ class ShippedOnceTests {
             shop.sendLine("a");
             awaitWork(shop, "a", "c");
 
-            holdShipment(shop, "b");
+            blockShipmentBeforeCommit(shop, "b");
             shop.kill("b");
             shop.start(OrderingInstance.class, "job");
             postgres.restart();
@@ -68,13 +68,13 @@ class ShippedOnceTests {
             shop.stop("c");
             shop.awaitRows("orders", 5 * PROGRESS_ROWS, "job");
             shop.stop("job");
-            assertThat(unhandled(shop, "shipment")).isGreaterThanOrEqualTo(5 * PROGRESS_ROWS);
+            assertThat(countUnhandledOrders(shop, "shipment")).isGreaterThanOrEqualTo(5 * PROGRESS_ROWS);
 
             shop.start(ShippingInstance.class, "d");
             awaitWork(shop, "d");
             shop.jdbc.update("update shop set open = false");
-            await("all orders are shipped", () -> unhandled(shop, "shipment") == 0);
-            await("all orders are audited", () -> unhandled(shop, "audit") == 0);
+            await("all orders are shipped", () -> countUnhandledOrders(shop, "shipment") == 0);
+            await("all orders are audited", () -> countUnhandledOrders(shop, "audit") == 0);
             for (String table : List.of("", "_log", "_delivery", "_key", "_dead_letter")) {
                 String name = "coordination_outbox" + table;
                 await(name + " is empty", () -> shop.queryLong("select count(*) from " + name) == 0);
@@ -94,13 +94,13 @@ class ShippedOnceTests {
      * Makes the process block in its next shipment, and returns once it has inserted that shipment without committing
      * it.
      */
-    private static void holdShipment(Applications shop, String node) throws IOException {
+    private static void blockShipmentBeforeCommit(Applications shop, String node) throws IOException {
         shop.jdbc.update("delete from held");
         shop.sendLine(node);
         await(node + " holds a shipment", () -> shop.queryLong("select count(*) from held") > 0);
     }
 
-    private static long unhandled(Applications shop, String table) {
+    private static long countUnhandledOrders(Applications shop, String table) {
         return shop.queryLong(
                 "select count(*) from (select id from orders except select order_id from " + table + ") o");
     }

@@ -17,21 +17,21 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 class ShippingInstance {
 
     private final JdbcTemplate jdbc;
-    private final JdbcTemplate outsideTransaction;
+    private final JdbcTemplate nonTransactionalJdbc;
     private final String node;
-    private final Semaphore lines = new Semaphore(0);
-    private final AtomicBoolean hasHeld = new AtomicBoolean();
+    private final Semaphore inputLines = new Semaphore(0);
+    private final AtomicBoolean hasBlocked = new AtomicBoolean();
 
     ShippingInstance(DataSource dataSource, @Value("${coordination.node-id}") String node) {
         this.jdbc = new JdbcTemplate(dataSource);
-        this.outsideTransaction = new JdbcTemplate(new DelegatingDataSource(dataSource));
+        this.nonTransactionalJdbc = new JdbcTemplate(new DelegatingDataSource(dataSource));
         this.node = node;
     }
 
     public static void main(String[] arguments) throws IOException {
         ShippingInstance instance = OrderingInstance.start(arguments, OrderingInstance.class, ShippingInstance.class)
                 .getBean(ShippingInstance.class);
-        OrderingInstance.forEachLine(instance.lines::release);
+        OrderingInstance.forEachLine(instance.inputLines::release);
     }
 
     @CausalListener(
@@ -41,9 +41,9 @@ class ShippingInstance {
             key = "#order.customer")
     void ship(Order order) {
         jdbc.update("insert into shipment (order_id, node) values (?, ?)", order.id(), node);
-        if (lines.availablePermits() > 0 && hasHeld.compareAndSet(false, true)) {
-            outsideTransaction.update("insert into held values (?)", order.id());
-            lines.acquireUninterruptibly(2);
+        if (inputLines.availablePermits() > 0 && hasBlocked.compareAndSet(false, true)) {
+            nonTransactionalJdbc.update("insert into held values (?)", order.id());
+            inputLines.acquireUninterruptibly(2);
         }
     }
 

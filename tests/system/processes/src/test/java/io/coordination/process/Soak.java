@@ -34,7 +34,7 @@ final class Soak {
 
     private final long seed;
     private final Random random;
-    private final Map<Fault, Integer> faults = new EnumMap<>(Fault.class);
+    private final Map<Fault, Integer> faultCounts = new EnumMap<>(Fault.class);
     private int rounds;
 
     private Soak(long seed) {
@@ -43,32 +43,32 @@ final class Soak {
     }
 
     public static void main(String[] arguments) throws InterruptedException {
-        Duration length = Duration.ofMinutes(arguments.length > 0 ? Long.parseLong(arguments[0]) : 10);
+        Duration duration = Duration.ofMinutes(arguments.length > 0 ? Long.parseLong(arguments[0]) : 10);
         boolean hasSeed = arguments.length > 1 && !arguments[1].equals("new");
         long seed = hasSeed ? Long.parseLong(arguments[1]) : new Random().nextInt(1_000_000);
         String[] properties = Arrays.copyOfRange(arguments, Math.min(2, arguments.length), arguments.length);
-        boolean passed = new Soak(seed).run(length, properties);
+        boolean passed = new Soak(seed).run(duration, properties);
         System.exit(passed ? 0 : 1);
     }
 
-    private boolean run(Duration length, String... properties) throws InterruptedException {
-        System.out.println("processes: seed " + seed + ", for " + length.toMinutes() + " min");
-        long end = System.nanoTime() + length.toNanos();
+    private boolean run(Duration duration, String... properties) throws InterruptedException {
+        System.out.println("processes: seed " + seed + ", for " + duration.toMinutes() + " min");
+        long deadline = System.nanoTime() + duration.toNanos();
         try (Cluster cluster = new Cluster("soak-" + seed, seed, properties)) {
             History history = cluster.history();
-            while (System.nanoTime() < end && history.violations().isEmpty()) {
+            while (System.nanoTime() < deadline && history.violations().isEmpty()) {
                 rounds++;
-                String injected = round(cluster);
+                String injected = runRound(cluster);
                 System.out.println("round " + rounds + ": " + injected + "; so far " + history.summary());
             }
-            cluster.check();
-            System.out.println(verdict(history));
+            cluster.checkHistory();
+            System.out.println(formatResult(history));
             return history.violations().isEmpty();
         }
     }
 
     /** Injects faults into one to three instances, and then ends the faults. */
-    private String round(Cluster cluster) throws InterruptedException {
+    private String runRound(Cluster cluster) throws InterruptedException {
         List<String> nodes = new ArrayList<>(Cluster.NODES);
         Collections.shuffle(nodes, random);
         Map<String, Fault> roundFaults = new LinkedHashMap<>();
@@ -77,7 +77,7 @@ final class Soak {
         }
         try {
             for (var entry : roundFaults.entrySet()) {
-                faults.merge(entry.getValue(), 1, Integer::sum);
+                faultCounts.merge(entry.getValue(), 1, Integer::sum);
                 entry.getValue().begin(cluster, entry.getKey(), random);
                 sleep(random.nextInt(MAX_GAP_MILLIS));
             }
@@ -90,11 +90,11 @@ final class Soak {
             cluster.awaitLinks();
             cluster.awaitProgress(Cluster.NODES);
             cluster.awaitLeader();
-        } catch (IllegalStateException | UncheckedIOException stuck) {
+        } catch (IllegalStateException | UncheckedIOException failure) {
             cluster.history()
-                    .addViolation("Not all instances made progress after " + roundFaults + ": " + stuck.getMessage());
+                    .addViolation("Not all instances made progress after " + roundFaults + ": " + failure.getMessage());
         }
-        cluster.check();
+        cluster.checkHistory();
         return roundFaults.toString();
     }
 
@@ -102,9 +102,9 @@ final class Soak {
         boolean unused = new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);
     }
 
-    private String verdict(History history) {
+    private String formatResult(History history) {
         List<String> violations = history.violations();
-        return "processes: seed " + seed + "; " + rounds + " rounds; " + history.summary() + "; faults " + faults
+        return "processes: seed " + seed + "; " + rounds + " rounds; " + history.summary() + "; faults " + faultCounts
                 + "; violations: "
                 + (violations.isEmpty() ? "none" : violations.size() + "\n" + String.join("\n", violations));
     }

@@ -33,7 +33,7 @@ class StateLoad {
     private final Reporter reporter;
     private final Random random;
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private final Thread worker = new Thread(this::work, "state");
+    private final Thread worker = new Thread(this::toggleUntilStopped, "state");
 
     StateLoad(SharedStates states, Reporter reporter, @Value("${process.seed}") long seed) {
         this.lamp = states.of(DEFINITION, "hall");
@@ -42,18 +42,18 @@ class StateLoad {
     }
 
     @EventListener
-    void begin(ApplicationReadyEvent ready) {
+    void onApplicationReady(ApplicationReadyEvent event) {
         worker.start();
     }
 
     /** Waits for the last change, because the database is closed afterwards. */
     @EventListener
-    void end(ContextClosedEvent closed) throws InterruptedException {
+    void onContextClosed(ContextClosedEvent event) throws InterruptedException {
         stopped.countDown();
         worker.join();
     }
 
-    private void work() {
+    private void toggleUntilStopped() {
         try {
             while (!stopped.await(random.nextInt(MAX_PAUSE_MILLIS), TimeUnit.MILLISECONDS)) {
                 TransitionResult<Light> result = lamp.fire("press");

@@ -35,7 +35,7 @@ enum Store {
      *
      * @param log the log file for PostgreSQL
      */
-    Journal journal(Path log) {
+    Journal startDatabase(Path log) {
         return switch (this) {
             case PEERS, POSTGRESQL, REDIS -> startPostgres(log);
             case MARIADB -> new Journal(MariaDb.start().getUrl(), () -> {});

@@ -20,18 +20,18 @@ import org.springframework.context.annotation.Configuration;
 class TicketInstance {
 
     /** The request that returns the number of purchases in progress. */
-    static final String RUNNING = "running";
+    static final String RUNNING_COUNT_REQUEST = "running";
 
     private static final Logger log = LoggerFactory.getLogger(TicketInstance.class);
 
-    enum Purchase {
+    enum PurchaseMode {
         IN_ONE_TRANSACTION,
         WITH_LOCK,
         IN_STEPS
     }
 
     private final TicketSales sales;
-    private final AtomicInteger running = new AtomicInteger();
+    private final AtomicInteger runningPurchases = new AtomicInteger();
 
     TicketInstance(TicketSales sales) {
         this.sales = sales;
@@ -45,23 +45,23 @@ class TicketInstance {
     }
 
     private String handle(List<String> request) throws InterruptedException {
-        if (request.get(0).equals(RUNNING)) {
-            return running.toString();
+        if (request.get(0).equals(RUNNING_COUNT_REQUEST)) {
+            return runningPurchases.toString();
         }
-        running.incrementAndGet();
+        runningPurchases.incrementAndGet();
         try {
-            return sell(Purchase.valueOf(request.get(0)), new Order(request.get(1), request.get(2)))
+            return sell(PurchaseMode.valueOf(request.get(0)), new Order(request.get(1), request.get(2)))
                     .payment();
         } catch (RuntimeException e) {
             log.info("The purchase {} failed: {}", request, e.toString());
             throw e;
         } finally {
-            running.decrementAndGet();
+            runningPurchases.decrementAndGet();
         }
     }
 
-    private Receipt sell(Purchase purchase, Order order) throws InterruptedException {
-        return switch (purchase) {
+    private Receipt sell(PurchaseMode mode, Order order) throws InterruptedException {
+        return switch (mode) {
             case IN_ONE_TRANSACTION -> sales.sell(order);
             case WITH_LOCK -> sales.sellSeat(order);
             case IN_STEPS -> sales.sellInSteps(order);

@@ -38,7 +38,7 @@ class TicketSales {
     private String node;
 
     @Value("${payments.port}")
-    private int payments;
+    private int paymentsPort;
 
     @AtomicOperation(name = "sell", id = "#order.id", rollback = "refund")
     @Transactional
@@ -64,10 +64,10 @@ class TicketSales {
 
     @AtomicOperation(name = "sell-in-steps", id = "#order.id")
     public Receipt sellInSteps(Order order) throws InterruptedException {
-        TicketSales steps = proxy.getObject();
-        steps.reserve(order);
-        Receipt receipt = steps.charge(order);
-        steps.issue(order, receipt);
+        TicketSales self = proxy.getObject();
+        self.reserve(order);
+        Receipt receipt = self.charge(order);
+        self.issue(order, receipt);
         failSometimes();
         return receipt;
     }
@@ -75,7 +75,7 @@ class TicketSales {
     @AtomicOperation(name = "reserve", rollback = "release")
     @Transactional
     public void reserve(Order order) {
-        jdbc.update("insert into reservation (attempt, order_id, node) values (?, ?, ?)", attempt(), order.id(), node);
+        jdbc.update("insert into reservation (attempt, order_id, node) values (?, ?, ?)", currentAttemptId(), order.id(), node);
     }
 
     @AtomicOperation(name = "charge", rollback = "refund")
@@ -91,23 +91,23 @@ class TicketSales {
 
     @Transactional
     public void release(RollbackContext context) {
-        jdbc.update("delete from reservation where attempt = ?", key(context.attemptId()));
+        jdbc.update("delete from reservation where attempt = ?", toGlobalAttemptId(context.attemptId()));
     }
 
     public void refund(RollbackContext context) throws InterruptedException {
-        Http.call(payments, PAYMENT_TIMEOUT, "refund", key(context.attemptId()), node);
+        Http.call(paymentsPort, PAYMENT_TIMEOUT, "refund", toGlobalAttemptId(context.attemptId()), node);
     }
 
     @Transactional
     public void revoke(RollbackContext context) {
-        jdbc.update("delete from ticket where attempt = ?", key(context.attemptId()));
+        jdbc.update("delete from ticket where attempt = ?", toGlobalAttemptId(context.attemptId()));
     }
 
     /**
      * Prefixes the attempt id with the node id, because the attempt id of a non-durable operation is unique only within
      * its process.
      */
-    String key(String attemptId) {
+    String toGlobalAttemptId(String attemptId) {
         return node + "/" + attemptId;
     }
 
@@ -119,21 +119,21 @@ class TicketSales {
     }
 
     private Receipt pay(Order order) throws InterruptedException {
-        Http.call(payments, PAYMENT_TIMEOUT, "charge", attempt(), order.id(), order.seat(), node);
-        return new Receipt(attempt());
+        Http.call(paymentsPort, PAYMENT_TIMEOUT, "charge", currentAttemptId(), order.id(), order.seat(), node);
+        return new Receipt(currentAttemptId());
     }
 
     private void insertTicket(Order order, Receipt receipt) {
         jdbc.update(
                 "insert into ticket (attempt, order_id, payment, node) values (?, ?, ?, ?)",
-                attempt(),
+                currentAttemptId(),
                 order.id(),
                 receipt.payment(),
                 node);
     }
 
-    private String attempt() {
-        return key(operations.current().orElseThrow().attemptId());
+    private String currentAttemptId() {
+        return toGlobalAttemptId(operations.current().orElseThrow().attemptId());
     }
 
     private static void failSometimes() {
@@ -146,7 +146,7 @@ class TicketSales {
     static class Durable extends TicketSales {
 
         @Override
-        String key(String attemptId) {
+        String toGlobalAttemptId(String attemptId) {
             return attemptId;
         }
 

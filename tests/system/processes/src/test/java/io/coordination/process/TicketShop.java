@@ -28,11 +28,11 @@ final class TicketShop implements AutoCloseable {
      *
      * @param dataDirectory the data directory of the database
      */
-    TicketShop(String name, Class<? extends TicketSales> sales, Path dataDirectory) throws IOException {
+    TicketShop(String name, Class<? extends TicketSales> salesClass, Path dataDirectory) throws IOException {
         RestartablePostgres postgres = new RestartablePostgres(dataDirectory);
         // Allocate ports after the database's port, which is not yet bound
         Ports ports = new Ports(postgres.port());
-        applications = new Applications(name, postgres::start, settings(sales, ports.next()));
+        applications = new Applications(name, postgres::start, settings(salesClass, ports.next()));
         servers = Stream.generate(() -> new TicketServer(applications, ports.next(), postgres.port()))
                 .limit(SERVERS)
                 .toList();
@@ -41,7 +41,7 @@ final class TicketShop implements AutoCloseable {
     }
 
     /** Starts the processes and clients, and returns once every server is selling. */
-    void open(long seed) throws IOException {
+    void start(long seed) throws IOException {
         applications.start(PaymentService.class, "payments");
         for (TicketServer server : servers) {
             server.start();
@@ -51,20 +51,20 @@ final class TicketShop implements AutoCloseable {
         servers.forEach(TicketServer::awaitSales);
     }
 
-    void begin(ServerFault fault, TicketServer server) throws IOException, InterruptedException {
+    void beginFault(ServerFault fault, TicketServer server) throws IOException, InterruptedException {
         fault.begin(server);
         records.recordFaultStart(fault, server.node());
     }
 
-    void end(ServerFault fault, TicketServer server) throws IOException, InterruptedException {
+    void endFault(ServerFault fault, TicketServer server) throws IOException, InterruptedException {
         records.recordFaultEnd(server.node());
         fault.end(server);
     }
 
     /** Stops the clients, and waits until the given servers have responded to all requests. */
-    void stopSales(List<TicketServer> running) throws InterruptedException {
+    void stopSales(List<TicketServer> runningServers) throws InterruptedException {
         buyers.stop();
-        running.forEach(server -> await(server.node() + " has responded to all requests", server::isIdle));
+        runningServers.forEach(server -> await(server.node() + " has responded to all requests", server::isIdle));
     }
 
     /** Prints a summary, even after a failure. */
@@ -78,9 +78,9 @@ final class TicketShop implements AutoCloseable {
         }
     }
 
-    private static List<String> settings(Class<? extends TicketSales> sales, int paymentsPort) {
+    private static List<String> settings(Class<? extends TicketSales> salesClass, int paymentsPort) {
         return List.of(
-                "--spring.main.sources=" + sales.getName(),
+                "--spring.main.sources=" + salesClass.getName(),
                 "--payments.port=" + paymentsPort,
                 "--coordination.peers.enabled=false",
                 "--coordination.jdbc.initialize-schema=always",

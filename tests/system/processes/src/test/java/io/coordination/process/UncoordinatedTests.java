@@ -13,7 +13,7 @@ class UncoordinatedTests {
         try (Cluster cluster =
                 new Cluster("uncoordinated", 1, "--coordination.store=local", "--process.guarded=false")) {
             cluster.await("all expected violations are detected", () -> {
-                cluster.check();
+                cluster.checkHistory();
                 String violations = cluster.history().violations().toString();
                 return violations.contains("two holders with overlapping leases")
                         && violations.contains("not valid for a mutex with increasing tokens")

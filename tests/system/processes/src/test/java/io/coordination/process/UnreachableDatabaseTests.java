@@ -96,23 +96,23 @@ class UnreachableDatabaseTests {
         assertThat(losses).extracting(LeaseLoss::reason).containsExactly(LeaseLoss.Reason.EXPIRED);
         assertThatExceptionOfType(LockNotAcquiredException.class)
                 .isThrownBy(() -> locks.acquire(SEAT, OPTIONS))
-                .satisfies(refused ->
-                        assertThat(refused.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE))
+                .satisfies(exception ->
+                        assertThat(exception.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE))
                 .withMessageContaining("the store did not answer");
         assertThat(store.problem()).isNotNull();
 
         wire.heal();
 
-        try (Lease next = locks.acquire(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(60)))) {
-            assertThat(next.token()).isGreaterThan(lease.token());
+        try (Lease nextLease = locks.acquire(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(60)))) {
+            assertThat(nextLease.token()).isGreaterThan(lease.token());
         }
         assertThat(store.problem()).isNull();
     }
 
     @Test
     void heldLeaseSurvivesADatabaseRestart() throws Exception {
-        LockOptions longer = OPTIONS.withLease(Duration.ofMinutes(1));
-        Lease lease = locks.acquire(SEAT, longer);
+        LockOptions longLeaseOptions = OPTIONS.withLease(Duration.ofMinutes(1));
+        Lease lease = locks.acquire(SEAT, longLeaseOptions);
         int port = postgres.getPort();
 
         postgres.close();
@@ -124,12 +124,12 @@ class UnreachableDatabaseTests {
             Awaitility.await()
                     .ignoreExceptionsInstanceOf(LockNotAcquiredException.class)
                     .until(() -> otherManager
-                            .tryAcquire(SEAT, longer.withWaitAtMost(Duration.ZERO))
+                            .tryAcquire(SEAT, longLeaseOptions.withWaitAtMost(Duration.ZERO))
                             .isEmpty());
             assertThat(lease.state()).isEqualTo(LeaseState.HELD);
             lease.close();
-            try (Lease next = otherManager.acquire(SEAT, longer.withWaitAtMost(Duration.ofSeconds(60)))) {
-                assertThat(next.token()).isGreaterThan(lease.token());
+            try (Lease nextLease = otherManager.acquire(SEAT, longLeaseOptions.withWaitAtMost(Duration.ofSeconds(60)))) {
+                assertThat(nextLease.token()).isGreaterThan(lease.token());
             }
         }
     }

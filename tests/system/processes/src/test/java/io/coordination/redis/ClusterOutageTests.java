@@ -45,23 +45,23 @@ class ClusterOutageTests {
         LettuceConnectionFactory factory =
                 new LettuceConnectionFactory(new RedisClusterConfiguration().clusterNode("127.0.0.1", ports.get(0)));
         try {
-            for (int half = 0; half < 2; half++) {
-                servers.add(master(folder, ports.get(half), half));
+            for (int masterIndex = 0; masterIndex < 2; masterIndex++) {
+                servers.add(startMaster(folder, ports.get(masterIndex), masterIndex));
             }
-            command(ports.get(0), "MEET", "127.0.0.1", "" + ports.get(1));
+            runClusterCommand(ports.get(0), "MEET", "127.0.0.1", "" + ports.get(1));
             Awaitility.await()
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> ports.stream()
-                            .allMatch(port -> command(port, "INFO").contains("cluster_state:ok")));
+                            .allMatch(port -> runClusterCommand(port, "INFO").contains("cluster_state:ok")));
             factory.start();
             LeaseBatches batches = new RedisLeaseStore(new DedicatedRedisConnections(factory), "shop", 0).batches();
-            List<LeaseRequest> held = IntStream.range(0, 100)
+            List<LeaseRequest> requests = IntStream.range(0, 100)
                     .mapToObj(ClusterOutageTests::request)
                     .toList();
-            assertThat(batches.acquire(held))
+            assertThat(batches.acquire(requests))
                     .map(CompletableFuture::join)
                     .hasOnlyElementsOfType(AcquireAnswer.Granted.class);
-            List<Boolean> onFirst = held.stream()
+            List<Boolean> isOnFirstMaster = requests.stream()
                     .map(request -> ClusterSlotHashUtil.calculateSlot(
                                     "shop:lock:4:seat:" + request.resource().key())
                             < SLOTS / 2)
@@ -70,10 +70,10 @@ class ClusterOutageTests {
             servers.get(1).stop();
 
             for (int round = 0; round < 3; round++) {
-                assertThat(batches.renew(held))
+                assertThat(batches.renew(requests))
                         .map(answer -> answer.handle((renewed, failure) -> renewed instanceof RenewAnswer.Renewed)
                                 .join())
-                        .isEqualTo(onFirst)
+                        .isEqualTo(isOnFirstMaster)
                         .contains(true, false);
             }
         } finally {
@@ -84,7 +84,7 @@ class ClusterOutageTests {
         }
     }
 
-    private static RedisServer master(Path folder, int port, int half) throws IOException {
+    private static RedisServer startMaster(Path folder, int port, int masterIndex) throws IOException {
         RedisServer server = RedisServer.newRedisServer()
                 .port(port)
                 .setting("save \"\"")
@@ -93,17 +93,17 @@ class ClusterOutageTests {
                 .setting("cluster-config-file " + folder.resolve(port + ".conf"))
                 .build();
         server.start();
-        command(
+        runClusterCommand(
                 port,
                 Stream.concat(
                                 Stream.of("ADDSLOTS"),
-                                IntStream.range(half * SLOTS / 2, (half + 1) * SLOTS / 2)
+                                IntStream.range(masterIndex * SLOTS / 2, (masterIndex + 1) * SLOTS / 2)
                                         .mapToObj(Integer::toString))
                         .toArray(String[]::new));
         return server;
     }
 
-    private static String command(int port, String... arguments) {
+    private static String runClusterCommand(int port, String... arguments) {
         try (Jedis redis = new Jedis("127.0.0.1", port, 60_000)) {
             return new String((byte[]) redis.sendCommand(Protocol.Command.CLUSTER, arguments), StandardCharsets.UTF_8);
         }

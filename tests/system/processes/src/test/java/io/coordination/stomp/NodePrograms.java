@@ -66,10 +66,10 @@ final class NodePrograms {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
-        boolean ended = process.waitFor(60, TimeUnit.SECONDS);
+        boolean hasExited = process.waitFor(60, TimeUnit.SECONDS);
         process.destroyForcibly();
         List<String> lines = Files.readAllLines(output, StandardCharsets.UTF_8);
-        if (!ended) {
+        if (!hasExited) {
             fail("The script did not exit in time. Output: " + lines);
         }
         return lines;

@@ -21,20 +21,20 @@ class StompJsTests {
     @TempDir
     private Path folder;
 
-    private NodePrograms node;
+    private NodePrograms nodePrograms;
 
     @BeforeEach
     void installModules() throws Exception {
         NodePrograms.node();
-        node = new NodePrograms(folder);
-        node.addModule("stomp__stompjs", "@stomp/stompjs");
-        node.addModule("ws", "ws");
+        nodePrograms = new NodePrograms(folder);
+        nodePrograms.addModule("stomp__stompjs", "@stomp/stompjs");
+        nodePrograms.addModule("ws", "ws");
     }
 
     @Test
     void clientCompletesAFullSession() throws Exception {
-        try (TestHub hub = TestHub.trusting()) {
-            List<String> lines = node.run("stomp-js-client.js", hub.endpoint().toString(), "leave");
+        try (TestHub hub = TestHub.acceptingAll()) {
+            List<String> lines = nodePrograms.run("stomp-js-client.js", hub.webSocketUri().toString(), "leave");
             assertThat(lines)
                     .startsWith(
                             "CONNECTED 1.2 10000,0 hub",
@@ -45,24 +45,24 @@ class StompJsTests {
                             "RECEIPT 1")
                     .contains("MESSAGE /coordination/echo 1 \"\u00fcber \ud83d\ude00\\u0000 all\"")
                     .contains("DISCONNECTED");
-            TestEndpoint end = hub.nextEnd();
-            assertThat(end.next()).isEqualTo(new Frame.Hello(Greeting.of(Map.of("node", "js"))));
-            assertThat(end.next()).isEqualTo(new Frame.Proof(""));
-            assertThat(end.next()).isEqualTo(TestEndpoint.message(0, "tell", "x"));
-            assertThat(end.next()).isEqualTo(TestEndpoint.message(1, "echo", "\u00fcber \ud83d\ude00\0 all"));
-            assertThat(end.next()).isEqualTo(new Frame.Acknowledged(1));
-            assertThat(end.closeReason()).isEqualTo("the other end disconnected");
-            assertThat(end.violations).isEmpty();
+            TestEndpoint endpoint = hub.nextEndpoint();
+            assertThat(endpoint.next()).isEqualTo(new Frame.Hello(Greeting.of(Map.of("node", "js"))));
+            assertThat(endpoint.next()).isEqualTo(new Frame.Proof(""));
+            assertThat(endpoint.next()).isEqualTo(TestEndpoint.message(0, "tell", "x"));
+            assertThat(endpoint.next()).isEqualTo(TestEndpoint.message(1, "echo", "\u00fcber \ud83d\ude00\0 all"));
+            assertThat(endpoint.next()).isEqualTo(new Frame.Acknowledged(1));
+            assertThat(endpoint.closeReason()).isEqualTo("the other end disconnected");
+            assertThat(endpoint.violations).isEmpty();
         }
     }
 
     @Test
     void clientReceivesTheReasonForAnError() throws Exception {
-        try (TestHub hub = TestHub.trusting()) {
-            assertThat(node.run("stomp-js-client.js", hub.endpoint().toString()))
+        try (TestHub hub = TestHub.acceptingAll()) {
+            assertThat(nodePrograms.run("stomp-js-client.js", hub.webSocketUri().toString()))
                     .contains("ERROR Transactions are not supported: cannot process BEGIN."
                             + " / Transactions are not supported: cannot process BEGIN.");
-            assertThat(hub.nextEnd().nextViolation().cause()).isEqualTo(Cause.MALFORMED);
+            assertThat(hub.nextEndpoint().nextViolation().cause()).isEqualTo(Cause.MALFORMED);
         }
     }
 }

@@ -30,7 +30,7 @@ class Accounts {
     }
 
     /** Increments the balance without synchronization, so an update is lost if two calls overlap. */
-    public Mono<Void> addOne(String id) {
+    public Mono<Void> incrementBalance(String id) {
         return repository
                 .findById(id)
                 .flatMap(account -> repository.save(new Account(id, account.balance() + 1)))
@@ -38,47 +38,47 @@ class Accounts {
     }
 
     @WithLock(name = "account", key = "#id")
-    public <T> Mono<T> locked(String id, Mono<T> work) {
+    public <T> Mono<T> runLocked(String id, Mono<T> work) {
         return work;
     }
 
     @WithLock(name = "account", key = "#id", waitAtMost = "0s")
-    public <T> Mono<T> lockedWithoutWait(String id, Mono<T> work) {
+    public <T> Mono<T> runLockedWithoutWait(String id, Mono<T> work) {
         return work;
     }
 
     @WithLock(name = "account", key = "#id", waitAtMost = "120s")
     @Transactional
-    public <T> Mono<T> lockedTransaction(String id, Mono<T> work) {
+    public <T> Mono<T> runInLockedTransaction(String id, Mono<T> work) {
         return work;
     }
 
     @WithLock(name = "account", key = "#id")
     @Transactional
-    public <T> Flux<T> lockedFluxTransaction(String id, Mono<T> work) {
+    public <T> Flux<T> runInLockedFluxTransaction(String id, Mono<T> work) {
         return work.flux();
     }
 
     @AtomicOperation
     @WithLock(name = "account", key = "#id")
-    public <T> Mono<T> operation(String id, Mono<T> work) {
+    public <T> Mono<T> runAsOperation(String id, Mono<T> work) {
         return work;
     }
 
     @AtomicOperation
     @WithLock(name = "account", key = "#id")
     @Transactional
-    public <T> Mono<T> operationTransaction(String id, Mono<T> work) {
+    public <T> Mono<T> runAsTransactionalOperation(String id, Mono<T> work) {
         return work;
     }
 
     @Transactional
-    public <T> Mono<T> transaction(Mono<T> work) {
+    public <T> Mono<T> runInTransaction(Mono<T> work) {
         return work;
     }
 
     @Transactional(propagation = Propagation.REQUIRES_NEW)
-    public <T> Mono<T> newTransaction(Mono<T> work) {
+    public <T> Mono<T> runInNewTransaction(Mono<T> work) {
         return work;
     }
 

@@ -34,14 +34,14 @@ import reactor.core.publisher.Mono;
 class AddressTests {
 
     @EnableAutoConfiguration
-    static class Empty {}
+    static class EmptyApplication {}
 
     @Test
     void poolUrlWithCredentialsAndSchemaIsTranslated() {
         Postgres database = Postgres.create("pooled");
         database.jdbc().execute("create role teller login; create schema books authorization teller");
 
-        acquireLock(Bank.at("r2dbc:pool:postgresql://teller:s%40cret@localhost:" + Postgres.port()
+        acquireLock(Bank.withUrl("r2dbc:pool:postgresql://teller:s%40cret@localhost:" + Postgres.port()
                 + "/pooled?schema=books&maxSize=3"));
 
         assertThat(database.jdbc()
@@ -56,7 +56,7 @@ class AddressTests {
         Postgres database = Postgres.create("separate");
         database.jdbc().execute("create schema books");
 
-        acquireLock(Bank.at(
+        acquireLock(Bank.withUrl(
                 "r2dbc:postgresql://localhost:" + Postgres.port(),
                 "spring.r2dbc.name=separate",
                 "spring.r2dbc.username=postgres",
@@ -69,7 +69,7 @@ class AddressTests {
     void connectionDetailsOverrideTheProperties() {
         Postgres database = Postgres.create("details");
         Class<?> type =
-                bootClass("autoconfigure.r2dbc.R2dbcConnectionDetails", "r2dbc.autoconfigure.R2dbcConnectionDetails");
+                resolveBootClass("autoconfigure.r2dbc.R2dbcConnectionDetails", "r2dbc.autoconfigure.R2dbcConnectionDetails");
         Object details = Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
@@ -77,7 +77,7 @@ class AddressTests {
                         ? method.invoke(type, arguments)
                         : ConnectionFactoryOptions.parse(database.r2dbcUrl()));
 
-        acquireLock(withBean(Bank.at(database.r2dbcUrl() + "_missing"), type, details));
+        acquireLock(withBean(Bank.withUrl(database.r2dbcUrl() + "_missing"), type, details));
 
         assertThat(database.hasTable("coordination_lock")).isTrue();
     }
@@ -86,12 +86,12 @@ class AddressTests {
     void tlsIsVerifiedAsTheUrlRequires(@TempDir Path folder) throws Exception {
         Postgres database = Postgres.create("secure");
         Path certificate = ServerCertificate.install(database, folder);
-        String secure = database.r2dbcUrl().replace("r2dbc:", "r2dbcs:");
+        String secureUrl = database.r2dbcUrl().replace("r2dbc:", "r2dbcs:");
 
-        assertThatThrownBy(() -> acquireLock(Bank.at(secure))).isInstanceOf(LockNotAcquiredException.class);
+        assertThatThrownBy(() -> acquireLock(Bank.withUrl(secureUrl))).isInstanceOf(LockNotAcquiredException.class);
         assertThat(database.hasTable("coordination_lock")).isFalse();
 
-        acquireLock(Bank.at(secure + "?sslRootCert=" + certificate));
+        acquireLock(Bank.withUrl(secureUrl + "?sslRootCert=" + certificate));
     }
 
     @Test
@@ -101,7 +101,7 @@ class AddressTests {
         jdbc.execute("create database books");
         int port = URI.create(server.getUrl().substring("jdbc:".length())).getPort();
 
-        acquireLock(Bank.at("r2dbc:mariadb://root@localhost:" + port + "/books"));
+        acquireLock(Bank.withUrl("r2dbc:mariadb://root@localhost:" + port + "/books"));
 
         assertThat(jdbc.queryForList("select lock_key from books.coordination_lock", String.class))
                 .contains("a");
@@ -109,23 +109,23 @@ class AddressTests {
 
     @Test
     void embeddedDatabaseGetsItsTableByDefault() {
-        acquireLock(Bank.with("coordination.jdbc.initialize-schema=embedded"));
-        acquireLock(Bank.at("r2dbc:h2:mem:///bank", "coordination.jdbc.initialize-schema=embedded"));
+        acquireLock(Bank.withProperties("coordination.jdbc.initialize-schema=embedded"));
+        acquireLock(Bank.withUrl("r2dbc:h2:mem:///bank", "coordination.jdbc.initialize-schema=embedded"));
     }
 
     @Test
     void missingTableErrorNamesAUsableScript() {
         String url = Postgres.create("scripted").r2dbcUrl();
-        String never = "coordination.jdbc.initialize-schema=never";
+        String neverInitialize = "coordination.jdbc.initialize-schema=never";
 
-        assertThatThrownBy(Bank.at(url, never)::run)
+        assertThatThrownBy(Bank.withUrl(url, neverInitialize)::run)
                 .rootCause()
                 .hasMessageContaining("coordination_lock")
                 .hasMessageContaining(".sql");
 
-        acquireLock(Bank.at(
+        acquireLock(Bank.withUrl(
                 url,
-                never,
+                neverInitialize,
                 "spring.sql.init.mode=always",
                 "spring.sql.init.schema-locations=classpath:io/coordination/jdbc/lock.sql"));
     }
@@ -135,12 +135,12 @@ class AddressTests {
         Postgres database = Postgres.create("refused");
         String url = database.r2dbcUrl() + "?sslSni=false";
 
-        assertThatThrownBy(Bank.at(url)::run)
+        assertThatThrownBy(Bank.withUrl(url)::run)
                 .rootCause()
                 .hasMessageContaining("cannot be translated: sslSni. Set spring.datasource.url")
                 .hasMessageNotContaining("secret");
 
-        acquireLock(Bank.at(url, "spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"));
+        acquireLock(Bank.withUrl(url, "spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"));
         assertThat(database.hasTable("coordination_lock")).isTrue();
     }
 
@@ -152,24 +152,24 @@ class AddressTests {
             "spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"
         };
 
-        assertThatThrownBy(withBean(Bank.with(), ConnectionFactory.class, customFactory)::run)
+        assertThatThrownBy(withBean(Bank.withProperties(), ConnectionFactory.class, customFactory)::run)
                 .rootCause()
                 .hasMessageContaining("does not expose its options. Set spring.datasource.url");
         assertThatThrownBy(withBean(
-                        Bank.with(suggestedProperties).properties("spring.datasource.hikari.schema=books"),
+                        Bank.withProperties(suggestedProperties).properties("spring.datasource.hikari.schema=books"),
                         ConnectionFactory.class,
                         customFactory)::run)
                 .rootCause()
                 .hasMessageContaining("would ignore spring.datasource.hikari.schema");
 
-        acquireLock(withBean(Bank.with(suggestedProperties), ConnectionFactory.class, customFactory));
+        acquireLock(withBean(Bank.withProperties(suggestedProperties), ConnectionFactory.class, customFactory));
     }
 
     @Test
     void missingDriverIsReported() {
         new ApplicationContextRunner()
                 .withClassLoader(new FilteredClassLoader(org.postgresql.Driver.class))
-                .withUserConfiguration(Empty.class)
+                .withUserConfiguration(EmptyApplication.class)
                 .withPropertyValues(
                         "coordination.store=jdbc",
                         "spring.r2dbc.url=" + Postgres.create("driverless").r2dbcUrl())
@@ -182,7 +182,7 @@ class AddressTests {
     static void acquireLock(SpringApplicationBuilder application) {
         try (ConfigurableApplicationContext bank = application.run()) {
             assertThat(bank.getBean(Accounts.class)
-                            .lockedWithoutWait("a", Mono.just("held"))
+                            .runLockedWithoutWait("a", Mono.just("held"))
                             .block())
                     .isEqualTo("held");
         }
@@ -194,7 +194,7 @@ class AddressTests {
     }
 
     /** Resolves a class whose package differs between Spring Boot 3 and 4. */
-    static Class<?> bootClass(String... names) {
+    static Class<?> resolveBootClass(String... names) {
         return Stream.of(names)
                 .map(name -> "org.springframework.boot." + name)
                 .filter(name -> ClassUtils.isPresent(name, null))

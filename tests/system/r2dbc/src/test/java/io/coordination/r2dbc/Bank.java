@@ -11,12 +11,12 @@ import org.springframework.data.r2dbc.repository.config.EnableR2dbcRepositories;
 @Import(Accounts.class)
 class Bank {
 
-    static SpringApplicationBuilder at(String r2dbcUrl, String... properties) {
-        return with(properties).properties("spring.r2dbc.url=" + r2dbcUrl);
+    static SpringApplicationBuilder withUrl(String r2dbcUrl, String... properties) {
+        return withProperties(properties).properties("spring.r2dbc.url=" + r2dbcUrl);
     }
 
     /** Creates the application without a web server or links, unless the properties enable them. */
-    static SpringApplicationBuilder with(String... properties) {
+    static SpringApplicationBuilder withProperties(String... properties) {
         return new SpringApplicationBuilder(Bank.class)
                 .properties(
                         "spring.application.name=bank",

@@ -29,13 +29,13 @@ class MissingDataSourceTests {
                 JdbcFeatures.Durable.class
             })
     void featureReportsTheBeansItNeeds(Class<?> feature, CapturedOutput output) {
-        assertThatException().isThrownBy(Bank.at(URL).sources(feature)::run);
+        assertThatException().isThrownBy(Bank.withUrl(URL).sources(feature)::run);
         assertThat(output).contains(ADVICE);
     }
 
     @Test
     void durableTopicReportsTheBeansItNeeds(CapturedOutput output) {
-        assertThatException().isThrownBy(Bank.at(URL, JdbcFeatures.DURABLE_TOPIC)::run);
+        assertThatException().isThrownBy(Bank.withUrl(URL, JdbcFeatures.DURABLE_TOPIC)::run);
         assertThat(output).contains(ADVICE);
     }
 }

@@ -20,24 +20,24 @@ final class ServerCertificate {
 
     /** Installs the certificate and returns its file. */
     static Path install(Postgres database, Path folder) throws Exception {
-        Path store = folder.resolve("server.p12");
+        Path keyStoreFile = folder.resolve("server.p12");
         List<String> command = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/keytool",
                 "-keystore",
-                store.toString(),
+                keyStoreFile.toString(),
                 "-storepass",
                 PASSWORD));
         command.addAll(
                 List.of("-genkeypair -alias server -keyalg EC -dname CN=localhost -ext san=dns:localhost".split(" ")));
         assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
 
-        KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
+        KeyStore keyStore = KeyStore.getInstance(keyStoreFile.toFile(), PASSWORD.toCharArray());
         Path certificate =
-                write(folder, "CERTIFICATE", keys.getCertificate("server").getEncoded());
-        Path key = write(
+                writePem(folder, "CERTIFICATE", keyStore.getCertificate("server").getEncoded());
+        Path key = writePem(
                 folder,
                 "PRIVATE KEY",
-                keys.getKey("server", PASSWORD.toCharArray()).getEncoded());
+                keyStore.getKey("server", PASSWORD.toCharArray()).getEncoded());
         database.jdbc().execute("alter system set ssl_cert_file = '" + certificate + "'");
         database.jdbc().execute("alter system set ssl_key_file = '" + key + "'");
         database.jdbc().execute("alter system set ssl = on");
@@ -47,7 +47,7 @@ final class ServerCertificate {
         return certificate;
     }
 
-    private static Path write(Path folder, String kind, byte[] content) throws Exception {
+    private static Path writePem(Path folder, String kind, byte[] content) throws Exception {
         Path file = Files.createFile(
                 folder.resolve(kind.replace(' ', '_')),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));

@@ -49,7 +49,7 @@ class TransactionTests {
 
     @BeforeAll
     static void start() {
-        bank = Bank.at(DATABASE.r2dbcUrl()).run();
+        bank = Bank.withUrl(DATABASE.r2dbcUrl()).run();
         accounts = bank.getBean(Accounts.class);
         locks = bank.getBean(DistributedLockManager.class);
     }
@@ -73,19 +73,19 @@ class TransactionTests {
     @ParameterizedTest
     @ValueSource(strings = {"same method", "flux", "inner method", "operator", "operation", "outer", "outer operation"})
     void transactionCommitsOnlyWhileTheLeaseIsHeld(String variant) {
-        UnaryOperator<Mono<Void>> run = work -> switch (variant) {
-            case "same method" -> accounts.lockedTransaction(id, work);
-            case "flux" -> accounts.lockedFluxTransaction(id, work).then();
-            case "inner method" -> accounts.locked(id, accounts.transaction(work));
-            case "operator" -> accounts.locked(id, operator().transactional(work));
-            case "operation" -> accounts.operationTransaction(id, work);
-            case "outer" -> accounts.transaction(accounts.locked(id, work).onErrorComplete());
-            default -> accounts.transaction(accounts.operation(id, work).onErrorComplete());
+        UnaryOperator<Mono<Void>> runVariant = work -> switch (variant) {
+            case "same method" -> accounts.runInLockedTransaction(id, work);
+            case "flux" -> accounts.runInLockedFluxTransaction(id, work).then();
+            case "inner method" -> accounts.runLocked(id, accounts.runInTransaction(work));
+            case "operator" -> accounts.runLocked(id, operator().transactional(work));
+            case "operation" -> accounts.runAsTransactionalOperation(id, work);
+            case "outer" -> accounts.runInTransaction(accounts.runLocked(id, work).onErrorComplete());
+            default -> accounts.runInTransaction(accounts.runAsOperation(id, work).onErrorComplete());
         };
-        run.apply(accounts.addOne(id)).block();
+        runVariant.apply(accounts.incrementBalance(id)).block();
         assertThat(DATABASE.balance(id)).isEqualTo(1);
 
-        assertThatThrownBy(run.apply(accounts.addOne(id).then(loseLease()))::block)
+        assertThatThrownBy(runVariant.apply(accounts.incrementBalance(id).then(loseLease()))::block)
                 .satisfiesAnyOf(
                         failure -> assertThat(failure).isInstanceOf(LeaseLostException.class),
                         failure -> assertThat(failure).hasCauseInstanceOf(LeaseLostException.class));
@@ -96,7 +96,7 @@ class TransactionTests {
     @Test
     void programmaticLeaseInTheContextIsChecked() throws InterruptedException {
         try (Lease lease = locks.acquire(resource)) {
-            Mono<Void> write = accounts.transaction(accounts.addOne(id).then(loseLease()))
+            Mono<Void> write = accounts.runInTransaction(accounts.incrementBalance(id).then(loseLease()))
                     .contextWrite(Context.of(Lease.class, lease));
 
             assertThatThrownBy(write::block).isInstanceOf(LeaseLostException.class);
@@ -106,22 +106,22 @@ class TransactionTests {
 
     @Test
     void transactionsUnderOneLockAreIndependent() {
-        String other = id + "-other";
-        DATABASE.openAccount(other);
+        String otherId = id + "-other";
+        DATABASE.openAccount(otherId);
         CompletableFuture<Void> hasWritten = new CompletableFuture<>();
         CompletableFuture<Void> hasCommitted = new CompletableFuture<>();
-        Mono<Void> failing = accounts.transaction(accounts.addOne(other)
+        Mono<Void> failing = accounts.runInTransaction(accounts.incrementBalance(otherId)
                 .then(signal(hasWritten))
                 .then(Mono.fromFuture(hasCommitted))
                 .then(Mono.error(new IllegalStateException())));
         Mono<Void> succeeding = Mono.fromFuture(hasWritten)
-                .then(accounts.transaction(accounts.addOne(id)))
+                .then(accounts.runInTransaction(accounts.incrementBalance(id)))
                 .then(signal(hasCommitted));
 
-        accounts.locked(id, Mono.when(failing.onErrorComplete(), succeeding)).block();
+        accounts.runLocked(id, Mono.when(failing.onErrorComplete(), succeeding)).block();
 
         assertThat(DATABASE.balance(id)).isEqualTo(1);
-        assertThat(DATABASE.balance(other)).isZero();
+        assertThat(DATABASE.balance(otherId)).isZero();
     }
 
     @ParameterizedTest
@@ -129,11 +129,11 @@ class TransactionTests {
     void outerTransactionKeepsTheLockUntilCompletion(boolean isOperation) {
         Mono<Long> token = Mono.deferContextual(
                 context -> Mono.just(context.get(Lease.class).token().value()));
-        Mono<Long> first = isOperation ? accounts.operation(id, token) : accounts.locked(id, token);
-        Mono<Long> later = accounts.newTransaction(accounts.lockedWithoutWait(id, token));
+        Mono<Long> first = isOperation ? accounts.runAsOperation(id, token) : accounts.runLocked(id, token);
+        Mono<Long> inNewTransaction = accounts.runInNewTransaction(accounts.runLockedWithoutWait(id, token));
 
-        accounts.transaction(first.flatMap(outerToken -> Flux.concat(
-                                first, later, accounts.lockedWithoutWait(id, token))
+        accounts.runInTransaction(first.flatMap(outerToken -> Flux.concat(
+                                first, inNewTransaction, accounts.runLockedWithoutWait(id, token))
                         .doOnNext(reentered -> assertThat(reentered).isEqualTo(outerToken))
                         .then(Mono.fromRunnable(
                                 () -> assertThat(locks.status(resource)).isPresent()))))
@@ -145,10 +145,10 @@ class TransactionTests {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void concurrentCallsInOneTransactionAreSerialized(boolean isOperation) {
-        Mono<Void> add =
-                isOperation ? accounts.operation(id, accounts.addOne(id)) : accounts.locked(id, accounts.addOne(id));
+        Mono<Void> increment =
+                isOperation ? accounts.runAsOperation(id, accounts.incrementBalance(id)) : accounts.runLocked(id, accounts.incrementBalance(id));
 
-        accounts.transaction(Flux.range(0, 50).flatMap(index -> add).then()).block();
+        accounts.runInTransaction(Flux.range(0, 50).flatMap(index -> increment).then()).block();
 
         assertThat(DATABASE.balance(id)).isEqualTo(50);
     }
@@ -156,10 +156,10 @@ class TransactionTests {
     @Test
     void lockIsBusyForAConcurrentCallInTheTransaction() {
         CompletableFuture<Void> hasEntered = new CompletableFuture<>();
-        Mono<Void> holder = accounts.locked(id, signal(hasEntered).then(Mono.never()));
-        Mono<Void> second = Mono.fromFuture(hasEntered).then(accounts.lockedWithoutWait(id, Mono.empty()));
+        Mono<Void> holder = accounts.runLocked(id, signal(hasEntered).then(Mono.never()));
+        Mono<Void> second = Mono.fromFuture(hasEntered).then(accounts.runLockedWithoutWait(id, Mono.empty()));
 
-        assertThatThrownBy(accounts.transaction(Mono.when(holder, second))::block)
+        assertThatThrownBy(accounts.runInTransaction(Mono.when(holder, second))::block)
                 .isInstanceOf(LockNotAcquiredException.class);
     }
 
@@ -167,10 +167,10 @@ class TransactionTests {
     @ValueSource(booleans = {false, true})
     void cancellationRollsBackAndReleasesTheLock(boolean isOuter) {
         CompletableFuture<Void> hasWritten = new CompletableFuture<>();
-        Mono<Void> write = accounts.addOne(id).then(signal(hasWritten));
+        Mono<Void> write = accounts.incrementBalance(id).then(signal(hasWritten));
         Mono<Void> call = isOuter
-                ? accounts.transaction(accounts.locked(id, write).then(Mono.never()))
-                : accounts.lockedTransaction(id, write.then(Mono.never()));
+                ? accounts.runInTransaction(accounts.runLocked(id, write).then(Mono.never()))
+                : accounts.runInLockedTransaction(id, write.then(Mono.never()));
         Disposable subscription = call.subscribe();
         hasWritten.join();
 
@@ -192,10 +192,10 @@ class TransactionTests {
                         return signal(isCommitting).then(Mono.fromFuture(mayCommit));
                     }
                 }))
-                .then(accounts.addOne(id));
+                .then(accounts.incrementBalance(id));
         Disposable subscription = (isOperation
-                        ? accounts.operationTransaction(id, work)
-                        : accounts.lockedTransaction(id, work))
+                        ? accounts.runAsTransactionalOperation(id, work)
+                        : accounts.runInLockedTransaction(id, work))
                 .subscribe();
         isCommitting.join();
 
@@ -217,8 +217,8 @@ class TransactionTests {
         try (Connection blocker = DATABASE.jdbc().getDataSource().getConnection()) {
             blocker.createStatement().execute("select pg_advisory_lock(1)");
             Disposable subscription =
-                    accounts.lockedTransaction(id, accounts.addOne(id)).subscribe();
-            await().until(() -> sessions("wait_event = 'advisory'") == 1);
+                    accounts.runInLockedTransaction(id, accounts.incrementBalance(id)).subscribe();
+            await().until(() -> countSessions("wait_event = 'advisory'") == 1);
 
             subscription.dispose();
 
@@ -232,9 +232,9 @@ class TransactionTests {
     void detachedTransactionCommitsAfterItsMethodReturns() {
         CompletableFuture<Void> hasBegun = new CompletableFuture<>();
         CompletableFuture<Void> mayWrite = new CompletableFuture<>();
-        Mono<Void> detached = accounts.transaction(
-                signal(hasBegun).then(Mono.fromFuture(mayWrite)).then(accounts.addOne(id)));
-        accounts.locked(id, Mono.deferContextual(context -> {
+        Mono<Void> detached = accounts.runInTransaction(
+                signal(hasBegun).then(Mono.fromFuture(mayWrite)).then(accounts.incrementBalance(id)));
+        accounts.runLocked(id, Mono.deferContextual(context -> {
                     detached.contextWrite(context).subscribe();
                     return Mono.fromFuture(hasBegun);
                 }))
@@ -278,10 +278,10 @@ class TransactionTests {
     }
 
     private static void awaitEndOfTransactions() {
-        await().until(() -> sessions("application_name = 'r2dbc-postgresql' and state <> 'idle'") == 0);
+        await().until(() -> countSessions("application_name = 'r2dbc-postgresql' and state <> 'idle'") == 0);
     }
 
-    private static int sessions(String condition) {
+    private static int countSessions(String condition) {
         return DATABASE.jdbc()
                 .queryForObject(
                         "select count(*) from pg_stat_activity where datname = current_database() and " + condition,

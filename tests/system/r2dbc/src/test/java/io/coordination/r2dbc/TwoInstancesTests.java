@@ -49,12 +49,12 @@ class TwoInstancesTests {
 
     @RestController
     @EnableScheduling
-    static class Counter {
+    static class CounterController {
 
         private final Accounts accounts;
         private final Set<String> news = ConcurrentHashMap.newKeySet();
 
-        Counter(Accounts accounts) {
+        CounterController(Accounts accounts) {
             this.accounts = accounts;
         }
 
@@ -62,14 +62,14 @@ class TwoInstancesTests {
         @PostMapping("/{id}/{request}")
         public Mono<Void> add(@PathVariable String id, @PathVariable int request) {
             return request % 4 < 2
-                    ? accounts.lockedTransaction(id, accounts.addOne(id))
-                    : accounts.transaction(accounts.lockedTransaction(id + "-inside", accounts.addOne(id + "-inside")));
+                    ? accounts.runInLockedTransaction(id, accounts.incrementBalance(id))
+                    : accounts.runInTransaction(accounts.runInLockedTransaction(id + "-inside", accounts.incrementBalance(id + "-inside")));
         }
 
         @Scheduled(fixedDelay = 200)
         @SchedulerLock(name = "interest")
         public Mono<Void> payInterest() {
-            return accounts.addOne("interest");
+            return accounts.incrementBalance("interest");
         }
 
         @CausalListener(topic = "news")
@@ -87,7 +87,7 @@ class TwoInstancesTests {
         DATABASE.openAccount("interest");
         wire = new Wire(FreePort.find(), Postgres.port());
         instances = Stream.of("a", "b")
-                .map(name -> Bank.at(
+                .map(name -> Bank.withUrl(
                                 DATABASE.r2dbcUrl(wire.port()),
                                 "spring.main.web-application-type=reactive",
                                 "spring.r2dbc.pool.max-size=10",
@@ -96,7 +96,7 @@ class TwoInstancesTests {
                                 "coordination.node-id=" + name,
                                 "coordination.peers.enabled=true",
                                 "coordination.election.groups.audit.priority=0")
-                        .sources(Counter.class)
+                        .sources(CounterController.class)
                         .run())
                 .toList();
         wire.delay(Duration.ofMillis(1));
@@ -135,7 +135,7 @@ class TwoInstancesTests {
 
     @Test
     void unresponsiveDatabaseBlocksNoEventLoop() {
-        Mono<String> call = instances.get(0).getBean(Accounts.class).locked("silent", Mono.just("done"));
+        Mono<String> call = instances.get(0).getBean(Accounts.class).runLocked("silent", Mono.just("done"));
         wire.silence(true, true);
         CompletableFuture<String> result;
         try {
@@ -181,7 +181,7 @@ class TwoInstancesTests {
     void instancesDiscoverEachOtherAndExchangeMessages() {
         await().atMost(Duration.ofSeconds(30)).until(() -> {
             instances.get(0).getBean(CrossInstanceSynchronizer.class).publish("news", "rates rise");
-            return instances.get(1).getBean(Counter.class).news().contains("rates rise");
+            return instances.get(1).getBean(CounterController.class).news().contains("rates rise");
         });
     }
 

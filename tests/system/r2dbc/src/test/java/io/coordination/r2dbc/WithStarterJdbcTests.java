@@ -51,7 +51,7 @@ class WithStarterJdbcTests {
     void allFeaturesAndTransactionsWorkWithADataSource() throws InterruptedException {
         Postgres database = Postgres.create("mixed");
         database.openAccount("a");
-        try (ConfigurableApplicationContext bank = Bank.at(
+        try (ConfigurableApplicationContext bank = Bank.withUrl(
                         database.r2dbcUrl(), "bank.jdbc-url=" + database.jdbcUrl(), JdbcFeatures.DURABLE_TOPIC)
                 .sources(
                         RecommendedBeans.class,
@@ -70,9 +70,9 @@ class WithStarterJdbcTests {
                     lease -> new TransactionTemplate(bank.getBean(JdbcTransactionManager.class))
                             .executeWithoutResult(status ->
                                     bank.getBean(JdbcFencingGuard.class).check(lease)));
-            accounts.lockedTransaction("a", accounts.addOne("a")).block();
-            assertThatThrownBy(accounts.lockedTransaction(
-                            "a", accounts.addOne("a").then(Mono.fromSupplier(() -> locks.revoke(account))))::block)
+            accounts.runInLockedTransaction("a", accounts.incrementBalance("a")).block();
+            assertThatThrownBy(accounts.runInLockedTransaction(
+                            "a", accounts.incrementBalance("a").then(Mono.fromSupplier(() -> locks.revoke(account))))::block)
                     .isInstanceOf(LeaseLostException.class);
         }
         assertThat(database.balance("a")).isEqualTo(1);
@@ -81,10 +81,10 @@ class WithStarterJdbcTests {
     @Test
     void starterAloneAddsNoDataSource() {
         try (ConfigurableApplicationContext bank =
-                Bank.at(Postgres.create("alone").r2dbcUrl()).run()) {
+                Bank.withUrl(Postgres.create("alone").r2dbcUrl()).run()) {
             assertThat(bank.getBeanNamesForType(DataSource.class)).isEmpty();
             assertThat(bank.getBean(Accounts.class)
-                            .lockedTransaction("a", Mono.just("held"))
+                            .runInLockedTransaction("a", Mono.just("held"))
                             .block())
                     .isEqualTo("held");
         }
@@ -93,7 +93,7 @@ class WithStarterJdbcTests {
     @Test
     void connectionDetailsOverrideTheDataSourceUrl() {
         Postgres database = Postgres.create("container");
-        Class<?> type = AddressTests.bootClass(
+        Class<?> type = AddressTests.resolveBootClass(
                 "autoconfigure.jdbc.JdbcConnectionDetails", "jdbc.autoconfigure.JdbcConnectionDetails");
         Map<String, String> values = Map.of("getJdbcUrl", database.jdbcUrl(), "getUsername", "postgres");
         Object details = Proxy.newProxyInstance(
@@ -104,7 +104,7 @@ class WithStarterJdbcTests {
                         : values.get(method.getName()));
 
         AddressTests.acquireLock(AddressTests.withBean(
-                Bank.at(database.r2dbcUrl(), "spring.datasource.url=" + database.jdbcUrl() + "_missing"),
+                Bank.withUrl(database.r2dbcUrl(), "spring.datasource.url=" + database.jdbcUrl() + "_missing"),
                 type,
                 details));
     }

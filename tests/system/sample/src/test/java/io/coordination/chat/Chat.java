@@ -62,15 +62,15 @@ public class Chat implements WebSocketMessageBrokerConfigurer {
     }
 
     @Controller
-    static class Rooms {
+    static class ChatController {
         private final SimpMessagingTemplate template;
 
-        Rooms(SimpMessagingTemplate template) {
+        ChatController(SimpMessagingTemplate template) {
             this.template = template;
         }
 
         @MessageMapping("/plain")
-        String plain(String text) {
+        String replyToDefaultTopic(String text) {
             return text;
         }
 
@@ -82,18 +82,18 @@ public class Chat implements WebSocketMessageBrokerConfigurer {
 
         @MessageMapping("/me")
         @SendToUser("/queue/notes")
-        String me(String text) {
+        String replyToUser(String text) {
             return text;
         }
 
         @MessageMapping("/window")
         @SendToUser(destinations = "/queue/notes", broadcast = false)
-        String window(String text) {
+        String replyToSession(String text) {
             return text;
         }
 
         @MessageMapping("/to/{user}")
-        void to(@DestinationVariable String user, String text) {
+        void sendToUser(@DestinationVariable String user, String text) {
             template.convertAndSendToUser(user, "/queue/notes", text);
         }
 
@@ -104,7 +104,7 @@ public class Chat implements WebSocketMessageBrokerConfigurer {
 
         @MessageExceptionHandler
         @SendToUser("/queue/notes")
-        String failed(IllegalStateException failure) {
+        String handleFailure(IllegalStateException failure) {
             return failure.getMessage();
         }
 

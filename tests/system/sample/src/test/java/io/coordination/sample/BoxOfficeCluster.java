@@ -27,12 +27,12 @@ import tools.jackson.databind.JsonNode;
  */
 public final class BoxOfficeCluster implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
-    private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
+    private static final List<String> NODE_IDS = List.of("box-a", "box-b", "box-c");
     private static final List<String> STORE_PROPERTIES =
             List.of("spring.datasource.url", "spring.datasource.username", "spring.data.redis.port");
 
     /** A JVM pause affects all three instances. It must neither expire a lease nor make an instance look unreachable. */
-    private static final Map<String, String> GENEROUS_TIMEOUTS =
+    private static final Map<String, String> EXTENDED_TIMEOUTS =
             Map.of("coordination.peers.grant", "5s", "box-office.timeout", "30s");
 
     public static final Ports FREE_PORTS = new Ports(ProcessHandle.current().pid());
@@ -44,32 +44,32 @@ public final class BoxOfficeCluster implements ApplicationContextInitializer<Con
         ConfigurableEnvironment environment = first.getEnvironment();
         Map<String, Object> settings = settings();
         environment.getPropertySources().addFirst(new MapPropertySource("trio", settings));
-        environment.getPropertySources().addFirst(new MapPropertySource("first", Map.of("box", BOXES.get(0))));
+        environment.getPropertySources().addFirst(new MapPropertySource("first", Map.of("box", NODE_IDS.get(0))));
         first.getBeanFactory().registerSingleton("trio", this);
         first.addApplicationListener((ApplicationListener<ApplicationReadyEvent>) ready -> {
             if (ready.getApplicationContext() == first) {
-                instances.put(BOXES.get(0), first);
+                instances.put(NODE_IDS.get(0), first);
                 startOthers(environment, settings);
             }
         });
         first.addApplicationListener((ApplicationListener<ContextClosedEvent>) closed -> {
             if (closed.getApplicationContext() == first) {
-                BOXES.subList(1, BOXES.size()).forEach(this::stop);
+                NODE_IDS.subList(1, NODE_IDS.size()).forEach(this::stop);
             }
         });
     }
 
     /** An HTTP client for the given instance. */
-    public RestTestClient http(String box) {
-        var addresses = instance(BOXES.get(0)).getBean(Instances.class);
+    public RestTestClient http(String nodeId) {
+        var addresses = instance(NODE_IDS.get(0)).getBean(Instances.class);
         return RestTestClient.bindToServer()
-                .baseUrl(addresses.address(box, "").toString())
+                .baseUrl(addresses.address(nodeId, "").toString())
                 .build();
     }
 
     /** Sends a GET request to the given instance, and returns the body. */
-    public JsonNode get(String box, String path) {
-        return http(box)
+    public JsonNode get(String nodeId, String path) {
+        return http(nodeId)
                 .get()
                 .uri(path)
                 .exchange()
@@ -81,17 +81,17 @@ public final class BoxOfficeCluster implements ApplicationContextInitializer<Con
     }
 
     /** The application context of the given instance. */
-    public ConfigurableApplicationContext instance(String box) {
-        ConfigurableApplicationContext instance = instances.get(box);
+    public ConfigurableApplicationContext instance(String nodeId) {
+        ConfigurableApplicationContext instance = instances.get(nodeId);
         if (instance == null) {
-            throw new IllegalStateException(box + " is not running.");
+            throw new IllegalStateException(nodeId + " is not running.");
         }
         return instance;
     }
 
     /** Stops only the given instance. */
-    public void stop(String box) {
-        ConfigurableApplicationContext instance = instances.remove(box);
+    public void stop(String nodeId) {
+        ConfigurableApplicationContext instance = instances.remove(nodeId);
         if (instance != null) {
             instance.close();
         }
@@ -103,29 +103,29 @@ public final class BoxOfficeCluster implements ApplicationContextInitializer<Con
         STORE_PROPERTIES.stream()
                 .filter(environment::containsProperty)
                 .forEach(name -> arguments.add("--" + name + "=" + environment.getProperty(name)));
-        for (String box : BOXES.subList(1, BOXES.size())) {
-            instances.put(box, start(box, List.of(environment.getActiveProfiles()), arguments));
+        for (String nodeId : NODE_IDS.subList(1, NODE_IDS.size())) {
+            instances.put(nodeId, start(nodeId, List.of(environment.getActiveProfiles()), arguments));
         }
-        instances.forEach((box, instance) -> Awaitility.await(box + " is ready to vote")
+        instances.forEach((nodeId, instance) -> Awaitility.await(nodeId + " is ready to vote")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> instance.getBeanProvider(PeerLeaseStore.class).stream()
                         .allMatch(store -> store.state() == PeerState.READY)));
     }
 
-    private static ConfigurableApplicationContext start(String box, List<String> profiles, List<String> arguments) {
+    private static ConfigurableApplicationContext start(String nodeId, List<String> profiles, List<String> arguments) {
         try {
-            return BoxOffice.start(box, profiles, arguments.toArray(String[]::new));
+            return BoxOffice.start(nodeId, profiles, arguments.toArray(String[]::new));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("The start of " + box + " was interrupted.", e);
+            throw new IllegalStateException("The start of " + nodeId + " was interrupted.", e);
         }
     }
 
     private static Map<String, Object> settings() {
-        Map<String, Object> settings = new LinkedHashMap<>(GENEROUS_TIMEOUTS);
-        for (String box : BOXES) {
-            settings.put("box-office.ports." + box, FREE_PORTS.next());
-            settings.put("coordination.peers.members." + box, "ws://127.0.0.1:" + FREE_PORTS.next());
+        Map<String, Object> settings = new LinkedHashMap<>(EXTENDED_TIMEOUTS);
+        for (String nodeId : NODE_IDS) {
+            settings.put("box-office.ports." + nodeId, FREE_PORTS.next());
+            settings.put("coordination.peers.members." + nodeId, "ws://127.0.0.1:" + FREE_PORTS.next());
         }
         return settings;
     }

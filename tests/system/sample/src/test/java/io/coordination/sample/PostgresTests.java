@@ -3,7 +3,7 @@ package io.coordination.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.sample.show.SeatStatus;
-import io.coordination.sample.show.Shows;
+import io.coordination.sample.show.ShowRepository;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.util.List;
@@ -24,10 +24,10 @@ class PostgresTests {
     RestTestClient http;
 
     @Autowired
-    Shows shows;
+    ShowRepository shows;
 
     @DynamicPropertySource
-    static void database(DynamicPropertyRegistry properties) throws IOException {
+    static void registerDatabaseProperties(DynamicPropertyRegistry properties) throws IOException {
         // The embedded server's shutdown hook stops it when the JVM exits
         EmbeddedPostgres postgres = EmbeddedPostgres.start();
         properties.add("spring.datasource.url", () -> postgres.getJdbcUrl("postgres", "postgres"));

@@ -29,14 +29,14 @@ public record Program(String name, List<String> executableNames) {
 
     /** Returns the paths to try. An explicitly configured path has no fallback, so that a typo is noticed. */
     private Stream<Path> candidates() {
-        return configuredPath().map(name -> Stream.of(Path.of(name))).orElseGet(() -> onPath());
+        return configuredPath().map(name -> Stream.of(Path.of(name))).orElseGet(() -> candidatesOnPath());
     }
 
     private Optional<String> configuredPath() {
-        return Optional.ofNullable(System.getProperty(name)).or(() -> Optional.ofNullable(System.getenv(variable())));
+        return Optional.ofNullable(System.getProperty(name)).or(() -> Optional.ofNullable(System.getenv(environmentVariable())));
     }
 
-    private Stream<Path> onPath() {
+    private Stream<Path> candidatesOnPath() {
         List<String> folders = List.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator));
         return executableNames.stream()
                 .flatMap(executable -> folders.stream().map(folder -> Path.of(folder, executable)));
@@ -46,10 +46,10 @@ public record Program(String name, List<String> executableNames) {
         return configuredPath()
                 .map(path -> "The path " + path + ", which is configured for " + name + ", is not an executable.")
                 .orElseGet(() -> "None of " + executableNames + " is on the PATH. Install " + name
-                        + ", or set its path with -D" + name + "=... or the environment variable " + variable() + ".");
+                        + ", or set its path with -D" + name + "=... or the environment variable " + environmentVariable() + ".");
     }
 
-    private String variable() {
+    private String environmentVariable() {
         return name.toUpperCase(Locale.ROOT);
     }
 }

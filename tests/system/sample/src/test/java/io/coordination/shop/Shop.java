@@ -20,7 +20,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class Shop {
     public static class Payments {
         public static final AtomicBoolean BANK_IS_DOWN = new AtomicBoolean();
-        public static final List<String> DONE = new CopyOnWriteArrayList<>();
+        public static final List<String> COMPLETED_ACTIONS = new CopyOnWriteArrayList<>();
 
         @WithLock(name = "order", key = "#order", waitAtMost = "5m")
         @Transactional
@@ -48,7 +48,7 @@ public class Shop {
             if (BANK_IS_DOWN.get()) {
                 throw new IllegalStateException("The bank is down");
             }
-            DONE.add(action);
+            COMPLETED_ACTIONS.add(action);
         }
     }
 
@@ -59,7 +59,7 @@ public class Shop {
             if (Payments.BANK_IS_DOWN.get()) {
                 throw new IllegalStateException("The bank refuses " + refund);
             }
-            Payments.DONE.add("paid " + refund);
+            Payments.COMPLETED_ACTIONS.add("paid " + refund);
         }
     }
 }

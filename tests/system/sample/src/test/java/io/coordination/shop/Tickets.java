@@ -15,6 +15,6 @@ public class Tickets {
         if (Payments.BANK_IS_DOWN.get()) {
             throw new IllegalStateException("The bank refuses " + order);
         }
-        Payments.DONE.add("refunded " + order);
+        Payments.COMPLETED_ACTIONS.add("refunded " + order);
     }
 }

@@ -17,7 +17,7 @@ final class Database implements AutoCloseable {
     private static final Semaphore GATE = new Semaphore(1);
 
     /** Blocks an insert while the gate is closed. H2 instantiates the trigger by its class name. */
-    public static final class PassGate implements Trigger {
+    public static final class GateTrigger implements Trigger {
 
         @Override
         public void fire(Connection connection, Object[] oldRow, Object[] newRow) {
@@ -40,7 +40,7 @@ final class Database implements AutoCloseable {
         try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:shop", "shop", "shop");
                 Statement statement = connection.createStatement()) {
             statement.execute("create trigger if not exists gate before insert on orders for each row call '%s'"
-                    .formatted(PassGate.class.getName()));
+                    .formatted(GateTrigger.class.getName()));
         }
         GATE.acquireUninterruptibly();
     }

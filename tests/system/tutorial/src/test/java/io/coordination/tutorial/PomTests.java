@@ -18,29 +18,29 @@ import org.xml.sax.InputSource;
 /** Checks that the tutorial's POM declares the same libraries that {@link TutorialTests} uses to run the shop. */
 class PomTests {
 
-    private final String tutorial;
-    private final String module;
+    private final String tutorialPom;
+    private final String modulePom;
 
     PomTests() throws Exception {
-        tutorial = Step.readAll().get(0).changes().stream()
+        tutorialPom = Step.readAll().get(0).changes().stream()
                 .filter(change -> change.file().equals("pom.xml"))
                 .findFirst()
                 .orElseThrow()
                 .text();
-        module = Files.readString(Path.of("pom.xml"));
+        modulePom = Files.readString(Path.of("pom.xml"));
     }
 
     @Test
-    void hasTheDependenciesOfThisModule() throws Exception {
+    void dependenciesMatchThisModule() throws Exception {
         String coordinates = "/project/dependencies/dependency[not(scope='test')]/*[self::groupId or self::artifactId]";
 
-        assertThat(select(tutorial, coordinates)).isNotEmpty().isEqualTo(select(module, coordinates));
+        assertThat(select(tutorialPom, coordinates)).isNotEmpty().isEqualTo(select(modulePom, coordinates));
     }
 
     @Test
-    void hasTheVersionsOfThisBuild() throws Exception {
-        assertThat(select(tutorial, "/project/parent/version")).containsExactly(SpringBootVersion.getVersion());
-        assertThat(select(tutorial, "//dependency/version")).isEqualTo(select(module, "/project/parent/version"));
+    void versionsMatchThisBuild() throws Exception {
+        assertThat(select(tutorialPom, "/project/parent/version")).containsExactly(SpringBootVersion.getVersion());
+        assertThat(select(tutorialPom, "//dependency/version")).isEqualTo(select(modulePom, "/project/parent/version"));
     }
 
     private static List<String> select(String pom, String path) throws Exception {

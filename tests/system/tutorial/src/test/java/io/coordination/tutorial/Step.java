@@ -38,11 +38,11 @@ record Step(List<Change> changes, List<Command> commands) {
     private static Step parse(String section) {
         List<Change> changes = CHANGE.matcher(section)
                 .results()
-                .map(found -> new Change(found.group(1).equals("Append to"), found.group(2), found.group(3)))
+                .map(match -> new Change(match.group(1).equals("Append to"), match.group(2), match.group(3)))
                 .toList();
         List<Command> commands = COMMAND.matcher(section)
                 .results()
-                .map(found -> new Command(found.group(1), found.group(2)))
+                .map(match -> new Command(match.group(1), match.group(2)))
                 .toList();
         assertThat(changes)
                 .as("each code block must name its file")

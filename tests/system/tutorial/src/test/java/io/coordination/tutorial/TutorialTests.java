@@ -45,32 +45,32 @@ class TutorialTests {
 
     /** This is a single test because each step builds on the files and data of the previous steps. */
     @Test
-    void eachStepHasTheOutcomeThatItShows() throws Exception {
+    void eachStepProducesDocumentedOutput() throws Exception {
         List<Step> steps = Step.readAll();
         assertThat(steps).extracting(step -> step.commands().size()).containsExactly(1, 1, 2, 0, 3, 2, 1);
 
-        sellsTwiceWithoutALock(steps.get(0));
-        sellsOnceWithALock(steps.get(1));
-        twoInstancesNeedAStore(steps.get(2));
+        sellsTwiceWithoutLock(steps.get(0));
+        sellsOnceWithLock(steps.get(1));
+        twoInstancesNeedSharedStore(steps.get(2));
         eachTickRunsOnce(steps.get(3));
-        refundsAfterAKill(steps.get(4));
+        refundsAfterKill(steps.get(4));
         shipsEachOrderOnce(steps.get(5));
-        pageShowsTheHolder(steps.get(6));
+        pageShowsHolder(steps.get(6));
     }
 
-    private void sellsTwiceWithoutALock(Step step) throws Exception {
+    private void sellsTwiceWithoutLock(Step step) throws Exception {
         rebuild(step);
         start("a").awaitOutput(STARTED);
         assertSoldTwice(step.command(0));
     }
 
-    private void sellsOnceWithALock(Step step) throws Exception {
+    private void sellsOnceWithLock(Step step) throws Exception {
         rebuild(step);
         start("a").awaitOutput(STARTED);
         assertThat(run(step.command(0))).containsOnlyOnce("bought");
     }
 
-    private void twoInstancesNeedAStore(Step step) throws Exception {
+    private void twoInstancesNeedSharedStore(Step step) throws Exception {
         start("b", PORT_OF_B).awaitOutput(STARTED);
         assertSoldTwice(step.command(0));
 
@@ -80,15 +80,15 @@ class TutorialTests {
 
     private void eachTickRunsOnce(Step step) throws Exception {
         restartBoth(step);
-        int whileStarting = ticks().size();
-        eventually(() -> assertThat(ticks()).hasSizeGreaterThanOrEqualTo(whileStarting + 2));
+        int ticksDuringStartup = ticks().size();
+        eventually(() -> assertThat(ticks()).hasSizeGreaterThanOrEqualTo(ticksDuringStartup + 2));
         for (Program instance : instances) {
             instance.stop();
         }
         assertThat(ticks()).doesNotHaveDuplicates();
     }
 
-    private void refundsAfterAKill(Step step) throws Exception {
+    private void refundsAfterKill(Step step) throws Exception {
         restartBoth(step);
         database.holdOrders();
         run(step.command(0));
@@ -108,7 +108,7 @@ class TutorialTests {
         eventually(() -> assertThat(run(step.command(1)).lines()).hasSize(4).doesNotHaveDuplicates());
     }
 
-    private void pageShowsTheHolder(Step step) throws Exception {
+    private void pageShowsHolder(Step step) throws Exception {
         restartBoth(step);
         database.holdOrders();
         Program buyers = project.startShell(step.command(0).script());
@@ -119,7 +119,7 @@ class TutorialTests {
                 () -> assertThat(project.startShell(page + "application/json").awaitExit())
                         .contains("clock", "sales-report", "shipping", "Checkout.buy"));
         database.releaseOrders();
-        assertShown(step.command(0), buyers.awaitExit());
+        assertMatchesTutorial(step.command(0), buyers.awaitExit());
     }
 
     private void assertSoldTwice(Command command) throws Exception {
@@ -127,19 +127,19 @@ class TutorialTests {
         Program buyers = project.startShell(command.script());
         eventually(() -> assertThat(database.heldOrders()).isEqualTo(2));
         database.releaseOrders();
-        assertShown(command, buyers.awaitExit());
+        assertMatchesTutorial(command, buyers.awaitExit());
     }
 
     private String run(Command command) throws Exception {
         String output = project.startShell(command.script()).awaitExit();
-        assertShown(command, output);
+        assertMatchesTutorial(command, output);
         return output;
     }
 
     /**
      * Ignores line order and customer names, because concurrent requests finish in any order and any customer may win.
      */
-    private static void assertShown(Command command, String output) {
+    private static void assertMatchesTutorial(Command command, String output) {
         assertThat(withoutCustomers(output))
                 .as(command.script())
                 .containsExactlyInAnyOrderElementsOf(withoutCustomers(command.output()));

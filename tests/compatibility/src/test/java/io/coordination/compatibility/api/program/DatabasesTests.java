@@ -51,8 +51,8 @@ class DatabasesTests {
             .generateUniqueName(true)
             .addScripts(FenceTable.SCRIPT, InboxTable.SCRIPT, LockTable.SCRIPT, StateTable.SCRIPT)
             .build();
-    private final JdbcTransactionManager transactions = new JdbcTransactionManager(database);
-    private final TransactionTemplate transaction = new TransactionTemplate(transactions);
+    private final JdbcTransactionManager transactionManager = new JdbcTransactionManager(database);
+    private final TransactionTemplate transaction = new TransactionTemplate(transactionManager);
 
     @AfterEach
     void close() {
@@ -60,25 +60,25 @@ class DatabasesTests {
     }
 
     @Test
-    void locksAreRowsAndWritesAreFenced() throws Exception {
+    void locksAreStoredInDatabaseAndWritesAreFenced() throws Exception {
         SystemTimeSource clocks = new SystemTimeSource();
         LockTable table = new LockTable(LockTable.DEFAULT_NAME);
-        JdbcLeaseStore rows = new JdbcLeaseStore(database, new LockTable(table.name()), TIMEOUT, null);
+        JdbcLeaseStore leaseStore = new JdbcLeaseStore(database, new LockTable(table.name()), TIMEOUT, null);
         JdbcFencingGuard guard = new JdbcFencingGuard(database);
-        rows.check();
-        try (SystemScheduler timer = new SystemScheduler(clocks);
-                ThreadedLeaseStore store = new ThreadedLeaseStore(rows, "rows", TIMEOUT, clocks, timer);
+        leaseStore.check();
+        try (SystemScheduler scheduler = new SystemScheduler(clocks);
+                ThreadedLeaseStore store = new ThreadedLeaseStore(leaseStore, "rows", TIMEOUT, clocks, scheduler);
                 DistributedLockManager locks =
                         new LockManagerBuilder().store(store).build();
                 Lease lease = locks.acquire(SEAT)) {
-            transaction.executeWithoutResult(writes -> guard.check(lease));
+            transaction.executeWithoutResult(status -> guard.check(lease));
             guard.shutOut(SEAT, lease.token());
             assertThatExceptionOfType(StaleTokenException.class)
-                    .isThrownBy(() -> transaction.executeWithoutResult(late -> guard.check(SEAT, lease.token())));
+                    .isThrownBy(() -> transaction.executeWithoutResult(lateStatus -> guard.check(SEAT, lease.token())));
         }
-        assertThat(rows.sweep(Duration.ofDays(1))).isZero();
+        assertThat(leaseStore.sweep(Duration.ofDays(1))).isZero();
         FenceTable fences = new FenceTable(FenceTable.DEFAULT_NAME);
-        transaction.executeWithoutResult(writes -> new JdbcFencingGuard(database, new FenceTable(fences.name()))
+        transaction.executeWithoutResult(status -> new JdbcFencingGuard(database, new FenceTable(fences.name()))
                 .check(SEAT, new FencingToken(Long.MAX_VALUE)));
     }
 
@@ -86,17 +86,17 @@ class DatabasesTests {
     void messageIsHandledOnce() throws Exception {
         MessageId message = new MessageId(new ProcessId("box-b", 1), 1);
         List<String> handled = new ArrayList<>();
-        JdbcInbox inbox = new JdbcInbox(database, transactions, "box-a");
+        JdbcInbox inbox = new JdbcInbox(database, transactionManager, "box-a");
         InboxTable table = new InboxTable(InboxTable.DEFAULT_NAME);
-        JdbcInbox same = new JdbcInbox(database, transactions, "box-a", new InboxTable(table.name()));
+        JdbcInbox inboxOnSameTable = new JdbcInbox(database, transactionManager, "box-a", new InboxTable(table.name()));
 
         assertThat(inbox.handleOnce("board", message, () -> handled.add("sold")))
                 .isTrue();
-        assertThat(same.handleOnce("board", message, () -> handled.add("again")))
+        assertThat(inboxOnSameTable.handleOnce("board", message, () -> handled.add("again")))
                 .isFalse();
         inbox.forget(message.sender());
 
-        assertThat(same.handleOnce("board", message, () -> handled.add("forgotten")))
+        assertThat(inboxOnSameTable.handleOnce("board", message, () -> handled.add("forgotten")))
                 .isTrue();
         assertThat(handled).containsExactly("sold", "forgotten");
     }

@@ -41,10 +41,10 @@ class ElectionsTests {
             .build();
     private final PeerChannel firstChannel = cluster.channel(Cluster.ONE);
     private final PeerChannel secondChannel = cluster.channel(Cluster.TWO);
-    private final InstanceCoordinator first = coordinator(Cluster.ONE, firstChannel, 1);
-    private final InstanceCoordinator second = coordinator(Cluster.TWO, secondChannel, 2);
+    private final InstanceCoordinator first = createCoordinator(Cluster.ONE, firstChannel, 1);
+    private final InstanceCoordinator second = createCoordinator(Cluster.TWO, secondChannel, 2);
 
-    private InstanceCoordinator coordinator(ProcessId self, PeerChannel channel, int priority) {
+    private InstanceCoordinator createCoordinator(ProcessId self, PeerChannel channel, int priority) {
         return new CoordinatorBuilder(self, locks)
                 .group(
                         GroupSettings.requireName(EXPIRY),

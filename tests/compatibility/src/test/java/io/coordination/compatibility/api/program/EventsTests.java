@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Tests the API that an application's event listeners use. */
 class EventsTests {
 
-    static class Alarms {
+    static class RecordingListeners {
 
         private final List<String> log = new ArrayList<>();
 
@@ -70,12 +70,12 @@ class EventsTests {
 
     @Test
     void listenersReceiveEvents() {
-        Leadership none = null;
-        try (GenericApplicationContext application = new AnnotationConfigApplicationContext(Alarms.class)) {
+        Leadership nullLeadership = null;
+        try (GenericApplicationContext application = new AnnotationConfigApplicationContext(RecordingListeners.class)) {
             application.publishEvent(
                     new LeaderChanged("expiry", new Leader(new ProcessId("box-a", 1), new FencingToken(1))));
-            application.publishEvent(new LeadershipGranted(none));
-            application.publishEvent(new LeadershipRevoked(none));
+            application.publishEvent(new LeadershipGranted(nullLeadership));
+            application.publishEvent(new LeadershipRevoked(nullLeadership));
             application.publishEvent(new OperationsStalled(Duration.ofSeconds(1), List.of()));
             application.publishEvent(
                     new RollbackFailed(new RollbackReport("17", "refund", 3, Duration.ZERO, false, null)));
@@ -84,7 +84,7 @@ class EventsTests {
                     "order",
                     new TransitionRecord<>(
                             1, TransitionStatus.COMMITTED, "a", "b", null, 1, Instant.EPOCH, Duration.ZERO, null)));
-            assertThat(application.getBean(Alarms.class).log)
+            assertThat(application.getBean(RecordingListeners.class).log)
                     .containsExactly(
                             "expiry is led by box-a/1",
                             "leads null",

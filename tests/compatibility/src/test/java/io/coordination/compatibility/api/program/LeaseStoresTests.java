@@ -58,13 +58,13 @@ class LeaseStoresTests {
     private static final class MapStore implements BlockingLeaseStore {
 
         private final Map<Resource, LeaseRequest> leases = new HashMap<>();
-        private long base;
+        private long tokenBase;
 
         @Override
         public synchronized AcquireAnswer acquire(LeaseRequest request) {
             LeaseRequest existing = leases.putIfAbsent(request.resource(), request);
             return existing == null
-                    ? new AcquireAnswer.Granted(++base, request.sentAt(), false)
+                    ? new AcquireAnswer.Granted(++tokenBase, request.sentAt(), false)
                     : new AcquireAnswer.Busy(
                             existing.lease(), existing.holder().process().toString());
         }
@@ -84,21 +84,21 @@ class LeaseStoresTests {
     }
 
     /** A lease store that declares a maximum lease duration. */
-    private record BoundedStore(LeaseStore server) implements LeaseStore {
+    private record BoundedStore(LeaseStore delegate) implements LeaseStore {
 
         @Override
         public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-            server.acquire(request, reply);
+            delegate.acquire(request, reply);
         }
 
         @Override
         public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-            server.renew(request, reply);
+            delegate.renew(request, reply);
         }
 
         @Override
         public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-            server.release(resource, ticket, reply);
+            delegate.release(resource, ticket, reply);
         }
 
         @Override
@@ -109,27 +109,27 @@ class LeaseStoresTests {
 
     private static final class RecordingObserver implements LockObserver {
 
-        private final List<String> lines = new CopyOnWriteArrayList<>();
+        private final List<String> events = new CopyOnWriteArrayList<>();
 
         @Override
         public void waiting(Resource resource) {
-            lines.add("waiting for " + resource.name());
+            events.add("waiting for " + resource.name());
         }
 
         @Override
         public void acquired(Resource resource, FencingToken token, Duration waited, boolean contended) {
-            lines.add("acquired " + resource.name());
+            events.add("acquired " + resource.name());
         }
 
         @Override
         public void notAcquired(
                 Resource resource, Duration waited, boolean contended, LockNotAcquiredException.Reason reason) {
-            lines.add("not acquired " + resource.name() + ": " + reason);
+            events.add("not acquired " + resource.name() + ": " + reason);
         }
 
         @Override
         public void atRisk(Resource resource, FencingToken token) {
-            lines.add("at risk " + resource.name());
+            events.add("at risk " + resource.name());
         }
 
         @Override
@@ -142,29 +142,29 @@ class LeaseStoresTests {
                             ended.since(),
                             ended.heldFor(),
                             ended.loss()));
-            lines.add("ended " + ended.resource().name());
+            events.add("ended " + ended.resource().name());
         }
 
         @Override
         public void lost(LeaseLoss loss) {
-            lines.add("lost " + loss.resource().name());
+            events.add("lost " + loss.resource().name());
         }
     }
 
     @Test
     void managerUsesCustomStore() throws Exception {
-        SystemTimeSource clocks = new SystemTimeSource();
+        SystemTimeSource timeSource = new SystemTimeSource();
         RecordingObserver observer = new RecordingObserver();
-        try (SystemScheduler timer = new SystemScheduler(clocks);
+        try (SystemScheduler scheduler = new SystemScheduler(timeSource);
                 ThreadedLeaseStore store =
-                        new ThreadedLeaseStore(new MapStore(), "map", Duration.ofSeconds(10), clocks, timer);
+                        new ThreadedLeaseStore(new MapStore(), "map", Duration.ofSeconds(10), timeSource, scheduler);
                 DistributedLockManager locks = new LockManagerBuilder()
                         .process(SELF)
                         .clock(new HybridClock())
                         .store(new BoundedStore(store))
                         .wakeUps(listener -> () -> {})
-                        .timeSource(clocks)
-                        .scheduler(timer)
+                        .timeSource(timeSource)
+                        .scheduler(scheduler)
                         .executor(Runnable::run)
                         .observer(observer)
                         .defaultOptions(LockOptions.defaults())
@@ -179,7 +179,7 @@ class LeaseStoresTests {
             assertThat(store.problem()).isNull();
         }
         await().untilAsserted(() ->
-                assertThat(observer.lines).contains("acquired seat", "not acquired seat: BUSY", "ended seat"));
+                assertThat(observer.events).contains("acquired seat", "not acquired seat: BUSY", "ended seat"));
     }
 
     @Test
@@ -250,8 +250,8 @@ class LeaseStoresTests {
     void wakeUpsAreSentAsText() {
         List<String> sent = new ArrayList<>();
         SharedWakeUps wakeUps = new SharedWakeUps(SELF, sent::add);
-        List<Resource> woken = new ArrayList<>();
-        WakeUps.Subscription subscription = wakeUps.subscribe(woken::add);
+        List<Resource> notifiedResources = new ArrayList<>();
+        WakeUps.Subscription subscription = wakeUps.subscribe(notifiedResources::add);
 
         wakeUps.free(SEAT);
         wakeUps.wanted(SEAT, SELF.toString());
@@ -261,17 +261,17 @@ class LeaseStoresTests {
         assertThat(sent)
                 .containsExactly(
                         SharedWakeUps.text(SharedWakeUps.EVERYBODY, SEAT), SharedWakeUps.text(SELF.toString(), SEAT));
-        assertThat(woken).containsExactly(SEAT, SEAT);
+        assertThat(notifiedResources).containsExactly(SEAT, SEAT);
         assertThat(SharedWakeUps.DESTINATION.name()).isEqualTo("wake-ups");
     }
 
     @Test
     void fenceRejectsWritesOfFormerHolder() {
-        CompletableFuture<FencingToken> highest = new CompletableFuture<>();
-        Fence fence = (resource, token) -> highest.complete(token);
+        CompletableFuture<FencingToken> highestToken = new CompletableFuture<>();
+        Fence fence = (resource, token) -> highestToken.complete(token);
         fence.shutOut(SEAT, new FencingToken(7));
         try {
-            if (highest.join().value() > 6) {
+            if (highestToken.join().value() > 6) {
                 throw new StaleTokenException(SEAT, new FencingToken(6));
             }
             throw new AssertionError("Expected a StaleTokenException.");

@@ -90,12 +90,12 @@ class LocksTests {
     @Test
     void revokedLeaseIsReported() throws InterruptedException {
         Lease lease = locks.acquire(SEAT);
-        CompletableFuture<LeaseLoss> notified = new CompletableFuture<>();
-        lease.onLost(notified::complete);
+        CompletableFuture<LeaseLoss> reportedLoss = new CompletableFuture<>();
+        lease.onLost(reportedLoss::complete);
 
         LeaseLoss loss = locks.revoke(SEAT).orElseThrow();
 
-        assertThat(notified.join()).isEqualTo(loss);
+        assertThat(reportedLoss.join()).isEqualTo(loss);
         assertThat(loss).isEqualTo(new LeaseLoss(loss.resource(), loss.token(), loss.holder(), loss.reason()));
         assertThat(loss.reason()).isEqualTo(LeaseLoss.Reason.REVOKED);
         assertThat(lease.state()).isEqualTo(LeaseState.LOST);
@@ -134,11 +134,11 @@ class LocksTests {
         try {
             locks.acquire(SEAT);
             throw new AssertionError("Expected a LockNotAcquiredException after the shutdown.");
-        } catch (LockNotAcquiredException refused) {
-            switch (refused.reason()) {
-                case SHUT_DOWN -> assertThat(refused).hasMessageContaining("seat");
-                case BUSY, FULL, STORE_UNAVAILABLE -> throw refused;
-                default -> throw new AssertionError("Expected the reason SHUT_DOWN.", refused);
+        } catch (LockNotAcquiredException exception) {
+            switch (exception.reason()) {
+                case SHUT_DOWN -> assertThat(exception).hasMessageContaining("seat");
+                case BUSY, FULL, STORE_UNAVAILABLE -> throw exception;
+                default -> throw new AssertionError("Expected the reason SHUT_DOWN.", exception);
             }
         }
     }

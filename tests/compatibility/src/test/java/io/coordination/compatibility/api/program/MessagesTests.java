@@ -52,12 +52,12 @@ class MessagesTests {
     private final CrossInstanceSynchronizer receiver = messages(Cluster.TWO, receiverChannel);
 
     private CrossInstanceSynchronizer messages(ProcessId self, PeerChannel channel) {
-        DeadLetters letters = deadLetters::add;
+        DeadLetters deadLetterHandler = deadLetters::add;
         return new SynchronizerBuilder(self, new TextCodec())
                 .channel(channel)
                 .settings(MessageSettings.defaults())
                 .observer(observer)
-                .deadLetters(letters)
+                .deadLetters(deadLetterHandler)
                 .workers(cluster.workers)
                 .timeSource(cluster.time)
                 .scheduler(cluster.time)
@@ -95,7 +95,7 @@ class MessagesTests {
     }
 
     /** Tracks the sold seats, and transfers them to an instance that starts later. */
-    private static final class Board implements MessageHandler<String>, StateTransfer<String> {
+    private static final class SoldSeats implements MessageHandler<String>, StateTransfer<String> {
 
         private final List<String> sold = new ArrayList<>();
         private final List<ReceivedMessage<String>> messages = new ArrayList<>();
@@ -138,23 +138,23 @@ class MessagesTests {
 
     @Test
     void publishedMessagesAreHandledByOtherInstances() {
-        Board board = new Board();
+        SoldSeats soldSeats = new SoldSeats();
         CrossInstanceSynchronizer.Subscription subscription =
-                receiver.subscribe(Subscriber.of("seats", String.class, board)
+                receiver.subscribe(Subscriber.of("seats", String.class, soldSeats)
                         .withName("board")
                         .withOptions(SubscriberOptions.defaults().withInbox(new InMemoryInbox()))
-                        .withTransfer(String.class, board));
+                        .withTransfer(String.class, soldSeats));
         start();
 
         CompletionStage<MessageId> handled = sender.publish("seats", "A-12", NO_WAIT.withGuarantee(Guarantee.HANDLED));
         CompletionStage<MessageId> accepted = sender.publish("seats", "A-13");
         cluster.time.advance(SECOND);
 
-        assertThat(board.sold).containsExactly("A-12", "A-13");
+        assertThat(soldSeats.sold).containsExactly("A-12", "A-13");
         MessageId id = handled.toCompletableFuture().join();
         assertThat(id).isEqualTo(new MessageId(Cluster.ONE, id.number()));
         assertThat(accepted.toCompletableFuture().join().number()).isEqualTo(id.number() + 1);
-        ReceivedMessage<String> first = board.messages.get(0);
+        ReceivedMessage<String> first = soldSeats.messages.get(0);
         assertThat(first)
                 .isEqualTo(new ReceivedMessage<>(
                         first.topic(),
@@ -163,8 +163,8 @@ class MessagesTests {
                         first.clock(),
                         first.attempt(),
                         first.toPrevious()));
-        assertThat(first.order(board.messages.get(1))).isEqualTo(ClockOrder.BEFORE);
-        assertThat(observer.lines).contains("joined", "published seats", "handled board");
+        assertThat(first.order(soldSeats.messages.get(1))).isEqualTo(ClockOrder.BEFORE);
+        assertThat(observer.events).contains("joined", "published seats", "handled board");
         assertCopyIsEqual(receiver.status());
         subscription.close();
     }
@@ -225,14 +225,14 @@ class MessagesTests {
         assertThat(letter.cause()).hasMessage("no such seat");
         assertThat(letter.id().sender()).isEqualTo(Cluster.ONE);
         assertThat(letter.attempts()).isOne();
-        assertThat(observer.lines).contains("dead letter of seats");
+        assertThat(observer.events).contains("dead letter of seats");
     }
 
     @Test
     void publisherIsNotifiedOfFailures() {
         assertThatExceptionOfType(MessageRefusedException.class)
                 .isThrownBy(() -> sender.publish("seats", "early", NO_WAIT))
-                .satisfies(early -> assertThat(early.reason()).isEqualTo(MessageRefusedException.Reason.NOT_JOINED));
+                .satisfies(exception -> assertThat(exception.reason()).isEqualTo(MessageRefusedException.Reason.NOT_JOINED));
         receiver.subscribe(Subscriber.of("seats", String.class, message -> {
             throw new IllegalStateException("not yet");
         }));
@@ -248,7 +248,7 @@ class MessagesTests {
                 .havingCause()
                 .isInstanceOfSatisfying(
                         NotConfirmedException.class,
-                        late -> assertThat(late.message().sender()).isEqualTo(Cluster.ONE));
+                        notConfirmed -> assertThat(notConfirmed.message().sender()).isEqualTo(Cluster.ONE));
     }
 
     @Test
@@ -315,16 +315,16 @@ class MessagesTests {
     /** Records the message events. */
     private static final class RecordingObserver implements MessageObserver {
 
-        private final List<String> lines = new ArrayList<>();
+        private final List<String> events = new ArrayList<>();
 
         @Override
         public void published(String topic, MessageId id, int bytes) {
-            lines.add("published " + topic);
+            events.add("published " + topic);
         }
 
         @Override
         public void refused(String topic, MessageRefusedException.Reason reason) {
-            lines.add(
+            events.add(
                     switch (reason) {
                         case NOT_JOINED -> "too early: " + topic;
                         case NO_ROOM, TOO_LARGE -> "too much: " + topic;
@@ -335,32 +335,32 @@ class MessagesTests {
 
         @Override
         public void heldBack(MessageId id, MessageId waitsFor) {
-            lines.add(id + " waits for " + waitsFor);
+            events.add(id + " waits for " + waitsFor);
         }
 
         @Override
         public void handled(String subscriber, MessageId id, Duration took) {
-            lines.add("handled " + subscriber);
+            events.add("handled " + subscriber);
         }
 
         @Override
         public void failed(String subscriber, MessageId id, int attempt, Duration took, Throwable cause) {
-            lines.add("failed " + subscriber);
+            events.add("failed " + subscriber);
         }
 
         @Override
         public void deadLetter(DeadLetter letter) {
-            lines.add("dead letter of " + letter.topic());
+            events.add("dead letter of " + letter.topic());
         }
 
         @Override
         public void deadLetterNotTaken(DeadLetter letter, Throwable failure) {
-            lines.add("dead letter lost: " + failure);
+            events.add("dead letter lost: " + failure);
         }
 
         @Override
         public void dropped(DropReason reason) {
-            lines.add(
+            events.add(
                     switch (reason) {
                         case DUPLICATE -> "dropped a duplicate";
                         case BEYOND_WINDOW, NO_ROOM, TOO_MANY_PROCESSES -> "dropped for lack of capacity";
@@ -371,7 +371,7 @@ class MessagesTests {
 
         @Override
         public void repaired(MessageId id) {
-            lines.add("repaired " + id);
+            events.add("repaired " + id);
         }
 
         @Override
@@ -387,7 +387,7 @@ class MessagesTests {
                     .isEqualTo(
                             new MemberLeft(left.process(), left.reason(), left.firstUnhandled(), left.lastUnhandled()));
             MemberLeft.Reason reason = left.reason();
-            lines.add(
+            events.add(
                     switch (reason) {
                         case GOODBYE, REPLACED -> left.process() + " has ended";
                         case SILENT, BEHIND -> left.process() + " timed out";
@@ -397,12 +397,12 @@ class MessagesTests {
 
         @Override
         public void joined() {
-            lines.add("joined");
+            events.add("joined");
         }
 
         @Override
         public void leftEarly() {
-            lines.add("left early");
+            events.add("left early");
         }
     }
 }

@@ -24,9 +24,9 @@ class NetworksTests {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Wire wire = new Wire(0, server.getLocalPort())) {
             wire.cut();
-            try (Socket refused = new Socket(InetAddress.getLoopbackAddress(), wire.port())) {
-                refused.setSoTimeout(20_000);
-                assertThat(refused.getInputStream().read())
+            try (Socket rejectedClient = new Socket(InetAddress.getLoopbackAddress(), wire.port())) {
+                rejectedClient.setSoTimeout(20_000);
+                assertThat(rejectedClient.getInputStream().read())
                         .as("the end of the stream")
                         .isEqualTo(-1);
             }
@@ -38,8 +38,8 @@ class NetworksTests {
                 assertThat(accepted.getInputStream().read()).isEqualTo(7);
             }
         }
-        Ports free = new Ports(1);
-        try (Wires wires = new Wires(Map.of("one", free.next(), "two", free.next()), free)) {
+        Ports freePorts = new Ports(1);
+        try (Wires wires = new Wires(Map.of("one", freePorts.next(), "two", freePorts.next()), freePorts)) {
             assertThat(wires.port("one", "two")).isNotEqualTo(wires.port("two", "one"));
             wires.cut("one", "two");
             wires.silence("one", "two");
@@ -51,16 +51,16 @@ class NetworksTests {
     @Test
     void instanceCanBeUnplugged() {
         Cluster cluster = new Cluster();
-        PeerChannel one = cluster.channel(Cluster.ONE);
-        PeerChannel two = cluster.channel(Cluster.TWO);
-        one.start();
-        two.start();
+        PeerChannel firstChannel = cluster.channel(Cluster.ONE);
+        PeerChannel secondChannel = cluster.channel(Cluster.TWO);
+        firstChannel.start();
+        secondChannel.start();
         cluster.time.advance(Duration.ofSeconds(5));
         cluster.network.unplug("two");
         cluster.network.breakPipes("two");
         cluster.network.plugIn("two");
         cluster.time.advance(Duration.ofSeconds(10));
-        assertThat(one.counts().opened()).isEqualTo(2);
+        assertThat(firstChannel.counts().opened()).isEqualTo(2);
     }
 
     @Test

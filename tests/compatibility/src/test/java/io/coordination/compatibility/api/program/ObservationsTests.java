@@ -61,8 +61,8 @@ class ObservationsTests {
             @Autowired AtomicOperationExecutor operations)
             throws InterruptedException {
         LockMeters lockMeters = new LockMeters();
-        LockNameListener names = lockMeters;
-        names.lockNamed("seat");
+        LockNameListener lockNameListener = lockMeters;
+        lockNameListener.lockNamed("seat");
         lockMeters.bindTo(meters);
         try (DistributedLockManager locks =
                 new LockManagerBuilder().observer(lockMeters).build()) {

@@ -55,10 +55,10 @@ class OperationExecutorsTests {
 
     @Test
     void builderAcceptsEverySetting() throws Exception {
-        SystemTimeSource clocks = new SystemTimeSource();
+        SystemTimeSource timeSource = new SystemTimeSource();
         CountDownLatch bodyStarted = new CountDownLatch(1);
         CountDownLatch bodyMayReturn = new CountDownLatch(1);
-        try (SystemScheduler timer = new SystemScheduler(clocks);
+        try (SystemScheduler scheduler = new SystemScheduler(timeSource);
                 AtomicOperationExecutor operations = new OperationExecutorBuilder()
                         .name("purchases")
                         .concurrency(2)
@@ -72,8 +72,8 @@ class OperationExecutorsTests {
                         .runQueuedAtShutDown(true)
                         .shutDownTimeout(Duration.ofSeconds(1))
                         .defaultOptions(OperationOptions.defaults())
-                        .timeSource(clocks)
-                        .scheduler(timer)
+                        .timeSource(timeSource)
+                        .scheduler(scheduler)
                         .workers(Workers.onDemand("purchases"))
                         .callbacks(Runnable::run)
                         .surroundings((id, operation) ->

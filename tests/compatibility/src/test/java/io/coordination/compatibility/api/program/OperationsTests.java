@@ -42,11 +42,11 @@ import org.junit.jupiter.api.Test;
  */
 class OperationsTests {
 
-    private static final class SoldOut extends CoordinationException {
+    private static final class SoldOutException extends CoordinationException {
 
         private static final long serialVersionUID = 1L;
 
-        SoldOut() {
+        SoldOutException() {
             super("All seats are sold.", null);
         }
     }
@@ -64,23 +64,23 @@ class OperationsTests {
 
     @Test
     void failedPurchaseIsRolledBack() throws Exception {
-        Rollback refund = undo -> {
-            assertThat(undo)
+        Rollback refund = rollbackContext -> {
+            assertThat(rollbackContext)
                     .isEqualTo(new RollbackContext(
-                            undo.id(),
-                            undo.name(),
-                            undo.reason(),
-                            undo.body(),
-                            undo.cause(),
-                            undo.result(),
-                            undo.attempt(),
-                            undo.lease()));
-            log.add("refund " + undo.reason() + " " + undo.body());
+                            rollbackContext.id(),
+                            rollbackContext.name(),
+                            rollbackContext.reason(),
+                            rollbackContext.body(),
+                            rollbackContext.cause(),
+                            rollbackContext.result(),
+                            rollbackContext.attempt(),
+                            rollbackContext.lease()));
+            log.add("refund " + rollbackContext.reason() + " " + rollbackContext.body());
         };
         OperationHandle<String> purchase = operations.submit(Operation.<String>of("purchase", context -> {
                     context.execute(
                             Operation.of("charge", charge -> log.add("charge")).withRollback(refund));
-                    throw new SoldOut();
+                    throw new SoldOutException();
                 })
                 .withId("order-17")
                 .withKey("ada")
@@ -88,7 +88,7 @@ class OperationsTests {
                 .withTimeout(Duration.ofSeconds(30))
                 .withLock(Resource.of("seat", "A-12"), LockOptions.defaults()));
 
-        assertThatExceptionOfType(SoldOut.class).isThrownBy(purchase::await);
+        assertThatExceptionOfType(SoldOutException.class).isThrownBy(purchase::await);
         OperationReport report = purchase.settled().get();
 
         assertThat(log).containsExactly("charge", "refund OUTER_FAILED SUCCEEDED");
@@ -134,17 +134,17 @@ class OperationsTests {
             assertThat(context.remaining()).isPresent();
             assertThat(context.lease()).isEmpty();
             context.onCancel(() -> log.add("cancelled"));
-            AsyncOperationBody<String> print = printing -> CompletableFuture.completedFuture("printed");
+            AsyncOperationBody<String> print = printContext -> CompletableFuture.completedFuture("printed");
             return context.name() + " " + context.id() + " "
                     + context.start(Operation.ofAsync("print", print)).await();
         };
         assertThat(operations.execute(Operation.of("issue", body).withId("17"))).isEqualTo("issue 17 printed");
         assertThat(operations.start(Operation.of("issue", body).withId("18")).await())
                 .isEqualTo("issue 18 printed");
-        try (AtomicOperationExecutor plain = AtomicOperationExecutor.create()) {
+        try (AtomicOperationExecutor defaultExecutor = AtomicOperationExecutor.create()) {
             Operation<String> sell = Operation.of("sell", context -> "sold");
-            assertThat(plain.execute(sell)).isEqualTo("sold");
-            plain.execute(Operation.group("both", List.of(sell.withId("1"), sell.withId("2"))));
+            assertThat(defaultExecutor.execute(sell)).isEqualTo("sold");
+            defaultExecutor.execute(Operation.group("both", List.of(sell.withId("1"), sell.withId("2"))));
         }
     }
 
@@ -180,17 +180,17 @@ class OperationsTests {
                 .isThrownBy(() -> operations.execute(Operation.of("print", context -> {
                     throw new IOException("no paper");
                 })));
-        CountDownLatch never = new CountDownLatch(1);
+        CountDownLatch neverReleased = new CountDownLatch(1);
         Operation<String> stuck = Operation.of("stuck", context -> {
-            never.await();
+            neverReleased.await();
             return "never";
         });
         assertThatExceptionOfType(OperationTimeoutException.class)
                 .isThrownBy(() -> operations.execute(stuck.withId("late").withTimeout(Duration.ofMillis(1))))
-                .satisfies(late -> {
-                    assertThat(late.id()).isEqualTo("late");
-                    assertThat(late.elapsed()).isPositive();
-                    assertThat(late.phase()).isEqualTo(OperationTimeoutException.Phase.RUNNING);
+                .satisfies(timeout -> {
+                    assertThat(timeout.id()).isEqualTo("late");
+                    assertThat(timeout.elapsed()).isPositive();
+                    assertThat(timeout.phase()).isEqualTo(OperationTimeoutException.Phase.RUNNING);
                 });
         assertThatExceptionOfType(DependencyFailedException.class)
                 .isThrownBy(() -> operations.execute(stuck.dependsOn("late")))

@@ -50,19 +50,19 @@ class OtherInstanceTests {
         for (Resource seat : List.of(SEAT, Resource.named("seat"))) {
             assertThatExceptionOfType(LeaseLostException.class)
                     .isThrownBy(() -> locks.run(seat, lease -> {
-                        HeldLock taken = seat.equals(SEAT) ? other.takesAway("seat", "A-12") : other.takesAway("seat");
-                        assertThat(taken.token()).isGreaterThan(lease.token());
+                        HeldLock revokedLock = seat.equals(SEAT) ? other.takesAway("seat", "A-12") : other.takesAway("seat");
+                        assertThat(revokedLock.token()).isGreaterThan(lease.token());
                     }));
         }
         other.leads("expiry");
         other.stepsDown("expiry");
-        Resource free = Resource.named("report");
+        Resource freeResource = Resource.named("report");
         other.disconnects();
         assertThatExceptionOfType(LockNotAcquiredException.class)
-                .isThrownBy(() -> locks.acquire(free))
+                .isThrownBy(() -> locks.acquire(freeResource))
                 .satisfies(unavailable ->
                         assertThat(unavailable.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE));
         other.reconnects();
-        locks.run(free, lease -> other.assertLocked("report"));
+        locks.run(freeResource, lease -> other.assertLocked("report"));
     }
 }

@@ -59,7 +59,7 @@ class PeerLeasesTests {
         }
     }
 
-    private PeerLeaseStore start(ProcessId self, PeerChannel channel) {
+    private PeerLeaseStore startStore(ProcessId self, PeerChannel channel) {
         PeerLeaseStoreBuilder.requireFresh(GROUP, true);
         PeerLeaseStoreBuilder.requireOneStep(GROUP, GROUP.voters());
         PeerLeaseStore store = PeerLeaseStoreBuilder.over(channel, self, GROUP, cluster.time, cluster.time)
@@ -76,37 +76,37 @@ class PeerLeasesTests {
     @Test
     void majorityGrantsLease() {
         PeerChannel channel = cluster.channel(Cluster.ONE);
-        PeerLeaseStore one = start(Cluster.ONE, channel);
-        PeerLeaseStore two = start(Cluster.TWO, cluster.channel(Cluster.TWO));
+        PeerLeaseStore firstStore = startStore(Cluster.ONE, channel);
+        PeerLeaseStore secondStore = startStore(Cluster.TWO, cluster.channel(Cluster.TWO));
         cluster.time.advance(Duration.ofSeconds(30));
         List<AcquireAnswer> answers = new ArrayList<>();
-        List<Resource> woken = new ArrayList<>();
-        WakeUps.Subscription subscription = two.subscribe(woken::add);
+        List<Resource> notifiedResources = new ArrayList<>();
+        WakeUps.Subscription subscription = secondStore.subscribe(notifiedResources::add);
 
-        one.acquire(request(Cluster.ONE), answers::add);
+        firstStore.acquire(request(Cluster.ONE), answers::add);
         cluster.time.advance(Duration.ofSeconds(1));
 
         assertThat(answers).singleElement().isInstanceOf(AcquireAnswer.Granted.class);
-        assertThat(one.state()).isEqualTo(PeerState.READY);
-        assertThat(one.refusals()).isEmpty();
-        assertThat(one.claims()).isOne();
-        assertThat(two.records()).isOne();
-        assertThat(one.longestLease()).isEqualTo(GROUP.longestGrant());
-        PeerStatus status = new PeerStatus("one", "tickets", GROUP, channel, one, false);
+        assertThat(firstStore.state()).isEqualTo(PeerState.READY);
+        assertThat(firstStore.refusals()).isEmpty();
+        assertThat(firstStore.claims()).isOne();
+        assertThat(secondStore.records()).isOne();
+        assertThat(firstStore.longestLease()).isEqualTo(GROUP.longestGrant());
+        PeerStatus status = new PeerStatus("one", "tickets", GROUP, channel, firstStore, false);
         assertThat(status.state()).isEqualTo(PeerState.READY);
         assertThat(status.hasQuorum()).isTrue();
         MeterRegistry meters = new SimpleMeterRegistry();
-        new PeerMeters(channel, one, GROUP.voters()).bindTo(meters);
+        new PeerMeters(channel, firstStore, GROUP.voters()).bindTo(meters);
         assertThat(meters.getMeters()).isNotEmpty();
         subscription.close();
-        one.close();
-        two.close();
-        one.acquire(request(Cluster.ONE), answers::add);
+        firstStore.close();
+        secondStore.close();
+        firstStore.acquire(request(Cluster.ONE), answers::add);
         assertThat(answers.get(1))
                 .isInstanceOfSatisfying(
                         AcquireAnswer.Unknown.class,
                         unknown -> assertThat(unknown.cause()).isInstanceOf(NoMajorityException.class));
-        assertThat(woken).isEmpty();
+        assertThat(notifiedResources).isEmpty();
         assertThat(List.of(PeerState.values())).contains(PeerState.RECOVERING, PeerState.SUPERSEDED);
     }
 

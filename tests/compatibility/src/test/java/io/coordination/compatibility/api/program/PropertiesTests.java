@@ -37,7 +37,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 /** Tests the API through which an application reads the starter's settings. */
 class PropertiesTests {
 
-    private final ApplicationContextRunner application = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withUserConfiguration(BoxOffice.class)
             .withPropertyValues(
                     "coordination.store=local",
@@ -48,8 +48,8 @@ class PropertiesTests {
 
     @Test
     void everySettingCanBeRead() {
-        application.run(started -> {
-            CoordinationProperties properties = started.getBean(CoordinationProperties.class);
+        contextRunner.run(context -> {
+            CoordinationProperties properties = context.getBean(CoordinationProperties.class);
 
             assertThat(copy(properties)).isEqualTo(properties);
             assertThat(properties.store()).isEqualTo(CoordinationProperties.Store.LOCAL);
@@ -58,7 +58,7 @@ class PropertiesTests {
             assertThat(properties.operations().options().timeout())
                     .isEqualTo(properties.operations().timeout());
 
-            ConfiguredLocks locks = started.getBean(ConfiguredLocks.class);
+            ConfiguredLocks locks = context.getBean(ConfiguredLocks.class);
             assertThat(locks)
                     .isEqualTo(new ConfiguredLocks(copy(locks.all()), mapValues(locks.names(), PropertiesTests::copy)));
             assertThat(locks.namedOptions()).containsOnlyKeys("seat");

@@ -64,7 +64,7 @@ class StateMachinesTests {
             .build();
 
     private StateDefinition<Order, Event> define(StateDefinitionBuilder<Order, Event> order) {
-        TransitionBuilder.Guard<Order, Event> valid = context -> isCardValid;
+        TransitionBuilder.Guard<Order, Event> cardIsValid = context -> isCardValid;
         TransitionBuilder.Work<Order, Event> charge = this::charge;
         return order.initial(Order.RESERVED)
                 .ends(Order.ISSUED, Order.CANCELLED)
@@ -72,7 +72,7 @@ class StateMachinesTests {
                         Order.RESERVED,
                         Order.PAID,
                         pay -> pay.on(Event.PAY)
-                                .when("the card is valid", valid)
+                                .when("the card is valid", cardIsValid)
                                 .then("charge", charge, context -> log.add("refund"))
                                 .then("notify the bank", context -> log.add("notified"))
                                 .within(Duration.ofSeconds(5))
@@ -135,14 +135,14 @@ class StateMachinesTests {
     }
 
     @Test
-    void rejectedTransitionCanBeThrown() throws InterruptedException {
+    void rejectedTransitionThrowsOnRequest() throws InterruptedException {
         isCardValid = false;
         AtomicStateManager<Order, Event> order = managers.start(definition, "order 17");
         try {
             order.fire(Event.PAY).orThrow();
             throw new AssertionError("Expected the transition to fail because the card is not valid.");
-        } catch (TransitionFailedException refused) {
-            assertThat(refused.result().status()).isEqualTo(TransitionStatus.GUARD_REJECTED);
+        } catch (TransitionFailedException failure) {
+            assertThat(failure.result().status()).isEqualTo(TransitionStatus.GUARD_REJECTED);
         }
         assertThat(order.name()).isEqualTo("order 17");
         assertThat(managers.resume(order.definition(), "order 18", Order.PAID, 4)
@@ -177,9 +177,9 @@ class StateMachinesTests {
     void severalInstancesShareOneState() throws Exception {
         MapStore store = new MapStore();
         SharedStates local = new SharedStates(managers, store);
-        StateManagers.Builder plain = StateManagers.builder();
+        StateManagers.Builder defaultBuilder = StateManagers.builder();
         try (StateManagers second = StateManagers.create();
-                StateManagers third = plain.build();
+                StateManagers third = defaultBuilder.build();
                 DistributedLockManager locks = DistributedLockManager.inThisJvm();
                 Lease lease = locks.acquire(Resource.of("order", "17"))) {
             SharedStates remote = new SharedStates(second, store);
@@ -212,8 +212,8 @@ class StateMachinesTests {
         try {
             local.of(definition, "17");
             throw new AssertionError("Expected a failure because the store is unavailable.");
-        } catch (SharedStateException unknown) {
-            assertThat(unknown).hasMessageContaining("17");
+        } catch (SharedStateException failure) {
+            assertThat(failure).hasMessageContaining("17");
         }
     }
 

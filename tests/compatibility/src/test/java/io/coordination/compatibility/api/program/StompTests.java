@@ -24,11 +24,11 @@ class StompTests {
 
     private static final Secret SECRET = Secret.of("a secret for tests only");
 
-    private final SystemTimeSource clocks = new SystemTimeSource();
-    private final List<String> refused = new CopyOnWriteArrayList<>();
+    private final SystemTimeSource timeSource = new SystemTimeSource();
+    private final List<String> rejectedConnections = new CopyOnWriteArrayList<>();
 
-    private PeerChannel start(String node, Map<String, URI> members, StompTransport transport, SystemScheduler timer) {
-        PeerChannel channel = new PeerChannelBuilder(new ProcessId(node, 1), transport, clocks, timer)
+    private PeerChannel startChannel(String node, Map<String, URI> members, StompTransport transport, SystemScheduler scheduler) {
+        PeerChannel channel = new PeerChannelBuilder(new ProcessId(node, 1), transport, timeSource, scheduler)
                 .members(members)
                 .secret(SECRET)
                 .build();
@@ -42,17 +42,17 @@ class StompTests {
         StompTransport.Settings settings = new StompTransport.Settings(port, InetAddress.getLoopbackAddress(), null);
         assertThat(settings)
                 .isEqualTo(new StompTransport.Settings(settings.port(), settings.address(), settings.tls()));
-        StompTransport.Refusals refusals = (cause, reason, remote) -> refused.add(cause + " " + reason);
+        StompTransport.Refusals refusals = (cause, reason, remote) -> rejectedConnections.add(cause + " " + reason);
         Map<String, URI> members = Map.of("two", URI.create("ws://localhost:" + port));
-        try (SystemScheduler timer = new SystemScheduler(clocks);
+        try (SystemScheduler scheduler = new SystemScheduler(timeSource);
                 StompTransport listening = new StompTransport(settings, refusals);
                 StompTransport dialing = new StompTransport(StompTransport.Settings.ofPort(0), refusals);
-                PeerChannel two = start("two", members, listening, timer);
-                PeerChannel one = start("one", members, dialing, timer)) {
+                PeerChannel secondChannel = startChannel("two", members, listening, scheduler);
+                PeerChannel firstChannel = startChannel("one", members, dialing, scheduler)) {
             assertThat(listening.port()).isEqualTo(port);
-            await().until(() -> one.members().stream().anyMatch(member -> member.state() == MemberState.UP));
-            assertThat(two.counts().opened()).isPositive();
+            await().until(() -> firstChannel.members().stream().anyMatch(member -> member.state() == MemberState.UP));
+            assertThat(secondChannel.counts().opened()).isPositive();
         }
-        assertThat(refused).isEmpty();
+        assertThat(rejectedConnections).isEmpty();
     }
 }

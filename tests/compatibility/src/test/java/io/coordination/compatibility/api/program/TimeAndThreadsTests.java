@@ -52,10 +52,10 @@ class TimeAndThreadsTests {
 
     @Test
     void systemTimersAndWorkersRunTasks() throws Exception {
-        TimeSource clocks = new SystemTimeSource();
+        TimeSource timeSource = new SystemTimeSource();
         CompletableFuture<String> fired = new CompletableFuture<>();
-        try (Scheduler timer = new SystemScheduler(clocks)) {
-            timer.at(clocks.now().nanos(), () -> fired.complete("fired"));
+        try (Scheduler scheduler = new SystemScheduler(timeSource)) {
+            scheduler.at(timeSource.now().nanos(), () -> fired.complete("fired"));
             assertThat(Callbacks.orTimeout(fired, 1, TimeUnit.MINUTES).get()).isEqualTo("fired");
         }
         assertThat(Callbacks.completeOnTimeout(new CompletableFuture<>(), "late", 1, TimeUnit.MILLISECONDS)

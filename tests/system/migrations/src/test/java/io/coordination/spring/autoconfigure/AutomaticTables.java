@@ -13,11 +13,11 @@ public final class AutomaticTables {
 
     private AutomaticTables() {}
 
-    public static void create(DataSource database) {
-        var always = new MapConfigurationPropertySource(Map.of("jdbc.initialize-schema", "always"));
-        CoordinationProperties.Jdbc jdbc = new Binder(always).bindOrCreate("jdbc", CoordinationProperties.Jdbc.class);
+    public static void create(DataSource dataSource) {
+        var properties = new MapConfigurationPropertySource(Map.of("jdbc.initialize-schema", "always"));
+        CoordinationProperties.Jdbc jdbc = new Binder(properties).bindOrCreate("jdbc", CoordinationProperties.Jdbc.class);
         for (TableInitializer.Table table : TableInitializer.Table.values()) {
-            boolean unused = new TableInitializer(table, jdbc, database, () -> {}).initializeDatabase();
+            boolean unused = new TableInitializer(table, jdbc, dataSource, () -> {}).initializeDatabase();
         }
     }
 }

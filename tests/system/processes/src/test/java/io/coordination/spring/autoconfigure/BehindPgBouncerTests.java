@@ -25,7 +25,7 @@ class BehindPgBouncerTests {
     void waiterAcquiresAReleasedLock(@TempDir Path folder) throws IOException {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
                 PgBouncer bouncer = new PgBouncer(postgres.getPort(), folder.resolve("pgbouncer.ini"))) {
-            LostWakeUpsTests.assertWaiterAcquiresReleasedLock(LostWakeUpsTests.CONTEXT.withPropertyValues(
+            LostWakeUpsTests.assertWaiterAcquiresReleasedLock(LostWakeUpsTests.CONTEXT_RUNNER.withPropertyValues(
                     "coordination.store=jdbc",
                     "coordination.jdbc.initialize-schema=always",
                     "spring.datasource.url=" + bouncer.url()));
@@ -36,7 +36,7 @@ class BehindPgBouncerTests {
     void instancesWithoutAPortLinkAndWakeEachOther(@TempDir Path folder) throws IOException {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
                 PgBouncer bouncer = new PgBouncer(postgres.getPort(), folder.resolve("pgbouncer.ini"))) {
-            ApplicationContextRunner direct = LostWakeUpsTests.CONTEXT
+            ApplicationContextRunner direct = LostWakeUpsTests.CONTEXT_RUNNER
                     .withConfiguration(AutoConfigurations.of(CoordinationDiscoveryAutoConfiguration.class))
                     .withPropertyValues(
                             "coordination.store=jdbc",
@@ -52,13 +52,13 @@ class BehindPgBouncerTests {
                             .hasSize(2));
                 }
                 Resource seat = Resource.named("seat");
-                List<Resource> woken = new CopyOnWriteArrayList<>();
+                List<Resource> notifiedResources = new CopyOnWriteArrayList<>();
                 Stream.of(first, third)
-                        .forEach(instance -> instance.getBean(JdbcWakeUps.class).subscribe(woken::add));
+                        .forEach(instance -> instance.getBean(JdbcWakeUps.class).subscribe(notifiedResources::add));
 
                 second.getBean(JdbcWakeUps.class).shared().free(seat);
 
-                eventually(() -> assertThat(woken).containsExactly(seat, seat));
+                eventually(() -> assertThat(notifiedResources).containsExactly(seat, seat));
             })));
         }
     }

@@ -23,63 +23,63 @@ final class BoxOfficeProcesses implements AutoCloseable {
 
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(2);
 
-    private final String database;
-    private final Path logs = Path.of("target", "evening");
+    private final String jdbcUrl;
+    private final Path logDirectory = Path.of("target", "evening");
     private final Map<String, Integer> httpPorts = new TreeMap<>();
     private final Map<String, Integer> linkPorts = new TreeMap<>();
     private final Map<String, BoxOfficeProcess> running = new TreeMap<>();
-    private final Wires wires;
+    private final Wires proxies;
 
-    BoxOfficeProcesses(String database) {
-        this.database = database;
+    BoxOfficeProcesses(String jdbcUrl) {
+        this.jdbcUrl = jdbcUrl;
         try {
-            Files.createDirectories(logs);
+            Files.createDirectories(logDirectory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         Ports freePorts = new Ports(ProcessHandle.current().pid());
-        for (String box : NODE_IDS) {
-            httpPorts.put(box, freePorts.next());
-            linkPorts.put(box, freePorts.next());
+        for (String nodeId : NODE_IDS) {
+            httpPorts.put(nodeId, freePorts.next());
+            linkPorts.put(nodeId, freePorts.next());
         }
-        wires = new Wires(linkPorts, freePorts);
+        proxies = new Wires(linkPorts, freePorts);
     }
 
-    Wires wires() {
-        return wires;
+    Wires proxies() {
+        return proxies;
     }
 
-    BoxOfficeProcess get(String box) {
-        return running.get(box);
+    BoxOfficeProcess get(String nodeId) {
+        return running.get(nodeId);
     }
 
-    URI address(String box) {
-        return URI.create("http://localhost:" + httpPorts.get(box));
+    URI address(String nodeId) {
+        return URI.create("http://localhost:" + httpPorts.get(nodeId));
     }
 
-    void start(String box) {
+    void start(String nodeId) {
         List<String> arguments = new ArrayList<>(List.of(
-                "--box=" + box,
+                "--box=" + nodeId,
                 "--box-office.allow-crash=true",
                 // On a busy machine, a slow instance must not count as missing
                 "--box-office.timeout=10s",
                 "--spring.profiles.active=postgres",
-                "--spring.datasource.url=" + database,
+                "--spring.datasource.url=" + jdbcUrl,
                 "--spring.datasource.username=postgres",
                 "--spring.datasource.hikari.maximum-pool-size=10"));
         httpPorts.forEach((node, port) -> arguments.add("--box-office.ports." + node + "=" + port));
         linkPorts.forEach((node, port) -> arguments.add("--coordination.peers.members." + node + "=ws://127.0.0.1:"
-                + (node.equals(box) ? port : wires.port(box, node))));
-        running.put(box, new BoxOfficeProcess(arguments, logs.resolve(box + ".log")));
+                + (node.equals(nodeId) ? port : proxies.port(nodeId, node))));
+        running.put(nodeId, new BoxOfficeProcess(arguments, logDirectory.resolve(nodeId + ".log")));
     }
 
     /** Restores all links, restarts or resumes all instances, and waits until they are ready. */
-    void heal() {
-        wires.heal();
-        for (String box : NODE_IDS) {
-            BoxOfficeProcess process = running.get(box);
+    void restoreAll() {
+        proxies.heal();
+        for (String nodeId : NODE_IDS) {
+            BoxOfficeProcess process = running.get(nodeId);
             if (process == null || !process.isAlive()) {
-                start(box);
+                start(nodeId);
             } else {
                 process.resume();
             }
@@ -87,9 +87,9 @@ final class BoxOfficeProcesses implements AutoCloseable {
         NODE_IDS.forEach(this::awaitReady);
     }
 
-    private void awaitReady(String box) {
-        RestClient client = RestClient.create(address(box).toString());
-        Awaitility.await(box + " is ready")
+    private void awaitReady(String nodeId) {
+        RestClient client = RestClient.create(address(nodeId).toString());
+        Awaitility.await(nodeId + " is ready")
                 .atMost(STARTUP_TIMEOUT)
                 .ignoreExceptionsInstanceOf(RestClientException.class)
                 .until(() -> client.get()
@@ -103,6 +103,6 @@ final class BoxOfficeProcesses implements AutoCloseable {
     @Override
     public void close() {
         running.values().forEach(BoxOfficeProcess::kill);
-        wires.close();
+        proxies.close();
     }
 }

@@ -24,42 +24,42 @@ final class Buyers implements AutoCloseable {
     private static final int BUYERS_PER_INSTANCE = 3;
     private static final List<String> FAULTS = List.of("NONE", "NONE", "NONE", "CARD_DECLINED", "OUT_OF_PAPER");
 
-    private final BoxOfficeProcesses boxes;
-    private final Supplier<Long> seats;
+    private final BoxOfficeProcesses processes;
+    private final Supplier<Long> seatSupplier;
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ExecutorService executor = Executors.newCachedThreadPool();
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /** For each request key with a definite response, whether the seat was sold. */
     private final Map<String, Boolean> outcomes = new ConcurrentHashMap<>();
 
-    private final AtomicInteger sold = new AtomicInteger();
-    private final AtomicInteger unanswered = new AtomicInteger();
+    private final AtomicInteger soldCount = new AtomicInteger();
+    private final AtomicInteger unansweredCount = new AtomicInteger();
 
     /**
      * Creates the buyers.
      *
-     * @param seats supplies the seat of the next purchase
+     * @param seatSupplier supplies the seat of the next purchase
      */
-    Buyers(BoxOfficeProcesses boxes, Supplier<Long> seats) {
-        this.boxes = boxes;
-        this.seats = seats;
+    Buyers(BoxOfficeProcesses processes, Supplier<Long> seatSupplier) {
+        this.processes = processes;
+        this.seatSupplier = seatSupplier;
     }
 
     void start() {
-        for (String box : BoxOfficeProcesses.NODE_IDS) {
+        for (String nodeId : BoxOfficeProcesses.NODE_IDS) {
             for (int i = 0; i < BUYERS_PER_INSTANCE; i++) {
-                Random random = new Random(box.hashCode() + i);
-                threads.execute(() -> buyUntilClosed(box, random));
+                Random random = new Random(nodeId.hashCode() + i);
+                executor.execute(() -> buyUntilClosed(nodeId, random));
             }
         }
     }
 
-    private void buyUntilClosed(String box, Random random) {
+    private void buyUntilClosed(String nodeId, Random random) {
         try {
             while (!closed.await(random.nextInt(100), TimeUnit.MILLISECONDS)) {
-                buy(box, seats.get(), FAULTS.get(random.nextInt(FAULTS.size())));
+                buy(nodeId, seatSupplier.get(), FAULTS.get(random.nextInt(FAULTS.size())));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -67,12 +67,12 @@ final class Buyers implements AutoCloseable {
     }
 
     /** Returns whether the seat was sold to this buyer. */
-    boolean buy(String box, long seat, String fault) throws InterruptedException {
-        return buy(box, seat, fault, UUID.randomUUID().toString());
+    boolean buy(String nodeId, long seat, String fault) throws InterruptedException {
+        return buy(nodeId, seat, fault, UUID.randomUUID().toString());
     }
 
-    boolean buy(String box, long seat, String fault, String key) throws InterruptedException {
-        URI uri = boxes.address(box).resolve("/api/seats/" + seat + "/purchase?buyer=ada&fault=" + fault);
+    boolean buy(String nodeId, long seat, String fault, String key) throws InterruptedException {
+        URI uri = processes.address(nodeId).resolve("/api/seats/" + seat + "/purchase?buyer=ada&fault=" + fault);
         try {
             HttpResponse<Void> response = http.send(
                     HttpRequest.newBuilder(uri)
@@ -84,22 +84,22 @@ final class Buyers implements AutoCloseable {
             recordOutcome(key, response.statusCode());
             return response.statusCode() == 200;
         } catch (IOException noResponse) {
-            unanswered.incrementAndGet();
+            unansweredCount.incrementAndGet();
             return false;
         }
     }
 
     private void recordOutcome(String key, int status) {
         if (status == 200) {
-            sold.incrementAndGet();
+            soldCount.incrementAndGet();
             outcomes.put(key, true);
         } else if (status == 402 || status == 409) {
             outcomes.put(key, false);
         }
     }
 
-    int sold() {
-        return sold.get();
+    int soldCount() {
+        return soldCount.get();
     }
 
     Map<String, Boolean> outcomes() {
@@ -108,16 +108,16 @@ final class Buyers implements AutoCloseable {
 
     @Override
     public String toString() {
-        return sold + " sold, " + (outcomes.size() - sold.get()) + " refused, " + unanswered + " without a response";
+        return soldCount + " sold, " + (outcomes.size() - soldCount.get()) + " refused, " + unansweredCount + " without a response";
     }
 
     /** Stops the buyers, and waits for their pending requests. */
     @Override
     public void close() {
         closed.countDown();
-        threads.shutdown();
+        executor.shutdown();
         try {
-            if (!threads.awaitTermination(1, TimeUnit.MINUTES)) {
+            if (!executor.awaitTermination(1, TimeUnit.MINUTES)) {
                 throw new IllegalStateException("Buyers are still waiting for a response.");
             }
         } catch (InterruptedException e) {

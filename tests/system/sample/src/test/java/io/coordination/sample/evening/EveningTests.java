@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EveningTests {
 
-    private static final int SEATS = 1_000;
+    private static final int SEAT_COUNT = 1_000;
     private static final int SALES_PER_PHASE = 10;
 
     /** Buyers choose among this many seats, so that they compete. */
@@ -44,7 +44,7 @@ class EveningTests {
     private static final int FINAL_SEATS = 6;
 
     private static EmbeddedPostgres postgres;
-    private static BoxOfficeProcesses boxes;
+    private static BoxOfficeProcesses processes;
     private static JdbcTemplate jdbc;
 
     private Buyers buyers;
@@ -57,7 +57,7 @@ class EveningTests {
                 // seat or are starting
                 .setServerConfig("idle_in_transaction_session_timeout", "10s")
                 .start();
-        boxes = new BoxOfficeProcesses(postgres.getJdbcUrl("postgres", "postgres"));
+        processes = new BoxOfficeProcesses(postgres.getJdbcUrl("postgres", "postgres"));
         jdbc = new JdbcTemplate(postgres.getPostgresDatabase());
         // If two processes create the same table concurrently, PostgreSQL fails one of them, even with "if not exists"
         new ResourceDatabasePopulator(new ClassPathResource("schema.sql")).execute(postgres.getPostgresDatabase());
@@ -65,12 +65,12 @@ class EveningTests {
 
     @BeforeEach
     void startMissingInstances() {
-        boxes.heal();
+        processes.restoreAll();
     }
 
     @AfterAll
     static void stopAll() throws IOException {
-        boxes.close();
+        processes.close();
         postgres.close();
     }
 
@@ -79,30 +79,30 @@ class EveningTests {
     void salesStayConsistentUnderFaults() throws Exception {
         List<Long> seats = createSeats();
         buyers = new Buyers(
-                boxes,
+                processes,
                 () -> seats.get(Math.min(
-                        SEATS - 1, buyers.sold() + ThreadLocalRandom.current().nextInt(CONTESTED_SEATS))));
-        try (Buyers crowd = buyers) {
-            crowd.start();
+                        SEAT_COUNT - 1, buyers.soldCount() + ThreadLocalRandom.current().nextInt(CONTESTED_SEATS))));
+        try (Buyers activeBuyers = buyers) {
+            activeBuyers.start();
             awaitSales("at first");
 
-            crashAndRetryOnAnotherInstance(seats.get(SEATS - FINAL_SEATS - 1));
+            crashAndRetryOnAnotherInstance(seats.get(SEAT_COUNT - FINAL_SEATS - 1));
             awaitSales("with one instance dead");
 
-            boxes.start("box-b");
-            boxes.get("box-a").pause();
+            processes.start("box-b");
+            processes.get("box-a").pause();
             awaitSales("with another instance paused past its leases");
 
-            boxes.get("box-a").resume();
-            boxes.wires().cut("box-a", "box-c");
+            processes.get("box-a").resume();
+            processes.proxies().cut("box-a", "box-c");
             awaitSales("with a link cut");
 
-            boxes.heal();
+            processes.restoreAll();
             awaitSales("after recovery");
         }
         System.out.println("evening: " + buyers);
 
-        assertNewsReachAllInstances(seats.subList(SEATS - FINAL_SEATS, SEATS));
+        assertNewsReachAllInstances(seats.subList(SEAT_COUNT - FINAL_SEATS, SEAT_COUNT));
         Awaitility.await("open purchases are undone")
                 .atMost(Duration.ofMinutes(1))
                 .untilAsserted(this::assertConsistent);
@@ -112,14 +112,14 @@ class EveningTests {
     @Test
     @Order(2)
     void pageShowsWhichInstanceRefundsACrashedPurchase() {
-        try (var button = new CrashButton(boxes.address("box-a"))) {
+        try (var button = new CrashButton(processes.address("box-a"))) {
             assertThat(String.join("\n", button.pressAndAwaitRefund())).matches("""
                     done seat reserved, at box-b
                     done 45 € charged, at box-b
                     crashed before the ticket was issued, at box-b
                     undone 45 € refunded, at box-[ac]
                     undone seat free again, at box-[ac]""");
-            assertThat(boxes.get("box-b").isAlive()).isFalse();
+            assertThat(processes.get("box-b").isAlive()).isFalse();
             assertThat(button.awaitRefusal()).contains("Start box-b again");
         }
     }
@@ -132,12 +132,12 @@ class EveningTests {
         // On a busy machine, a purchase may time out before it reaches the crash
         Awaitility.await("box-b crashes")
                 .atMost(Duration.ofMinutes(2))
-                .until(() -> !boxes.get("box-b").isAlive() || buyers.buy("box-b", seat, "CRASH_AFTER_CHARGE", "crash"));
+                .until(() -> !processes.get("box-b").isAlive() || buyers.buy("box-b", seat, "CRASH_AFTER_CHARGE", "crash"));
         Awaitility.await("box-c sells the seat")
                 .atMost(Duration.ofMinutes(2))
                 .until(() -> buyers.buy("box-c", seat, "NONE", "crash"));
 
-        JsonNode timeline = RestClient.create(boxes.address("box-a").toString())
+        JsonNode timeline = RestClient.create(processes.address("box-a").toString())
                 .get()
                 .uri("/api/purchases/crash")
                 .retrieve()
@@ -161,14 +161,14 @@ class EveningTests {
                 "insert into seat (show_id, row_name, seat_number, place) select ?, 'A', n, n from generate_series(1, ?) n returning id",
                 Long.class,
                 show,
-                SEATS);
+                SEAT_COUNT);
     }
 
     private void awaitSales(String phase) {
-        int target = buyers.sold() + SALES_PER_PHASE;
+        int target = buyers.soldCount() + SALES_PER_PHASE;
         Awaitility.await("seats are sold " + phase)
                 .atMost(Duration.ofMinutes(2))
-                .until(() -> buyers.sold() >= target);
+                .until(() -> buyers.soldCount() >= target);
     }
 
     /** Checks that every instance receives the reservation and then the sale of each seat. */
@@ -180,9 +180,9 @@ class EveningTests {
                             "NONE"))
                     .isTrue();
         }
-        for (String box : BoxOfficeProcesses.NODE_IDS) {
-            RestClient client = RestClient.create(boxes.address(box).toString());
-            Awaitility.await(box + " receives the news")
+        for (String nodeId : BoxOfficeProcesses.NODE_IDS) {
+            RestClient client = RestClient.create(processes.address(nodeId).toString());
+            Awaitility.await(nodeId + " receives the news")
                     .atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> {
                         JsonNode news = client.get().uri("/api/news").retrieve().body(JsonNode.class);

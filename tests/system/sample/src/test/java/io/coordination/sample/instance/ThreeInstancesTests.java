@@ -8,7 +8,7 @@ import io.coordination.lock.Resource;
 import io.coordination.sample.BoxOfficeCluster;
 import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.show.Show;
-import io.coordination.sample.show.Shows;
+import io.coordination.sample.show.ShowRepository;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,24 +25,24 @@ import tools.jackson.databind.JsonNode;
 @BoxOfficeTest
 class ThreeInstancesTests {
 
-    private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
+    private static final List<String> NODE_IDS = List.of("box-a", "box-b", "box-c");
 
     @Autowired
     BoxOfficeCluster cluster;
 
     @Autowired
-    Shows shows;
+    ShowRepository shows;
 
     @ParameterizedTest
     @ValueSource(strings = {"box-a", "box-b", "box-c"})
-    void everyInstanceReportsAllInstances(String box) {
-        JsonNode instances = cluster.get(box, "/api/instances");
+    void everyInstanceReportsAllInstances(String nodeId) {
+        JsonNode instances = cluster.get(nodeId, "/api/instances");
 
         assertThat(instances.valueStream().map(instance -> instance.path("name").asString()))
-                .containsExactlyElementsOf(BOXES);
+                .containsExactlyElementsOf(NODE_IDS);
         for (JsonNode instance : instances) {
             assertThat(instance.path("self").asBoolean())
-                    .isEqualTo(instance.path("name").asString().equals(box));
+                    .isEqualTo(instance.path("name").asString().equals(nodeId));
             assertThat(instance.path("ready").asBoolean()).isTrue();
             assertThat(instance.path("report").path("node")).isEqualTo(instance.path("name"));
             assertThat(instance.path("report").path("scope").asString()).isEqualTo("cluster box-office");
@@ -54,14 +54,14 @@ class ThreeInstancesTests {
         long seat = shows.create("Tour", 1).seats().get(0).id();
         List<Long> tokens = new ArrayList<>();
         for (int round = 0; round < 2; round++) {
-            for (String box : BOXES) {
-                cluster.http(box)
+            for (String nodeId : NODE_IDS) {
+                cluster.http(nodeId)
                         .post()
                         .uri("/api/seats/{id}/reservation?buyer=ada", seat)
                         .exchange()
                         .expectStatus()
                         .isOk();
-                tokens.add(latestToken(box, seat));
+                tokens.add(latestToken(nodeId, seat));
             }
         }
 
@@ -72,24 +72,24 @@ class ThreeInstancesTests {
     void purchaseWaitsForLockOfAnotherInstance() throws InterruptedException {
         Show show = shows.create("Tour", 1);
         long seat = show.seats().get(0).id();
-        var bought = new CompletableFuture<HttpStatusCode>();
+        var purchaseStatus = new CompletableFuture<HttpStatusCode>();
 
-        locks("box-a").run(Resource.of("seat", Long.toString(seat)), held -> {
-            bought.completeAsync(() -> buy("box-b", seat));
+        lockManager("box-a").run(Resource.of("seat", Long.toString(seat)), held -> {
+            purchaseStatus.completeAsync(() -> buy("box-b", seat));
             await().atMost(Duration.ofMinutes(1)).until(() -> waiting("box-b", seat) == 1);
             assertThat(shows.find(show.id()).orElseThrow().tickets()).isZero();
         });
 
-        assertThat(bought.join()).isEqualTo(HttpStatus.OK);
+        assertThat(purchaseStatus.join()).isEqualTo(HttpStatus.OK);
         assertThat(shows.find(show.id()).orElseThrow().tickets()).isOne();
     }
 
-    private DistributedLockManager locks(String box) {
-        return cluster.instance(box).getBean(DistributedLockManager.class);
+    private DistributedLockManager lockManager(String nodeId) {
+        return cluster.instance(nodeId).getBean(DistributedLockManager.class);
     }
 
-    private HttpStatusCode buy(String box, long seat) {
-        return cluster.http(box)
+    private HttpStatusCode buy(String nodeId, long seat) {
+        return cluster.http(nodeId)
                 .post()
                 .uri("/api/seats/{id}/purchase?buyer=ada", seat)
                 .exchange()
@@ -97,21 +97,21 @@ class ThreeInstancesTests {
                 .getStatus();
     }
 
-    private int waiting(String box, long seat) {
-        return rows(box, "waiting", seat)
+    private int waiting(String nodeId, long seat) {
+        return endpointRows(nodeId, "waiting", seat)
                 .mapToInt(row -> row.path("waiting").asInt())
                 .sum();
     }
 
-    private long latestToken(String box, long seat) {
-        return rows(box, "history", seat)
+    private long latestToken(String nodeId, long seat) {
+        return endpointRows(nodeId, "history", seat)
                 .mapToLong(row -> Long.parseLong(row.path("token").asString()))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private Stream<JsonNode> rows(String box, String kind, long seat) {
-        return cluster.get(box, "/actuator/coordination?name=seat")
+    private Stream<JsonNode> endpointRows(String nodeId, String kind, long seat) {
+        return cluster.get(nodeId, "/actuator/coordination?name=seat")
                 .path(kind)
                 .valueStream()
                 .filter(row -> row.path("key").asString().equals(Long.toString(seat)));

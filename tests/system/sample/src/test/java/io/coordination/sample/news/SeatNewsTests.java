@@ -12,7 +12,7 @@ import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.show.Seat;
 import io.coordination.sample.show.SeatStatus;
 import io.coordination.sample.show.Show;
-import io.coordination.sample.show.Shows;
+import io.coordination.sample.show.ShowRepository;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,16 +34,16 @@ import tools.jackson.databind.JsonNode;
 @BoxOfficeTest
 class SeatNewsTests {
 
-    private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
+    private static final List<String> NODE_IDS = List.of("box-a", "box-b", "box-c");
 
     /** Small enough that an instance's news board retains all updates of these seats. */
-    private static final int SEATS = 6;
+    private static final int SEAT_COUNT = 6;
 
     private static final int BUYERS_PER_SEAT = 6;
 
     private static final List<String> SOLD = List.of("RESERVED", "SOLD");
-    private static final List<String> UNDONE = List.of("RESERVED", "FREE_AGAIN");
-    private static final List<String> UNDONE_LATE = List.of("RESERVED", "SOLD", "RECALLED", "FREE_AGAIN");
+    private static final List<String> ROLLED_BACK_CHANGES = List.of("RESERVED", "FREE_AGAIN");
+    private static final List<String> RECALLED_CHANGES = List.of("RESERVED", "SOLD", "RECALLED", "FREE_AGAIN");
 
     private static final PublishOptions HANDLED =
             PublishOptions.defaults().withGuarantee(Guarantee.HANDLED).withConfirmWithin(Duration.ofMinutes(1));
@@ -52,31 +52,31 @@ class SeatNewsTests {
     BoxOfficeCluster cluster;
 
     @Autowired
-    Shows shows;
+    ShowRepository shows;
 
-    private final ExecutorService buyers = Executors.newFixedThreadPool(SEATS * BUYERS_PER_SEAT);
+    private final ExecutorService buyers = Executors.newFixedThreadPool(SEAT_COUNT * BUYERS_PER_SEAT);
     private Show show;
 
     /** The ids of the purchases that got a successful response. */
-    private Set<String> successful;
+    private Set<String> successfulPurchaseIds;
 
     @BeforeEach
     void sellOnAllInstances() {
-        show = shows.create("Premiere", SEATS);
+        show = shows.create("Premiere", SEAT_COUNT);
         List<CompletableFuture<Optional<String>>> purchases = new ArrayList<>();
         for (int buyer = 0; buyer < BUYERS_PER_SEAT; buyer++) {
-            for (int seatIndex = 0; seatIndex < SEATS; seatIndex++) {
-                String box = BOXES.get((buyer + seatIndex) % BOXES.size());
+            for (int seatIndex = 0; seatIndex < SEAT_COUNT; seatIndex++) {
+                String nodeId = NODE_IDS.get((buyer + seatIndex) % NODE_IDS.size());
                 String request = "/api/seats/" + show.seats().get(seatIndex).id() + "/purchase?buyer=buyer" + buyer
-                        + "&fault=" + fault(buyer, seatIndex);
-                purchases.add(CompletableFuture.supplyAsync(() -> buy(box, request), buyers));
+                        + "&fault=" + chooseFault(buyer, seatIndex);
+                purchases.add(CompletableFuture.supplyAsync(() -> buy(nodeId, request), buyers));
             }
         }
-        successful = purchases.stream()
+        successfulPurchaseIds = purchases.stream()
                 .map(CompletableFuture::join)
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());
-        BOXES.forEach(this::awaitNews);
+        NODE_IDS.forEach(this::awaitNews);
     }
 
     @AfterEach
@@ -88,9 +88,9 @@ class SeatNewsTests {
     void reservationArrivesBeforeItsOutcome() {
         Map<String, List<String>> onBoxA = purchases("box-a");
 
-        assertThat(onBoxA.values()).contains(SOLD, UNDONE).isSubsetOf(SOLD, UNDONE, UNDONE_LATE);
+        assertThat(onBoxA.values()).contains(SOLD, ROLLED_BACK_CHANGES).isSubsetOf(SOLD, ROLLED_BACK_CHANGES, RECALLED_CHANGES);
         assertThat(onBoxA.keySet().stream().filter(purchase -> SOLD.equals(onBoxA.get(purchase))))
-                .containsExactlyInAnyOrderElementsOf(successful);
+                .containsExactlyInAnyOrderElementsOf(successfulPurchaseIds);
         assertThat(purchases("box-b")).isEqualTo(onBoxA);
         assertThat(purchases("box-c")).isEqualTo(onBoxA);
     }
@@ -100,17 +100,17 @@ class SeatNewsTests {
         Map<Long, String> statuses = shows.find(show.id()).orElseThrow().seats().stream()
                 .collect(Collectors.toMap(Seat::id, seat -> seat.status() == SeatStatus.SOLD ? "SOLD" : "FREE_AGAIN"));
 
-        for (String box : BOXES) {
-            assertThat(news(box)
-                            .filter(line -> line.path("latest").asBoolean())
+        for (String nodeId : NODE_IDS) {
+            assertThat(news(nodeId)
+                            .filter(newsItem -> newsItem.path("latest").asBoolean())
                             .collect(Collectors.toMap(SeatNewsTests::seat, SeatNewsTests::change)))
-                    .as("the latest news on %s", box)
+                    .as("the latest news on %s", nodeId)
                     .isEqualTo(statuses);
         }
     }
 
     /** Half of the seats get one successful purchase. All other purchases fail. */
-    private static String fault(int buyer, int seatIndex) {
+    private static String chooseFault(int buyer, int seatIndex) {
         if (buyer == 2 && seatIndex % 2 == 0) {
             return "NONE";
         }
@@ -118,8 +118,8 @@ class SeatNewsTests {
     }
 
     /** Returns the id of the purchase if it succeeded. */
-    private Optional<String> buy(String box, String request) {
-        var response = cluster.http(box)
+    private Optional<String> buy(String nodeId, String request) {
+        var response = cluster.http(nodeId)
                 .post()
                 .uri(request)
                 .exchange()
@@ -134,8 +134,8 @@ class SeatNewsTests {
      * Publishes a marker message and waits until all instances have handled it, which implies that they have handled
      * all earlier messages of this instance.
      */
-    private void awaitNews(String box) {
-        var instance = cluster.instance(box);
+    private void awaitNews(String nodeId) {
+        var instance = cluster.instance(nodeId);
         var operations = instance.getBean(AtomicOperationExecutor.class);
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> operations.operations().isEmpty());
@@ -146,23 +146,23 @@ class SeatNewsTests {
     }
 
     /** The changes of each purchase, in the order in which the instance received them. */
-    private Map<String, List<String>> purchases(String box) {
-        return news(box)
+    private Map<String, List<String>> purchases(String nodeId) {
+        return news(nodeId)
                 .collect(Collectors.groupingBy(
-                        line -> line.path("purchase").asString(),
+                        newsItem -> newsItem.path("purchase").asString(),
                         Collectors.mapping(SeatNewsTests::change, Collectors.toList())));
     }
 
-    private Stream<JsonNode> news(String box) {
+    private Stream<JsonNode> news(String nodeId) {
         List<Long> seats = show.seats().stream().map(Seat::id).toList();
-        return cluster.get(box, "/api/news").valueStream().filter(line -> seats.contains(seat(line)));
+        return cluster.get(nodeId, "/api/news").valueStream().filter(newsItem -> seats.contains(seat(newsItem)));
     }
 
-    private static long seat(JsonNode line) {
-        return line.path("seatId").asLong();
+    private static long seat(JsonNode newsItem) {
+        return newsItem.path("seatId").asLong();
     }
 
-    private static String change(JsonNode line) {
-        return line.path("change").asString();
+    private static String change(JsonNode newsItem) {
+        return newsItem.path("change").asString();
     }
 }

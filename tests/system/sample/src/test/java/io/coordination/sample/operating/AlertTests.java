@@ -10,19 +10,19 @@ import org.junit.jupiter.api.Test;
 
 class AlertTests {
 
-    private static final Path CASES = DeploymentFiles.FOLDER.resolve("prometheus/coordination.rules.test.yml");
+    private static final Path TEST_CASES_FILE = DeploymentFiles.FOLDER.resolve("prometheus/coordination.rules.test.yml");
 
     /** The YAML file has the input series and the expected alerts. */
     @Test
     void alertsFireOnlyWhenExpected() throws IOException, InterruptedException {
-        Promtool.assertAccepts(CASES, "test", "rules");
+        Promtool.assertAccepts(TEST_CASES_FILE, "test", "rules");
     }
 
     @Test
     void eachAlertHasATestCase() {
-        String cases = DeploymentFiles.read(CASES);
+        String cases = DeploymentFiles.read(TEST_CASES_FILE);
 
-        assertThat(names()).isNotEmpty().allSatisfy(name -> assertThat(cases).contains("alertname=\"" + name + "\""));
+        assertThat(alertNames()).isNotEmpty().allSatisfy(name -> assertThat(cases).contains("alertname=\"" + name + "\""));
     }
 
     @Test
@@ -33,7 +33,7 @@ class AlertTests {
                 .map(line -> line.substring("### ".length()))
                 .toList();
 
-        assertThat(sections).containsExactlyElementsOf(names());
+        assertThat(sections).containsExactlyElementsOf(alertNames());
         assertThat(DeploymentFiles.alerts())
                 .allSatisfy(alert -> assertThat(
                                 alert.path("annotations").path("runbook").asString())
@@ -41,7 +41,7 @@ class AlertTests {
                                 + alert.path("alert").asString().toLowerCase(Locale.ROOT)));
     }
 
-    private static List<String> names() {
+    private static List<String> alertNames() {
         return DeploymentFiles.alerts()
                 .map(alert -> alert.path("alert").asString())
                 .toList();

@@ -22,7 +22,7 @@ final class DeploymentFiles {
     private DeploymentFiles() {}
 
     static Stream<JsonNode> alerts() {
-        return yaml("prometheus/coordination.rules.yml")
+        return readYaml("prometheus/coordination.rules.yml")
                 .get(0)
                 .path("groups")
                 .valueStream()
@@ -34,7 +34,7 @@ final class DeploymentFiles {
     }
 
     /** Parses all YAML documents of a file. */
-    static List<JsonNode> yaml(String file) {
+    static List<JsonNode> readYaml(String file) {
         List<JsonNode> documents = new ArrayList<>();
         new Yaml().loadAll(read(FOLDER.resolve(file))).forEach(document -> documents.add(JSON.valueToTree(document)));
         return documents;

@@ -41,7 +41,7 @@ class KubernetesTests {
                     ConfigMap.class, Service.class, StatefulSet.class, Deployment.class, PodDisruptionBudget.class)
             .collect(Collectors.toMap(Class::getSimpleName, type -> type));
 
-    private static final JsonMapper STRICT = JsonMapper.builder()
+    private static final JsonMapper STRICT_MAPPER = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .annotationIntrospector(new NoAnySetterIntrospector())
             .build();
@@ -49,21 +49,21 @@ class KubernetesTests {
     @ParameterizedTest
     @ValueSource(strings = {"application.yaml", "workers.yaml"})
     void allFieldsExistAndHaveTheRightType(String file) {
-        List<JsonNode> resources = DeploymentFiles.yaml("kubernetes/" + file);
+        List<JsonNode> resources = DeploymentFiles.readYaml("kubernetes/" + file);
 
         assertThat(resources).isNotEmpty().allSatisfy(resource -> {
             Class<?> kind = KINDS.get(resource.path("kind").asString());
-            assertThat(STRICT.treeToValue(resource, kind)).isNotNull();
+            assertThat(STRICT_MAPPER.treeToValue(resource, kind)).isNotNull();
         });
     }
 
     @Test
     void memberListMatchesStatefulSetPods() {
-        StatefulSet pods = first(StatefulSet.class);
-        String name = pods.getMetadata().getName();
-        String configuration = first(ConfigMap.class).getData().get("application.yml");
+        StatefulSet statefulSet = firstResource(StatefulSet.class);
+        String name = statefulSet.getMetadata().getName();
+        String configuration = firstResource(ConfigMap.class).getData().get("application.yml");
 
-        List<String> voters = IntStream.range(0, pods.getSpec().getReplicas())
+        List<String> voters = IntStream.range(0, statefulSet.getSpec().getReplicas())
                 .mapToObj(ordinal -> name + "-" + ordinal)
                 .toList();
 
@@ -71,14 +71,14 @@ class KubernetesTests {
             CoordinationProperties properties = properties(configuration, voter);
             assertThat(properties.peers().members()).containsOnlyKeys(voters);
             assertThat(properties.peers().members().get(voter))
-                    .isEqualTo("ws://" + voter + "." + pods.getSpec().getServiceName() + ":8090");
+                    .isEqualTo("ws://" + voter + "." + statefulSet.getSpec().getServiceName() + ":8090");
         });
     }
 
-    private static <T> T first(Class<T> kind) {
-        return DeploymentFiles.yaml("kubernetes/application.yaml").stream()
+    private static <T> T firstResource(Class<T> kind) {
+        return DeploymentFiles.readYaml("kubernetes/application.yaml").stream()
                 .filter(resource -> resource.path("kind").asString().equals(kind.getSimpleName()))
-                .map(resource -> STRICT.treeToValue(resource, kind))
+                .map(resource -> STRICT_MAPPER.treeToValue(resource, kind))
                 .findFirst()
                 .orElseThrow();
     }

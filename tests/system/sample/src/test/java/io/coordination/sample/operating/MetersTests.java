@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.coordination.sample.BoxOfficeCluster;
 import io.coordination.sample.BoxOfficeTest;
-import io.coordination.sample.show.Shows;
+import io.coordination.sample.show.ShowRepository;
 import io.coordination.shop.Shop;
 import io.coordination.shop.Tickets;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -26,13 +26,13 @@ import tools.jackson.databind.JsonNode;
 @BoxOfficeTest
 class MetersTests {
 
-    private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
+    private static final List<String> NODE_IDS = List.of("box-a", "box-b", "box-c");
 
     @Autowired
     BoxOfficeCluster cluster;
 
     @Autowired
-    Shows shows;
+    ShowRepository shows;
 
     /** Some meters appear only after their first event. */
     @BeforeEach
@@ -58,12 +58,12 @@ class MetersTests {
         try (ConfigurableApplicationContext shop = startShop();
                 ConfigurableApplicationContext secondShop = startShop()) {
             await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
-                Scrape scrape = Scrape.read(scrapeBoxes()
+                Scrape scrape = Scrape.read(scrapeInstances()
                         + shop.getBean(PrometheusMeterRegistry.class).scrape()
                         + secondShop.getBean(PrometheusMeterRegistry.class).scrape());
                 assertThat(queries)
                         .allSatisfy(
-                                query -> assertThat(scrape.missingFor(query)).isEmpty());
+                                query -> assertThat(scrape.findMissing(query)).isEmpty());
             });
         }
     }
@@ -85,9 +85,9 @@ class MetersTests {
                 .run();
     }
 
-    private String scrapeBoxes() {
-        return BOXES.stream()
-                .map(box -> cluster.http(box)
+    private String scrapeInstances() {
+        return NODE_IDS.stream()
+                .map(nodeId -> cluster.http(nodeId)
                         .get()
                         .uri("/actuator/prometheus")
                         .exchange()

@@ -14,25 +14,25 @@ import java.util.regex.Pattern;
 record Query(String text, List<Selector> selectors, Set<String> labels) {
 
     private static final Pattern SELECTOR = Pattern.compile("\\b((?:coordination|process)_\\w+)(?:\\{([^}]*)})?");
-    private static final Pattern GROUPS = Pattern.compile("\\bby \\(([^)]*)\\)");
+    private static final Pattern BY_CLAUSE = Pattern.compile("\\bby \\(([^)]*)\\)");
     private static final Pattern TEMPLATE_LABEL = Pattern.compile("\\{\\{ *(?:\\$labels\\.)?(\\w+) *}}");
 
     /**
      * Parses a query.
      *
-     * @param texts the legends or annotations of the query, which refer to labels in double braces
+     * @param templates the legends or annotations of the query, which refer to labels in double braces
      */
-    static Query of(String text, List<String> texts) {
+    static Query of(String text, List<String> templates) {
         List<Selector> selectors = SELECTOR.matcher(text)
                 .results()
-                .map(found -> Selector.of(found.group(1), found.group(2)))
+                .map(match -> Selector.of(match.group(1), match.group(2)))
                 .toList();
         Set<String> labels = new TreeSet<>();
-        GROUPS.matcher(text)
+        BY_CLAUSE.matcher(text)
                 .results()
-                .forEach(found -> labels.addAll(List.of(found.group(1).split(", *"))));
-        texts.forEach(
-                template -> TEMPLATE_LABEL.matcher(template).results().forEach(found -> labels.add(found.group(1))));
+                .forEach(match -> labels.addAll(List.of(match.group(1).split(", *"))));
+        templates.forEach(
+                template -> TEMPLATE_LABEL.matcher(template).results().forEach(match -> labels.add(match.group(1))));
         return new Query(text, selectors, labels);
     }
 
@@ -47,8 +47,8 @@ record Query(String text, List<Selector> selectors, Set<String> labels) {
                     MATCHER.matcher(matchers == null ? "" : matchers)
                             .results()
                             // Dashboard variables match the labels that Prometheus adds
-                            .filter(found -> !found.group(3).startsWith("$"))
-                            .map(found -> new Matcher(found.group(1), found.group(2), found.group(3)))
+                            .filter(match -> !match.group(3).startsWith("$"))
+                            .map(match -> new Matcher(match.group(1), match.group(2), match.group(3)))
                             .toList());
         }
 

@@ -28,7 +28,7 @@ record Scrape(Map<String, List<Map<String, String>>> series) {
     }
 
     /** The metrics, labels and label values that the query uses and this scrape lacks. */
-    Set<String> missingFor(Query query) {
+    Set<String> findMissing(Query query) {
         Set<String> missing = new TreeSet<>();
         for (Query.Selector selector : query.selectors()) {
             List<Map<String, String>> found = series.getOrDefault(selector.metric(), List.of());

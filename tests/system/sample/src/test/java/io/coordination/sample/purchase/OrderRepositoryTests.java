@@ -6,7 +6,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Resource;
 import io.coordination.sample.BoxOfficeCluster;
 import io.coordination.sample.BoxOfficeTest;
-import io.coordination.sample.show.Shows;
+import io.coordination.sample.show.ShowRepository;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,14 +19,14 @@ import org.springframework.transaction.support.TransactionTemplate;
 @BoxOfficeTest
 class OrderRepositoryTests {
 
-    private static final int ORDERS = 20;
-    private static final Executor THREADS = task -> new Thread(task).start();
+    private static final int ORDER_COUNT = 20;
+    private static final Executor THREAD_PER_TASK = task -> new Thread(task).start();
 
     @Autowired
     BoxOfficeCluster cluster;
 
     @Autowired
-    Shows shows;
+    ShowRepository shows;
 
     @Autowired
     TransactionTemplate transaction;
@@ -36,13 +36,13 @@ class OrderRepositoryTests {
         long seat = shows.create("Tour", 1).seats().get(0).id();
         OrderRepository orders = cluster.instance("box-a").getBean(OrderRepository.class);
         List<OrderState> finalStates = new ArrayList<>();
-        for (int i = 0; i < ORDERS; i++) {
+        for (int i = 0; i < ORDER_COUNT; i++) {
             Order order = new Order("race " + i + " of " + seat, "key", seat, "ada", Fault.NONE);
-            transaction.executeWithoutResult(status -> orders.begin(order));
+            transaction.executeWithoutResult(status -> orders.create(order));
             CyclicBarrier barrier = new CyclicBarrier(2);
 
-            CompletableFuture<Boolean> paid = move("box-b", order, OrderState.PAID, barrier);
-            CompletableFuture<Boolean> expired = move("box-c", order, OrderState.EXPIRED, barrier);
+            CompletableFuture<Boolean> paid = transitionAsync("box-b", order, OrderState.PAID, barrier);
+            CompletableFuture<Boolean> expired = transitionAsync("box-c", order, OrderState.EXPIRED, barrier);
 
             assertThat(paid.join()).isNotEqualTo(expired.join());
             finalStates.add(orders.state(order.id()).orElseThrow());
@@ -52,18 +52,18 @@ class OrderRepositoryTests {
     }
 
     /** Changes the order's state on the given instance. The future completes with whether the transition succeeded. */
-    private CompletableFuture<Boolean> move(String box, Order order, OrderState to, CyclicBarrier barrier) {
+    private CompletableFuture<Boolean> transitionAsync(String nodeId, Order order, OrderState to, CyclicBarrier barrier) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
                         barrier.await();
-                        cluster.instance(box)
+                        cluster.instance(nodeId)
                                 .getBean(DistributedLockManager.class)
                                 .run(
                                         Resource.of("seat", Long.toString(order.seatId())),
-                                        lease -> cluster.instance(box)
+                                        lease -> cluster.instance(nodeId)
                                                 .getBean(OrderRepository.class)
-                                                .move(order.id(), to));
+                                                .updateState(order.id(), to));
                         return true;
                     } catch (PurchaseRefusedException refused) {
                         return false;
@@ -71,6 +71,6 @@ class OrderRepositoryTests {
                         throw new IllegalStateException(e);
                     }
                 },
-                THREADS);
+                THREAD_PER_TASK);
     }
 }

@@ -8,7 +8,7 @@ import io.coordination.sample.BoxOfficeCluster;
 import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.show.Seat;
 import io.coordination.sample.show.SeatStatus;
-import io.coordination.sample.show.Shows;
+import io.coordination.sample.show.ShowRepository;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 @BoxOfficeTest
 class PurchaseRushTests {
 
-    private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
+    private static final List<String> NODE_IDS = List.of("box-a", "box-b", "box-c");
     private static final int SEATS = 12;
     private static final int BUYERS_PER_SEAT = 8;
 
@@ -35,13 +35,13 @@ class PurchaseRushTests {
     BoxOfficeCluster cluster;
 
     @Autowired
-    Shows shows;
+    ShowRepository shows;
 
-    private final ExecutorService buyers = Executors.newFixedThreadPool(24);
+    private final ExecutorService buyerExecutor = Executors.newFixedThreadPool(24);
 
     @AfterEach
     void stopBuyers() {
-        buyers.shutdownNow();
+        buyerExecutor.shutdownNow();
     }
 
     @Test
@@ -51,10 +51,10 @@ class PurchaseRushTests {
         List<CompletableFuture<HttpStatusCode>> responses = new ArrayList<>();
         for (int i = 0; i < BUYERS_PER_SEAT; i++) {
             for (Seat seat : show.seats()) {
-                String box = BOXES.get(responses.size() % BOXES.size());
+                String nodeId = NODE_IDS.get(responses.size() % NODE_IDS.size());
                 String request = "/api/seats/" + seat.id() + "/purchase?buyer=buyer" + responses.size() + "&fault="
-                        + fault(random);
-                responses.add(CompletableFuture.supplyAsync(() -> buy(box, request), buyers));
+                        + randomFault(random);
+                responses.add(CompletableFuture.supplyAsync(() -> buy(nodeId, request), buyerExecutor));
             }
         }
         List<HttpStatusCode> statuses =
@@ -80,7 +80,7 @@ class PurchaseRushTests {
     }
 
     /** Picks a random fault. Slow payments are rare, because they also delay the next buyers of their seat. */
-    private static Fault fault(Random random) {
+    private static Fault randomFault(Random random) {
         int roll = random.nextInt(20);
         if (roll == 0) {
             return Fault.SLOW_PAYMENT;
@@ -88,13 +88,13 @@ class PurchaseRushTests {
         return roll < 8 ? Fault.CARD_DECLINED : roll < 15 ? Fault.OUT_OF_PAPER : Fault.NONE;
     }
 
-    private HttpStatusCode buy(String box, String request) {
-        return cluster.http(box).post().uri(request).exchange().returnResult().getStatus();
+    private HttpStatusCode buy(String nodeId, String request) {
+        return cluster.http(nodeId).post().uri(request).exchange().returnResult().getStatus();
     }
 
     private void awaitAllOperations() {
-        BOXES.stream()
-                .map(box -> cluster.instance(box).getBean(AtomicOperationExecutor.class))
+        NODE_IDS.stream()
+                .map(nodeId -> cluster.instance(nodeId).getBean(AtomicOperationExecutor.class))
                 .forEach(operations -> await().atMost(Duration.ofMinutes(1))
                         .until(() -> operations.operations().isEmpty()));
     }

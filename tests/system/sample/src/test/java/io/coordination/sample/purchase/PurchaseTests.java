@@ -12,7 +12,7 @@ import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.show.Seat;
 import io.coordination.sample.show.SeatStatus;
 import io.coordination.sample.show.Show;
-import io.coordination.sample.show.Shows;
+import io.coordination.sample.show.ShowRepository;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class PurchaseTests {
     RestTestClient http;
 
     @Autowired
-    Shows shows;
+    ShowRepository shows;
 
     @Autowired
     BoxOfficeCluster cluster;
@@ -194,8 +194,8 @@ class PurchaseTests {
                 .returnResult();
     }
 
-    private EntityExchangeResult<JsonNode> buyWithKey(String box, String buyer, Fault fault) {
-        return cluster.http(box)
+    private EntityExchangeResult<JsonNode> buyWithKey(String nodeId, String buyer, Fault fault) {
+        return cluster.http(nodeId)
                 .post()
                 .uri("/api/seats/{id}/purchase?buyer={buyer}&fault={fault}", seat, buyer, fault)
                 .header("Idempotency-Key", "key-of-seat-" + seat)
@@ -217,7 +217,7 @@ class PurchaseTests {
     }
 
     private List<String> timeline(EntityExchangeResult<JsonNode> purchase) {
-        return read(purchase)
+        return fetchPurchase(purchase)
                 .path("entries")
                 .valueStream()
                 .map(entry ->
@@ -225,7 +225,7 @@ class PurchaseTests {
                 .toList();
     }
 
-    private JsonNode read(EntityExchangeResult<JsonNode> purchase) {
+    private JsonNode fetchPurchase(EntityExchangeResult<JsonNode> purchase) {
         return http.get()
                 .uri(purchase.getResponseHeaders().getLocation().toString())
                 .exchange()

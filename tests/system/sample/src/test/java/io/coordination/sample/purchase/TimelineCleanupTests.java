@@ -14,7 +14,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 @BoxOfficeTest
 class TimelineCleanupTests {
 
-    private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
+    private static final List<String> NODE_IDS = List.of("box-a", "box-b", "box-c");
 
     @Autowired
     BoxOfficeCluster cluster;
@@ -22,14 +22,14 @@ class TimelineCleanupTests {
     @Test
     void allInstancesReportTheSameLeader() {
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-            List<String> leaders = BOXES.stream()
-                    .filter(box -> cluster.instance(box)
+            List<String> leaders = NODE_IDS.stream()
+                    .filter(nodeId -> cluster.instance(nodeId)
                             .getBean(InstanceCoordinator.class)
                             .isLeader(TimelineCleanup.GROUP))
                     .toList();
             assertThat(leaders).hasSize(1);
-            for (String box : BOXES) {
-                assertThat(cluster.get(box, "/actuator/coordination")
+            for (String nodeId : NODE_IDS) {
+                assertThat(cluster.get(nodeId, "/actuator/coordination")
                                 .path("elections")
                                 .path(0)
                                 .path("leader")

@@ -77,15 +77,15 @@ class RushTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"box-a", "box-b"})
-    void everyInstanceListsLatestResultFirst(String box) {
+    void everyInstanceListsLatestResultFirst(String nodeId) {
         rush("locked=true&buyers=2&seats=1");
         RushResult result = rush("locked=true&buyers=2&seats=2");
 
-        var board = cluster.http(box)
+        var board = cluster.http(nodeId)
                 .get()
                 .uri("/api/rushes")
                 .exchange()
-                .expectBody(RushBoard.View.class)
+                .expectBody(RushBoard.Snapshot.class)
                 .returnResult()
                 .getResponseBody();
 
@@ -95,10 +95,10 @@ class RushTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"box-a", "box-b"})
-    void rejectsConcurrentRush(String box) throws InterruptedException {
+    void rejectsConcurrentRush(String nodeId) throws InterruptedException {
         locks.run(
                 Resource.named("rush"),
-                anotherRush -> cluster.http(box)
+                anotherRush -> cluster.http(nodeId)
                         .post()
                         .uri("/api/rush?locked=true")
                         .exchange()

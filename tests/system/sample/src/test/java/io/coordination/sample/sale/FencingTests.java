@@ -7,7 +7,7 @@ import io.coordination.lock.FencingToken;
 import io.coordination.lock.Resource;
 import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.show.SeatStatus;
-import io.coordination.sample.show.Shows;
+import io.coordination.sample.show.ShowRepository;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpStatus;
@@ -21,20 +21,20 @@ class FencingTests {
     RestTestClient http;
 
     @Autowired
-    Shows shows;
+    ShowRepository shows;
 
     @Autowired
-    JdbcFencingGuard fence;
+    JdbcFencingGuard fencingGuard;
 
     @Autowired
     TransactionTemplate transaction;
 
     @Test
-    void databaseRefusesStaleToken() {
+    void databaseRejectsStaleToken() {
         var show = shows.create("Late night", 1);
         long seat = show.seats().get(0).id();
         var newerToken = new FencingToken(Long.MAX_VALUE);
-        transaction.executeWithoutResult(status -> fence.check(Resource.of("seat", Long.toString(seat)), newerToken));
+        transaction.executeWithoutResult(status -> fencingGuard.check(Resource.of("seat", Long.toString(seat)), newerToken));
 
         http.post()
                 .uri("/api/seats/{id}/purchase?buyer=ada", seat)

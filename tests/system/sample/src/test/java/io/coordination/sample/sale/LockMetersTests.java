@@ -3,7 +3,7 @@ package io.coordination.sample.sale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.sample.BoxOfficeTest;
-import io.coordination.sample.show.Shows;
+import io.coordination.sample.show.ShowRepository;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -16,12 +16,12 @@ class LockMetersTests {
     RestTestClient http;
 
     @Autowired
-    Shows shows;
+    ShowRepository shows;
 
     @Test
     void purchaseCountsAsLockAcquisition() {
         long seat = shows.create("Premiere", 1).seats().get(0).id();
-        double before = acquired();
+        double before = acquisitionCount();
 
         http.post()
                 .uri("/api/seats/{id}/purchase?buyer=ada", seat)
@@ -29,10 +29,10 @@ class LockMetersTests {
                 .expectStatus()
                 .isOk();
 
-        assertThat(acquired()).isGreaterThanOrEqualTo(before + 1);
+        assertThat(acquisitionCount()).isGreaterThanOrEqualTo(before + 1);
     }
 
-    private double acquired() {
+    private double acquisitionCount() {
         return http
                 .get()
                 .uri("/actuator/metrics/coordination.lock.acquire?tag=name:seat&tag=outcome:acquired")

@@ -6,7 +6,7 @@ import io.coordination.sample.BoxOfficeTest;
 import io.coordination.sample.show.Seat;
 import io.coordination.sample.show.SeatStatus;
 import io.coordination.sample.show.Show;
-import io.coordination.sample.show.Shows;
+import io.coordination.sample.show.ShowRepository;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -21,7 +21,7 @@ class SaleTests {
     RestTestClient http;
 
     @Autowired
-    Shows shows;
+    ShowRepository shows;
 
     @Autowired
     JdbcClient jdbc;

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 final class Browser implements WebSocket.Listener, AutoCloseable {
 
     private final WebSocket socket;
-    private volatile String received = "";
+    private volatile String receivedFrames = "";
 
     Browser(Instance instance) {
         socket = Instance.CLIENT
@@ -17,7 +17,7 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
                 .buildAsync(instance.address("ws", "/browsers"), this)
                 .join();
         send("CONNECT\naccept-version:1.2\n\n");
-        Instance.eventually(() -> assertThat(received).startsWith("CONNECTED"));
+        Instance.eventually(() -> assertThat(receivedFrames).startsWith("CONNECTED"));
         send("SUBSCRIBE\nid:1\ndestination:/topic/news\n\n");
     }
 
@@ -26,8 +26,8 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
     }
 
     /** Returns all frames received so far. */
-    String received() {
-        return received;
+    String receivedFrames() {
+        return receivedFrames;
     }
 
     private void send(String frame) {
@@ -36,7 +36,7 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
 
     @Override
     public synchronized CompletionStage<?> onText(WebSocket webSocket, CharSequence text, boolean last) {
-        received += text;
+        receivedFrames += text;
         return WebSocket.Listener.super.onText(webSocket, text, last);
     }
 

@@ -42,9 +42,9 @@ final class Instance implements AutoCloseable {
     /**
      * Starts the process.
      *
-     * @param main the name of the main class, relative to this package
+     * @param mainClass the name of the main class, relative to this package
      */
-    Instance(String name, List<Path> classPath, String main, List<String> properties) throws IOException {
+    Instance(String name, List<Path> classPath, String mainClass, List<String> properties) throws IOException {
         this.name = name;
         this.log = Files.createDirectories(Path.of("target", "processes")).resolve(name + ".log");
         ProcessBuilder builder = new ProcessBuilder(
@@ -56,7 +56,7 @@ final class Instance implements AutoCloseable {
                 "-Dspring.backgroundpreinitializer.ignore=true",
                 "-Dserver.port=" + port);
         properties.forEach(property -> builder.command().add("-D" + property));
-        builder.command().add(getClass().getPackageName() + "." + main);
+        builder.command().add(getClass().getPackageName() + "." + mainClass);
         builder.environment()
                 .put(
                         "CLASSPATH",
@@ -96,19 +96,19 @@ final class Instance implements AutoCloseable {
     }
 
     String get(String path) throws IOException, InterruptedException {
-        return bodyOf(get(path, "*/*"));
+        return requireOkBody(get(path, "*/*"));
     }
 
     JsonNode actuator(String path) throws IOException, InterruptedException {
-        return JsonMapper.shared().readTree(bodyOf(get("/actuator/" + path, "application/json")));
+        return JsonMapper.shared().readTree(requireOkBody(get("/actuator/" + path, "application/json")));
     }
 
     String post(String path) throws IOException, InterruptedException {
-        return bodyOf(send(request(path).POST(BodyPublishers.noBody())));
+        return requireOkBody(send(request(path).POST(BodyPublishers.noBody())));
     }
 
     void releaseLock(Map<String, String> arguments) throws IOException, InterruptedException {
-        bodyOf(send(request("/actuator/lockrelease")
+        requireOkBody(send(request("/actuator/lockrelease")
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(arguments)))));
     }
@@ -125,7 +125,7 @@ final class Instance implements AutoCloseable {
         return CLIENT.send(request.build(), BodyHandlers.ofString());
     }
 
-    private String bodyOf(HttpResponse<String> response) {
+    private String requireOkBody(HttpResponse<String> response) {
         assertThat(response.statusCode())
                 .as("%s of %s: %s", response.uri(), name, response.body())
                 .isEqualTo(200);

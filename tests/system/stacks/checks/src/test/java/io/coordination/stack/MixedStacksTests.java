@@ -167,7 +167,7 @@ class MixedStacksTests {
             // The simple broker does not confirm a subscription
             eventually(() -> {
                 sender.publish("hello from " + first);
-                assertThat(listener.received()).contains("hello from " + first);
+                assertThat(listener.receivedFrames()).contains("hello from " + first);
             });
         }
     }

@@ -24,7 +24,7 @@ class SingleStackTests {
     }
 
     @Test
-    void unsupportedSpringBootIsRejectedInOneSentence() throws Exception {
+    void unsupportedSpringBootIsRejectedWithoutStackTrace() throws Exception {
         try (Instance instance = startSmallApplication("unsupported", Stack.UNSUPPORTED.runtime().stream())) {
             assertThat(instance.awaitExit())
                     .containsOnlyOnce("needs Spring Boot 3.5 to 4.2, but this application runs on 3.4.")
@@ -35,7 +35,7 @@ class SingleStackTests {
     @Test
     void springBoot3UsesItsOwnMapperDespiteJackson3() throws Exception {
         Stream<Path> jackson3 =
-                Stack.NEWEST.runtime().stream().filter(jar -> isNamed(jar, "jackson-(core|databind)-3"));
+                Stack.NEWEST.runtime().stream().filter(jar -> hasNamePrefix(jar, "jackson-(core|databind)-3"));
 
         try (Instance instance =
                 startSmallApplication("both", Stream.concat(Stack.OLDEST.runtime().stream(), jackson3))) {
@@ -49,8 +49,8 @@ class SingleStackTests {
     @Test
     void jackson2NeedsNeitherABeanNorItsModules() throws Exception {
         // Spring Boot's own WebSocket support requires the mapper bean
-        String missing = "spring-boot-(jackson2|websocket)|jackson-(datatype|module)";
-        try (Instance instance = startSmallApplication("databind", without(Stack.JACKSON2, missing))) {
+        String excludedJars = "spring-boot-(jackson2|websocket)|jackson-(datatype|module)";
+        try (Instance instance = startSmallApplication("databind", classPathWithout(Stack.JACKSON2, excludedJars))) {
             instance.awaitStart();
 
             assertThat(instance.get("/payload")).isEqualTo("{\"rowNumber\":7}");
@@ -64,7 +64,7 @@ class SingleStackTests {
 
     @Test
     void pageReportsMissingJackson() throws Exception {
-        try (Instance instance = startSmallApplication("none", without(Stack.NEWEST, ".*jackson"))) {
+        try (Instance instance = startSmallApplication("none", classPathWithout(Stack.NEWEST, ".*jackson"))) {
             instance.awaitStart();
 
             HttpResponse<String> page = instance.get("/actuator/coordinationpage", "text/html,*/*;q=0.8");
@@ -76,15 +76,15 @@ class SingleStackTests {
     }
 
     private static Instance startSmallApplication(String name, Stream<Path> classPath) throws IOException {
-        Stream<Path> h2 = Stack.NEWEST.test().stream().filter(jar -> isNamed(jar, "h2-"));
+        Stream<Path> h2 = Stack.NEWEST.test().stream().filter(jar -> hasNamePrefix(jar, "h2-"));
         return new Instance(name, Stream.concat(classPath, h2).toList(), "small.SmallApplication", List.of());
     }
 
-    private static Stream<Path> without(Stack stack, String jars) {
-        return stack.runtime().stream().filter(jar -> !isNamed(jar, jars));
+    private static Stream<Path> classPathWithout(Stack stack, String jars) {
+        return stack.runtime().stream().filter(jar -> !hasNamePrefix(jar, jars));
     }
 
-    private static boolean isNamed(Path jar, String prefixPattern) {
+    private static boolean hasNamePrefix(Path jar, String prefixPattern) {
         return jar.getFileName().toString().matches("(" + prefixPattern + ").*");
     }
 }

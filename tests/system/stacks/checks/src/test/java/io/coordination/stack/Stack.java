@@ -21,7 +21,7 @@ enum Stack {
     JACKSON2,
     NEWEST;
 
-    private static final Map<Path, Path> JARS = new ConcurrentHashMap<>();
+    private static final Map<Path, Path> JARS_BY_DIRECTORY = new ConcurrentHashMap<>();
 
     /** Returns the name in lower case, which is also the node id of the stack's shop. */
     @Override
@@ -51,7 +51,7 @@ enum Stack {
                             .strip()
                             .split(File.pathSeparator))
                     .map(Path::of)
-                    .map(library -> Files.isDirectory(library) ? JARS.computeIfAbsent(library, Stack::pack) : library);
+                    .map(library -> Files.isDirectory(library) ? JARS_BY_DIRECTORY.computeIfAbsent(library, Stack::packJar) : library);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -61,7 +61,7 @@ enum Stack {
      * Packs a classes directory into a jar, because {@code mvn test} resolves the project's modules to
      * {@code target/classes} instead of jars.
      */
-    private static Path pack(Path classes) {
+    private static Path packJar(Path classes) {
         Path jar = Path.of("target", classes.getParent().getParent().getFileName() + ".jar");
         int status = ToolProvider.findFirst("jar")
                 .orElseThrow()

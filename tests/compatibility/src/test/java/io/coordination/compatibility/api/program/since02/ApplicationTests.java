@@ -139,16 +139,16 @@ class ApplicationTests {
     @Test
     void operatorRedeliversDeadLetter() {
         List<Object> audit = new ArrayList<>();
-        KeptDeadLetters kept = beans.getBean(KeptDeadLetters.class);
+        KeptDeadLetters keptDeadLetters = beans.getBean(KeptDeadLetters.class);
         beans.getBean(CrossInstanceSynchronizer.class).publish("orders", "17");
-        awaitWithTimeout().until(() -> kept.letters().size() == 1);
+        awaitWithTimeout().until(() -> keptDeadLetters.letters().size() == 1);
 
-        DeadLettersEndpoint.GivenAgain answer =
-                new DeadLettersEndpoint(kept, audit::add).giveAgain("shipping", null, OPERATOR);
+        DeadLettersEndpoint.GivenAgain result =
+                new DeadLettersEndpoint(keptDeadLetters, audit::add).giveAgain("shipping", null, OPERATOR);
         Operator.of(OPERATOR).audit(audit::add, "SHIFT_ENDED", Map.of());
 
-        assertThat(answer).isEqualTo(new DeadLettersEndpoint.GivenAgain(1, answer.outcome()));
-        assertThat(answer.given()).isOne();
+        assertThat(result).isEqualTo(new DeadLettersEndpoint.GivenAgain(1, result.outcome()));
+        assertThat(result.given()).isOne();
         awaitWithTimeout()
                 .untilAsserted(
                         () -> assertThat(beans.getBean(Shop.class).attempts).containsExactly("17", "17"));

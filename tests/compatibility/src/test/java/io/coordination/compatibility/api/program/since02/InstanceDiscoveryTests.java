@@ -57,8 +57,8 @@ import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 /** Tests instances that discover each other and link, without auto-configuration. */
 class InstanceDiscoveryTests {
 
-    private static final ProcessId ONE = new ProcessId("one", 1);
-    private static final ProcessId TWO = new ProcessId("two", 1);
+    private static final ProcessId FIRST_PROCESS = new ProcessId("one", 1);
+    private static final ProcessId SECOND_PROCESS = new ProcessId("two", 1);
     private static final Destination NEWS = new Destination("news");
 
     private final VirtualTime time = new VirtualTime();
@@ -71,7 +71,7 @@ class InstanceDiscoveryTests {
                 .generateUniqueName(true)
                 .addScripts(LockTable.SCRIPT, MailboxTable.SCRIPT)
                 .build();
-        List<Discovery> instances = List.of(instance(ONE, database), instance(TWO, database));
+        List<Discovery> instances = List.of(instance(FIRST_PROCESS, database), instance(SECOND_PROCESS, database));
 
         instances.forEach(instance -> {
             instance.channel().start();
@@ -81,7 +81,7 @@ class InstanceDiscoveryTests {
 
         Discovery firstInstance = instances.get(0);
         Member secondInstance = firstInstance.channel().members().get(0);
-        assertThat(secondInstance.linked()).isEqualTo(TWO);
+        assertThat(secondInstance.linked()).isEqualTo(SECOND_PROCESS);
         assertThat(secondInstance)
                 .isEqualTo(new Member(
                         secondInstance.node(),
@@ -117,9 +117,9 @@ class InstanceDiscoveryTests {
 
     @Test
     void channelLinksWithGivenContacts() {
-        PeerChannel firstInstance = channel(ONE);
-        PeerChannel secondInstance = channel(TWO);
-        List<String> receivedTexts = new ArrayList<>();
+        PeerChannel firstInstance = createChannel(FIRST_PROCESS);
+        PeerChannel secondInstance = createChannel(SECOND_PROCESS);
+        List<String> receivedMessages = new ArrayList<>();
         secondInstance.receive(NEWS, new Channel.BulkReceiver() {
             @Override
             public void received(
@@ -129,34 +129,34 @@ class InstanceDiscoveryTests {
 
             @Override
             public void received(ProcessId from, Body body) {
-                receivedTexts.add(new String(body.bytes(), UTF_8));
+                receivedMessages.add(new String(body.bytes(), UTF_8));
             }
         });
-        SharedWakeUps senderWakeUps = SharedWakeUps.partial(ONE);
-        SharedWakeUps receiverWakeUps = SharedWakeUps.partial(TWO);
+        SharedWakeUps senderWakeUps = SharedWakeUps.partial(FIRST_PROCESS);
+        SharedWakeUps receiverWakeUps = SharedWakeUps.partial(SECOND_PROCESS);
         senderWakeUps.useLinks(firstInstance);
         receiverWakeUps.useLinks(secondInstance);
-        receiverWakeUps.subscribe(resource -> receivedTexts.add(resource.name()));
+        receiverWakeUps.subscribe(resource -> receivedMessages.add(resource.name()));
         firstInstance.start();
         secondInstance.start();
         Contact contact =
-                new Contact(TWO, List.of(InMemoryNetwork.address("two")), Secret.of("a secret for tests only"));
+                new Contact(SECOND_PROCESS, List.of(InMemoryNetwork.address("two")), Secret.of("a secret for tests only"));
         firstInstance.discovered(List.of(new Contact(contact.process(), contact.addresses(), contact.secret())));
-        secondInstance.discovered(List.of(new Contact(ONE, List.of(InMemoryNetwork.address("one")), contact.secret())));
+        secondInstance.discovered(List.of(new Contact(FIRST_PROCESS, List.of(InMemoryNetwork.address("one")), contact.secret())));
         time.advance(Duration.ofSeconds(5));
 
         firstInstance.send("two", Lane.DATA, NEWS, Body.of("sold".getBytes(UTF_8)));
         senderWakeUps.free(Resource.named("seat"));
         time.advance(Duration.ofSeconds(1));
 
-        assertThat(receivedTexts).containsExactlyInAnyOrder("sold", "seat");
+        assertThat(receivedMessages).containsExactlyInAnyOrder("sold", "seat");
         assertThat(((Channel) firstInstance).discovers()).isTrue();
         firstInstance.disconnect("it is moving.");
         time.advance(Duration.ofSeconds(5));
         assertThat(firstInstance.counts().opened()).isGreaterThan(1);
     }
 
-    private PeerChannel channel(ProcessId self) {
+    private PeerChannel createChannel(ProcessId self) {
         return new PeerChannelBuilder(self, network.transport(self.nodeId()), time, time)
                 .discovering(() -> {})
                 .build();

@@ -38,11 +38,11 @@ class LocksTests {
     private static final Resource SEAT = Resource.named("seat");
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final AtomicInteger decorated = new AtomicInteger();
+    private final AtomicInteger decoratorCalls = new AtomicInteger();
     private final DistributedLockManager locks = new LockManagerBuilder()
             .nodeId("shop-a")
             .decorator(callback -> {
-                decorated.incrementAndGet();
+                decoratorCalls.incrementAndGet();
                 return callback;
             })
             .build();
@@ -63,7 +63,7 @@ class LocksTests {
         assertThat(holder.holds()).isTrue();
         LockStatus status = locks.status(SEAT).orElseThrow();
         assertThat(status).isEqualTo(new LockStatus(SEAT, status.held(), 0, null, status.elsewhere()));
-        assertThat(decorated).hasPositiveValue();
+        assertThat(decoratorCalls).hasPositiveValue();
         CompletableFuture<?> idle = locks.whenIdle();
         assertThat(idle).isNotDone();
         lease.close();
@@ -82,10 +82,10 @@ class LocksTests {
     }
 
     @Test
-    void shedLockTakesLeases() {
+    void shedLockProviderAcquiresLeases() {
         CoordinationLockProvider provider = new CoordinationLockProvider(locks);
 
-        SimpleLock lock = provider.lock(job()).orElseThrow();
+        SimpleLock lock = provider.lock(invoicesLockConfiguration()).orElseThrow();
 
         assertThat(provider.lease("invoices").map(Lease::resource)).contains(Resource.named("invoices"));
         lock.unlock();
@@ -94,22 +94,22 @@ class LocksTests {
 
     @Test
     void sideBySideProviderAcquiresBothLocks() {
-        LockProvider former = configuration -> Optional.of(() -> {});
+        LockProvider legacyProvider = configuration -> Optional.of(() -> {});
         var sideBySide =
-                (LockProvider) new SideBySide(() -> locks).postProcessAfterInitialization(former, "lockProvider");
+                (LockProvider) new SideBySide(() -> locks).postProcessAfterInitialization(legacyProvider, "lockProvider");
 
-        SimpleLock lock = sideBySide.lock(job()).orElseThrow();
+        SimpleLock lock = sideBySide.lock(invoicesLockConfiguration()).orElseThrow();
 
         assertThat(locks.status(Resource.named("invoices"))).isPresent();
         lock.unlock();
     }
 
-    private static LockConfiguration job() {
+    private static LockConfiguration invoicesLockConfiguration() {
         return new LockConfiguration(Instant.now(), "invoices", HOUR, Duration.ZERO);
     }
 
     @Test
-    void springIntegrationTakesLeases() {
+    void springIntegrationRegistryAcquiresLeases() {
         CoordinationLockRegistry registry = new CoordinationLockRegistry(locks, "orders");
         Lock lock = registry.obtain("17");
 
@@ -123,12 +123,12 @@ class LocksTests {
 
     @Test
     void callbacksRunOnApplicationThreads() {
-        ExecutorService threads = Executors.newSingleThreadExecutor(task -> new Thread(task, "callbacks"));
+        ExecutorService executor = Executors.newSingleThreadExecutor(task -> new Thread(task, "callbacks"));
 
-        assertThat(CompletableFuture.supplyAsync(() -> Thread.currentThread().getName(), Callbacks.on(threads)))
+        assertThat(CompletableFuture.supplyAsync(() -> Thread.currentThread().getName(), Callbacks.on(executor)))
                 .succeedsWithin(Shop.TIMEOUT)
                 .isEqualTo("callbacks");
-        threads.shutdown();
+        executor.shutdown();
     }
 
     @Test

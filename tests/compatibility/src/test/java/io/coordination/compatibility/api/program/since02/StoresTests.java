@@ -76,7 +76,7 @@ class StoresTests {
             .generateUniqueName(true)
             .addScripts(FenceTable.SCRIPT, InboxTable.SCRIPT, LockTable.SCRIPT, StateTable.SCRIPT)
             .build();
-    private final JdbcTransactionManager transactions = new JdbcTransactionManager(database);
+    private final JdbcTransactionManager transactionManager = new JdbcTransactionManager(database);
 
     @AfterEach
     void close() {
@@ -87,21 +87,21 @@ class StoresTests {
     void polledDatabaseWakesWaiter() throws Exception {
         LockTable table = new LockTable(LockTable.DEFAULT_NAME, "shop");
         SharedWakeUps wakeUps = SharedWakeUps.partial(SELF);
-        JdbcLeaseStore rows =
+        JdbcLeaseStore jdbcStore =
                 new JdbcLeaseStore(database, new LockTable(table.name(), table.application()), TIMEOUT, wakeUps);
         List<Resource> woken = new CopyOnWriteArrayList<>();
         wakeUps.subscribe(woken::add);
-        PolledLeaseStore.Look freeLockQuery = rows::free;
+        PolledLeaseStore.Look freeLockQuery = jdbcStore::free;
 
-        try (SystemScheduler timer = new SystemScheduler(time);
-                PolledLeaseStore polled = new PolledLeaseStore(rows, freeLockQuery, wakeUps, "poll", time, timer);
-                ThreadedLeaseStore threaded = new ThreadedLeaseStore(polled, "rows", TIMEOUT, time, timer)) {
+        try (SystemScheduler scheduler = new SystemScheduler(time);
+                PolledLeaseStore polled = new PolledLeaseStore(jdbcStore, freeLockQuery, wakeUps, "poll", time, scheduler);
+                ThreadedLeaseStore threaded = new ThreadedLeaseStore(polled, "rows", TIMEOUT, time, scheduler)) {
             BlockingLeaseStore store = polled;
             store.acquire(request(1));
             assertThat(store.reacquire(request(1).ticket(), request(2))).isNotNull();
             assertThat(store.acquire(request(3))).isInstanceOf(AcquireAnswer.Busy.class);
             assertThat(freeLockQuery.free(List.of(SEAT))).isEmpty();
-            rows.release(SEAT, request(2).ticket());
+            jdbcStore.release(SEAT, request(2).ticket());
 
             awaitWithTimeout().until(() -> woken.contains(SEAT));
             assertThat(store.warning()).isNull();
@@ -117,17 +117,17 @@ class StoresTests {
 
     @Test
     void guardAndInboxUseTransactionsDataSource() throws Exception {
-        FenceTable fences = new FenceTable(FenceTable.DEFAULT_NAME, "shop");
-        JdbcFencingGuard guard = new JdbcFencingGuard(List.of(database), fences);
-        Inbox inbox = new JdbcInbox(List.of(database), transactions, "shop-a", new InboxTable(InboxTable.DEFAULT_NAME));
+        FenceTable fenceTable = new FenceTable(FenceTable.DEFAULT_NAME, "shop");
+        JdbcFencingGuard guard = new JdbcFencingGuard(List.of(database), fenceTable);
+        Inbox inbox = new JdbcInbox(List.of(database), transactionManager, "shop-a", new InboxTable(InboxTable.DEFAULT_NAME));
 
-        ProcessId durable = new ProcessId("shop-b", 1L << 62);
+        ProcessId durableSender = new ProcessId("shop-b", 1L << 62);
 
-        inbox.handleOnce("board", new MessageId(durable, 1), () -> guard.check(SEAT, new FencingToken(7)));
+        inbox.handleOnce("board", new MessageId(durableSender, 1), () -> guard.check(SEAT, new FencingToken(7)));
 
-        assertThat(inbox.senders()).containsExactly(durable);
+        assertThat(inbox.senders()).containsExactly(durableSender);
         assertThat(new JdbcTemplate(database).queryForList("select application from coordination_fence", String.class))
-                .containsExactly(fences.application());
+                .containsExactly(fenceTable.application());
     }
 
     @Test
@@ -135,7 +135,7 @@ class StoresTests {
         StateTable table = new StateTable(StateTable.DEFAULT_NAME, "shop");
         SharedStateStore store = new JdbcStateStore(database, new StateTable(table.name(), table.application()));
         List<String> log = new CopyOnWriteArrayList<>();
-        transactions.addListener(new EndedTransactions());
+        transactionManager.addListener(new EndedTransactions());
         StateObserver observer = new StateObserver() {
             @Override
             public void changed(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition) {
@@ -155,7 +155,7 @@ class StoresTests {
                 .transactions(new SpringTransactions())
                 .observer(observer)
                 .build()) {
-            new TransactionTemplate(transactions).executeWithoutResult(status -> {
+            new TransactionTemplate(transactionManager).executeWithoutResult(status -> {
                 assertThatCode(() -> new SharedStates(managers, store)
                                 .of(orders, "17")
                                 .fire("pay")

@@ -65,7 +65,7 @@ class TransactionsTests {
 
     @Test
     void messagesAreSentOnCommitAndDeadLettersAreKept() {
-        KeptDeadLetters kept = new KeptDeadLetters(10);
+        KeptDeadLetters keptDeadLetters = new KeptDeadLetters(10);
         try (DistributedLockManager locks =
                         new LockManagerBuilder().process(SELF).build();
                 CrossInstanceSynchronizer messages = new SynchronizerBuilder(SELF, new PlainPayloadCodec())
@@ -79,7 +79,7 @@ class TransactionsTests {
                                         Publishing.DURABLE),
                                 new SpringTransactions())
                         .outbox(outbox, locks)
-                        .keepDeadLetters(kept)
+                        .keepDeadLetters(keptDeadLetters)
                         .build()) {
             messages.subscribe(Subscriber.of("sales", String.class, message -> {
                         log.add(message.payload());
@@ -88,13 +88,13 @@ class TransactionsTests {
                     .withOptions(SubscriberOptions.defaults().withAttempts(1)));
             messages.start();
 
-            CompletionStage<MessageId> undone = transaction.execute(status -> {
+            CompletionStage<MessageId> rolledBackPublish = transaction.execute(status -> {
                 status.setRollbackOnly();
                 return messages.publish("seats", "A-12");
             });
             transaction.executeWithoutResult(status -> messages.publish("sales", "A-13"));
 
-            assertThat(undone)
+            assertThat(rolledBackPublish)
                     .failsWithin(TIMEOUT)
                     .withThrowableThat()
                     .havingCause()
@@ -102,8 +102,8 @@ class TransactionsTests {
                             MessageRefusedException.class,
                             refused ->
                                     assertThat(refused.reason()).isEqualTo(MessageRefusedException.Reason.ROLLED_BACK));
-            awaitWithTimeout().until(() -> kept.letters().size() == 1);
-            assertThat(kept.giveAgain(kept.letters().get(0))).succeedsWithin(TIMEOUT);
+            awaitWithTimeout().until(() -> keptDeadLetters.letters().size() == 1);
+            assertThat(keptDeadLetters.giveAgain(keptDeadLetters.letters().get(0))).succeedsWithin(TIMEOUT);
             assertThat(log).containsExactly("A-13", "A-13");
             assertThat(messages.tryPublish("news", "closed")).isTrue();
             assertThat(messages.finish()).succeedsWithin(TIMEOUT);
@@ -128,9 +128,9 @@ class TransactionsTests {
 
     @Test
     void callbacksRunAfterTransactionCompletes() {
-        SpringTransactions spring = new SpringTransactions(dataSource -> true);
+        SpringTransactions springTransactions = new SpringTransactions(dataSource -> true);
         Transactions transactions =
-                spring.of("17", Operation.of("ship", context -> "")).transactions();
+                springTransactions.of("17", Operation.of("ship", context -> "")).transactions();
 
         transaction.executeWithoutResult(status -> {
             transactions.join(

@@ -24,37 +24,37 @@ final class ActuatorPage {
     private final ChromeDriver browser = BrowserExtension.chromium().driver();
 
     ActuatorPage() {
-        leave();
+        navigateAway();
         new BrowserLog(browser).drainErrors();
-        screen(1366, 950, "light");
+        emulateScreen(1366, 950, "light");
     }
 
-    static ConditionFactory soon() {
+    static ConditionFactory awaitPage() {
         return await().atMost(Duration.ofSeconds(60));
     }
 
     void open(ApplicationContext instance) {
-        Environment settings = instance.getEnvironment();
+        Environment environment = instance.getEnvironment();
         browser.get("http://127.0.0.1:"
-                + settings.getProperty("local.management.port", settings.getRequiredProperty("local.server.port"))
-                + settings.getProperty("management.server.base-path", "")
+                + environment.getProperty("local.management.port", environment.getRequiredProperty("local.server.port"))
+                + environment.getProperty("management.server.base-path", "")
                 + "/actuator/coordinationpage");
     }
 
     /** Navigates away from the page. Must be called before the instance stops, or the next refresh fails. */
-    void leave() {
+    void navigateAway() {
         browser.get("about:blank");
     }
 
     /** Resets the shared browser, and fails if it has logged an error. */
     void close() {
-        leave();
+        navigateAway();
         browser.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
         browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of());
         assertThat(new BrowserLog(browser).drainErrors()).isEmpty();
     }
 
-    void screen(int width, int height, String scheme) {
+    void emulateScreen(int width, int height, String scheme) {
         browser.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
@@ -67,7 +67,7 @@ final class ActuatorPage {
      * Refreshes the page until the visible text of the element matches the pattern. Line breaks are treated as spaces.
      */
     void awaitText(String id, String pattern) {
-        soon().untilAsserted(() -> {
+        awaitPage().untilAsserted(() -> {
             script("return document.getElementById('search').onchange()");
             assertThat(text(id)).containsPattern(pattern);
         });
@@ -89,7 +89,7 @@ final class ActuatorPage {
      * Uses the keyboard to press the first button in the element and confirm the dialog. The dialog's focus must start
      * on "Cancel".
      */
-    void act(String idAndSelector) {
+    void clickAndConfirm(String idAndSelector) {
         find("#" + idAndSelector + " button").sendKeys(Keys.ENTER);
         assertThat(browser.switchTo().activeElement().getText()).isEqualTo("Cancel");
         browser.switchTo().activeElement().sendKeys(Keys.TAB);
@@ -100,7 +100,7 @@ final class ActuatorPage {
         return browser.executeScript(script);
     }
 
-    void picture(String name) throws IOException {
+    void saveScreenshot(String name) throws IOException {
         Files.write(Path.of("target", name + ".png"), browser.getScreenshotAs(OutputType.BYTES));
     }
 }

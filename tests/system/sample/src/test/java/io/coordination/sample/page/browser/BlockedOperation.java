@@ -9,18 +9,18 @@ import java.util.concurrent.CompletableFuture;
 /** An operation that runs until it is closed, and a second operation that is queued behind it. */
 final class BlockedOperation implements AutoCloseable {
 
-    private final CompletableFuture<String> end = new CompletableFuture<>();
+    private final CompletableFuture<String> completion = new CompletableFuture<>();
     private final List<OperationHandle<?>> handles;
 
-    BlockedOperation(AtomicOperationExecutor operations) {
-        Operation<String> held =
-                Operation.ofAsync("purchase", context -> end).withKey("held").withTimeout(null);
-        handles = List.of(operations.submit(held), operations.submit(held));
+    BlockedOperation(AtomicOperationExecutor executor) {
+        Operation<String> blocking =
+                Operation.ofAsync("purchase", context -> completion).withKey("held").withTimeout(null);
+        handles = List.of(executor.submit(blocking), executor.submit(blocking));
     }
 
     @Override
     public void close() {
-        end.complete("done");
+        completion.complete("done");
         handles.forEach(operation -> operation.settled().join());
     }
 }

@@ -34,7 +34,7 @@ final class BrowserExtension implements TestInstancePreConstructCallback, AfterE
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == Page.class;
+        return parameter.getParameter().getType() == BoxOfficePage.class;
     }
 
     @Override
@@ -42,7 +42,7 @@ final class BrowserExtension implements TestInstancePreConstructCallback, AfterE
         String port = SpringExtension.getApplicationContext(context)
                 .getEnvironment()
                 .getRequiredProperty("local.server.port");
-        return Page.open(chromium().driver(), "http://127.0.0.1:" + port + "/");
+        return BoxOfficePage.open(chromium().driver(), "http://127.0.0.1:" + port + "/");
     }
 
     static synchronized Chromium chromium() {

@@ -20,16 +20,16 @@ record BrowserLog(ChromeDriver driver) {
         Stream<String> console = entries(LogType.BROWSER)
                 .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
                 .map(LogEntry::getMessage);
-        return Stream.concat(console, requests().filter(Request::failed).map(Request::toString))
+        return Stream.concat(console, drainRequests().filter(Request::hasFailed).map(Request::toString))
                 .distinct()
                 .toList();
     }
 
     /** Returns and clears the requests that have completed or failed since the last call. */
-    Stream<Request> requests() {
+    Stream<Request> drainRequests() {
         return entries(LogType.PERFORMANCE)
                 .map(entry -> JSON.readTree(entry.getMessage()).path("message"))
-                .flatMap(BrowserLog::request);
+                .flatMap(BrowserLog::parseRequest);
     }
 
     private Stream<LogEntry> entries(String type) {
@@ -40,7 +40,7 @@ record BrowserLog(ChromeDriver driver) {
      * Converts a performance log message to a request, if it describes one. A request that is cancelled by leaving the
      * page does not count as failed.
      */
-    private static Stream<Request> request(JsonNode message) {
+    private static Stream<Request> parseRequest(JsonNode message) {
         JsonNode params = message.path("params");
         return switch (message.path("method").asString()) {
             case "Network.responseReceived" -> {
@@ -63,7 +63,7 @@ record BrowserLog(ChromeDriver driver) {
     /** A completed request. Without a response, the status is 0 and {@code failure} has the reason. */
     record Request(String url, int status, String failure) {
 
-        boolean failed() {
+        boolean hasFailed() {
             return status == 0 || status >= 400;
         }
     }

@@ -9,35 +9,35 @@ import io.coordination.operation.AtomicOperationExecutor;
 final class BusyPage implements AutoCloseable {
 
     /** Positions among the 96 seats. No other test uses the last four. */
-    private static final int FAILING = 92;
+    private static final int FAILING_SEAT_INDEX = 92;
 
-    private static final int SOLD = 93;
-    private static final int RESERVED = 94;
-    private static final int LOCKED = 95;
+    private static final int SOLD_SEAT_INDEX = 93;
+    private static final int RESERVED_SEAT_INDEX = 94;
+    private static final int LOCKED_SEAT_INDEX = 95;
 
-    private final String failingSeat;
-    private final HeldSeat held;
+    private final String failingSeatSelector;
+    private final HeldSeat heldSeat;
     private final BlockedOperation operation;
 
     BusyPage(BoxOfficeApi api, DistributedLockManager locks, AtomicOperationExecutor operations) {
         api.ensureRush(false);
         api.ensureRush(true);
-        api.post("/api/seats/" + api.eveningSeatId(SOLD) + "/purchase?buyer=ada");
-        api.post("/api/seats/" + api.eveningSeatId(RESERVED) + "/reservation?buyer=ada");
-        failingSeat = "#seat-" + api.eveningSeatId(FAILING);
-        held = new HeldSeat(locks, api.eveningSeatId(LOCKED), 2);
+        api.post("/api/seats/" + api.eveningSeatId(SOLD_SEAT_INDEX) + "/purchase?buyer=ada");
+        api.post("/api/seats/" + api.eveningSeatId(RESERVED_SEAT_INDEX) + "/reservation?buyer=ada");
+        failingSeatSelector = "#seat-" + api.eveningSeatId(FAILING_SEAT_INDEX);
+        heldSeat = new HeldSeat(locks, api.eveningSeatId(LOCKED_SEAT_INDEX), 2);
         operation = new BlockedOperation(operations);
     }
 
     /** Makes a failing purchase on the page, and waits until all parts of the page are filled. */
-    void awaitOn(Page page) {
+    void awaitFilled(BoxOfficePage page) {
         // Use a script, because a real click would move the starting point of the Tab key
         page.script("""
                 document.getElementById('fault').value = 'OUT_OF_PAPER';
                 [arguments[0], '#buy'].forEach((css) => document.querySelector(css).click());
-                """, failingSeat);
+                """, failingSeatSelector);
         page.eventually().untilAsserted(() -> {
-            assertThat(page.lock(held.title())).contains("2 waiting");
+            assertThat(page.lockText(heldSeat.title())).contains("2 waiting");
             assertThat(page.count(".facts")).isEqualTo(2);
             assertThat(page.count("#evening [data-status=SOLD]")).isPositive();
             assertThat(page.count("#evening [data-status=RESERVED]")).isPositive();
@@ -48,12 +48,12 @@ final class BusyPage implements AutoCloseable {
             assertThat(page.text("#recent")).contains("succeeded", "charge, reserve");
             assertThat(page.text("#news")).contains("reserved", "free again");
         });
-        page.expectRefusals("/purchase?");
+        page.expectFailedRequests("/purchase?");
     }
 
     @Override
     public void close() {
         operation.close();
-        held.close();
+        heldSeat.close();
     }
 }

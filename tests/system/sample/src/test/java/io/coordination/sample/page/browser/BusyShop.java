@@ -1,6 +1,6 @@
 package io.coordination.sample.page.browser;
 
-import static io.coordination.sample.page.browser.ActuatorPage.soon;
+import static io.coordination.sample.page.browser.ActuatorPage.awaitPage;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coordination.annotation.SchedulerLock;
@@ -34,8 +34,8 @@ final class BusyShop implements AutoCloseable {
     private static final LockOptions LONG_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ofMinutes(5));
 
     private final List<ConfigurableApplicationContext> instances;
-    private final ExecutorService threads = Executors.newCachedThreadPool(new CustomizableThreadFactory("http-"));
-    private final CompletableFuture<String> end = new CompletableFuture<>();
+    private final ExecutorService executor = Executors.newCachedThreadPool(new CustomizableThreadFactory("http-"));
+    private final CompletableFuture<String> shutdown = new CompletableFuture<>();
 
     @EnableScheduling
     static class Jobs {
@@ -48,15 +48,15 @@ final class BusyShop implements AutoCloseable {
         public void report() {}
     }
 
-    BusyShop(Class<?>... moreBeans) {
+    BusyShop(Class<?>... extraBeans) {
         instances = Stream.of("web-1", "web-2", "web-3")
-                .map(node -> start(node, moreBeans))
+                .map(node -> start(node, extraBeans))
                 .toList();
     }
 
-    private static ConfigurableApplicationContext start(String node, Class<?>... moreBeans) {
+    private static ConfigurableApplicationContext start(String node, Class<?>... extraBeans) {
         return new SpringApplicationBuilder(Shop.class, Shop.Refunds.class, Tickets.class, Jobs.class)
-                .sources(moreBeans)
+                .sources(extraBeans)
                 .properties(
                         "spring.config.name=shop",
                         "spring.sql.init.mode=never",
@@ -86,20 +86,20 @@ final class BusyShop implements AutoCloseable {
     }
 
     void inBackground(Callable<?> task) {
-        Future<?> unused = threads.submit(task);
+        Future<?> unused = executor.submit(task);
     }
 
     /** Makes the second instance hold the order's lock until the shop is closed, while the other two wait for it. */
-    void hang(String order) {
+    void holdOrderLock(String order) {
         inBackground(() -> charge(2, order));
-        soon().until(() -> locks(2).status(Resource.of("order", order))
+        awaitPage().until(() -> locks(2).status(Resource.of("order", order))
                 .map(LockStatus::held)
                 .isPresent());
         List.of(1, 3).forEach(number -> inBackground(() -> charge(number, order)));
     }
 
     private String charge(int number, String order) {
-        web(number).getBean(Payments.class).charge(order, end);
+        web(number).getBean(Payments.class).charge(order, shutdown);
         return order;
     }
 
@@ -107,7 +107,7 @@ final class BusyShop implements AutoCloseable {
     void exhaustPermits(String customer) {
         List.of(1, 2, 3)
                 .forEach(number -> inBackground(() -> locks(number)
-                        .call(Resource.of("export", customer), LONG_WAIT.withPermits(2), lease -> end.join())));
+                        .call(Resource.of("export", customer), LONG_WAIT.withPermits(2), lease -> shutdown.join())));
     }
 
     /**
@@ -117,14 +117,14 @@ final class BusyShop implements AutoCloseable {
     void queueOperations(String key) {
         for (int i = 0; i < 3; i++) {
             Object unused = web(1).getBean(AtomicOperationExecutor.class)
-                    .submit(Operation.of("import", context -> end.join())
+                    .submit(Operation.of("import", context -> shutdown.join())
                             .withKey(key)
                             .withTimeout(null));
         }
     }
 
     /** Produces a stuck operation and a stored dead letter. */
-    void failAtTheBank(String order) {
+    void simulateBankFailure(String order) {
         Payments.BANK_IS_DOWN.set(true);
         assertThatThrownBy(() -> web(1).getBean(Tickets.class).sell(order)).hasMessage("No paper");
         web(1).getBean(CrossInstanceSynchronizer.class).publish("refunds", order);
@@ -132,10 +132,10 @@ final class BusyShop implements AutoCloseable {
 
     @Override
     public void close() {
-        end.complete("done");
-        threads.shutdown();
+        shutdown.complete("done");
+        executor.shutdown();
         instances.forEach(ConfigurableApplicationContext::close);
         Payments.BANK_IS_DOWN.set(false);
-        Payments.DONE.clear();
+        Payments.COMPLETED_ACTIONS.clear();
     }
 }

@@ -37,17 +37,17 @@ import org.springframework.messaging.simp.user.SimpUserRegistry;
  */
 class ChatTests {
 
-    private static final int INSTANCES = Integer.getInteger("chat.instances", 3);
-    private static final List<ConfigurableApplicationContext> RUNNING = new CopyOnWriteArrayList<>();
+    private static final int INSTANCE_COUNT = Integer.getInteger("chat.instances", 3);
+    private static final List<ConfigurableApplicationContext> RUNNING_INSTANCES = new CopyOnWriteArrayList<>();
     private static Wire proxy;
 
     private final ChromeDriver browser = BrowserExtension.chromium().driver();
 
     @BeforeAll
     static void startAll() {
-        IntStream.range(0, INSTANCES).forEach(i -> RUNNING.add(start(i)));
+        IntStream.range(0, INSTANCE_COUNT).forEach(i -> RUNNING_INSTANCES.add(start(i)));
         AtomicInteger next = new AtomicInteger();
-        proxy = new Wire(0, () -> port(next.getAndIncrement() % RUNNING.size()));
+        proxy = new Wire(0, () -> port(next.getAndIncrement() % RUNNING_INSTANCES.size()));
     }
 
     private static ConfigurableApplicationContext start(int number) {
@@ -58,26 +58,26 @@ class ChatTests {
                         "spring.sql.init.mode=never",
                         "spring.datasource.url=jdbc:h2:mem:chat;DB_CLOSE_DELAY=-1",
                         "coordination.store=jdbc",
-                        "coordination.websocket.span-instances=" + (INSTANCES > 1),
+                        "coordination.websocket.span-instances=" + (INSTANCE_COUNT > 1),
                         "coordination.node-id=chat-" + number)
                 .run();
     }
 
     private static int port(int number) {
-        return RUNNING.get(number).getEnvironment().getRequiredProperty("local.server.port", Integer.class);
+        return RUNNING_INSTANCES.get(number).getEnvironment().getRequiredProperty("local.server.port", Integer.class);
     }
 
     @AfterAll
     static void stopAll() {
         proxy.close();
-        RUNNING.forEach(ConfigurableApplicationContext::close);
-        RUNNING.clear();
+        RUNNING_INSTANCES.forEach(ConfigurableApplicationContext::close);
+        RUNNING_INSTANCES.clear();
     }
 
     @AfterEach
     void closeWindows() {
         browser.executeScript("return Promise.all(windows.map((each) => each.deactivate()))");
-        RUNNING.forEach(instance -> eventually()
+        RUNNING_INSTANCES.forEach(instance -> eventually()
                 .until(() -> instance.getBean(SimpUserRegistry.class).getUserCount() == 0));
         // Discard the errors of connections that this test broke, so that they do not fail the next test
         browser.get("about:blank");
@@ -88,7 +88,7 @@ class ChatTests {
         return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(20));
     }
 
-    private void open(String destination, Map<String, String> headers) {
+    private void openWindows(String destination, Map<String, String> headers) {
         browser.get("http://127.0.0.1:" + port(0) + "/webjars/stomp__stompjs/7.2.1/bundles/stomp.umd.min.js");
         browser.executeScript("""
                 (0, eval)(document.body.textContent);
@@ -104,7 +104,7 @@ class ChatTests {
                   return client;
                 });
                 """, "ws://127.0.0.1:" + proxy.port() + "/stomp", destination, headers);
-        RUNNING.forEach(instance -> eventually()
+        RUNNING_INSTANCES.forEach(instance -> eventually()
                 .until(() -> instance.getBean(SimpUserRegistry.class)
                                 .findSubscriptions(subscription ->
                                         subscription.getDestination().equals("/topic/marks"))
@@ -131,7 +131,7 @@ class ChatTests {
                 "windows[0].publish({ destination: arguments[0], body: arguments[1] })", destination, body);
     }
 
-    private List<Object> received(String frameExpression) {
+    private List<Object> receivedFrames(String frameExpression) {
         awaitDelivery();
         return List.copyOf((List<?>) browser.executeScript(
                 "return windows.map((each) => each.received.map((frame) => " + frameExpression + ").join())"));
@@ -154,10 +154,10 @@ class ChatTests {
             destination of the links,   /coordination/*,   /coordination/messages, ''
             """)
     void frameReachesExpectedWindows(String feature, String subscribed, String sentTo, String windows) {
-        open(subscribed, Map.of());
+        openWindows(subscribed, Map.of());
         send(sentTo, "hello");
         String frame = "hello at " + subscribed.replace("*", "1");
-        assertThat(received("frame.body + ' at ' + frame.headers.destination"))
+        assertThat(receivedFrames("frame.body + ' at ' + frame.headers.destination"))
                 .as(feature)
                 .isEqualTo(Stream.of("0", "1", "2")
                         .map(window -> windows.contains(window) ? frame : "")
@@ -166,62 +166,62 @@ class ChatTests {
 
     @Test
     void selectorsAndInterceptorsFilterFrames() {
-        open("/topic/staff", Map.of("selector", "headers.nativeHeaders['team'][0] == 'red'"));
-        for (var instance : RUNNING) {
+        openWindows("/topic/staff", Map.of("selector", "headers.nativeHeaders['team'][0] == 'red'"));
+        for (var instance : RUNNING_INSTANCES) {
             for (String team : List.of("red", "blue")) {
                 instance.getBean(SimpMessagingTemplate.class)
                         .convertAndSend("/topic/staff", List.of(1), Map.of("team", team));
             }
         }
-        assertThat(received("frame.headers.team + frame.body + frame.headers['content-type']"))
+        assertThat(receivedFrames("frame.headers.team + frame.body + frame.headers['content-type']"))
                 .containsExactly(
-                        "", "", String.join(",", Collections.nCopies(RUNNING.size(), "red[1]application/json")));
+                        "", "", String.join(",", Collections.nCopies(RUNNING_INSTANCES.size(), "red[1]application/json")));
     }
 
     @Test
     void smallAndLargeFramesKeepTheirOrder() {
-        open("/topic/sizes", Map.of());
+        openWindows("/topic/sizes", Map.of());
         List<Integer> sizes =
                 IntStream.range(0, 200).mapToObj(i -> i == 100 ? 200_000 : i).toList();
         sizes.forEach(size ->
-                RUNNING.get(0).getBean(SimpMessagingTemplate.class).convertAndSend("/topic/sizes", new byte[size]));
-        assertThat(received("frame.binaryBody.length"))
+                RUNNING_INSTANCES.get(0).getBean(SimpMessagingTemplate.class).convertAndSend("/topic/sizes", new byte[size]));
+        assertThat(receivedFrames("frame.binaryBody.length"))
                 .containsOnly(sizes.stream().map(String::valueOf).collect(Collectors.joining(",")));
     }
 
     @Test
     void usersAndSubscriptionsSpanInstances() {
-        open("/topic/news", Map.of());
-        for (var instance : RUNNING) {
+        openWindows("/topic/news", Map.of());
+        for (var instance : RUNNING_INSTANCES) {
             SimpUserRegistry users = instance.getBean(SimpUserRegistry.class);
             assertThat(users.getUsers()).extracting(SimpUser::getName).containsExactlyInAnyOrder("ada", "bob");
             assertThat(users.getUser("ada").getSessions()).hasSize(2);
         }
-        eventually().until(() -> forwarded("/topic/news") == RUNNING.size() - 1);
+        eventually().until(() -> countForwardedFrames("/topic/news") == RUNNING_INSTANCES.size() - 1);
         browser.executeScript("windows.forEach((each) => each.subscription.unsubscribe())");
-        eventually().until(() -> forwarded("/topic/news") == 0);
+        eventually().until(() -> countForwardedFrames("/topic/news") == 0);
     }
 
-    private static double forwarded(String destination) {
-        var sent = RUNNING.get(0)
+    private static double countForwardedFrames(String destination) {
+        var sent = RUNNING_INSTANCES.get(0)
                 .getBean(MeterRegistry.class)
                 .find("coordination.websocket.frames")
                 .tag("outcome", "sent")
                 .functionCounter();
         double before = sent == null ? 0 : sent.count();
-        RUNNING.get(0).getBean(SimpMessagingTemplate.class).convertAndSend(destination, "news");
+        RUNNING_INSTANCES.get(0).getBean(SimpMessagingTemplate.class).convertAndSend(destination, "news");
         return sent == null ? 0 : sent.count() - before;
     }
 
     @Test
     void windowsReconnectAfterRestart() {
-        open("/user/queue/notes", Map.of());
-        RUNNING.get(0).close();
-        RUNNING.set(0, start(0));
+        openWindows("/user/queue/notes", Map.of());
+        RUNNING_INSTANCES.get(0).close();
+        RUNNING_INSTANCES.set(0, start(0));
         awaitDelivery();
-        SimpUserRegistry users = RUNNING.get(0).getBean(SimpUserRegistry.class);
+        SimpUserRegistry users = RUNNING_INSTANCES.get(0).getBean(SimpUserRegistry.class);
         eventually().until(() -> users.findSubscriptions(subscription -> true).size() == 6);
-        RUNNING.get(0).getBean(SimpMessagingTemplate.class).convertAndSendToUser("ada", "/queue/notes", "back");
-        eventually().untilAsserted(() -> assertThat(received("frame.body")).containsExactly("back", "back", ""));
+        RUNNING_INSTANCES.get(0).getBean(SimpMessagingTemplate.class).convertAndSendToUser("ada", "/queue/notes", "back");
+        eventually().untilAsserted(() -> assertThat(receivedFrames("frame.body")).containsExactly("back", "back", ""));
     }
 }

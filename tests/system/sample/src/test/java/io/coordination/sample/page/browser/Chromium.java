@@ -22,11 +22,11 @@ final class Chromium implements AutoCloseable {
     private static final Logger CDP_VERSION_LOGGER = Logger.getLogger("org.openqa.selenium.devtools.CdpVersionFinder");
 
     /** Extends the request timeouts of the page, so that a busy machine does not fail the tests. */
-    private static final String EXTEND_TIMEOUTS =
+    private static final String EXTEND_TIMEOUTS_SCRIPT =
             "const timeout = AbortSignal.timeout; AbortSignal.timeout = (millis) => timeout.call(AbortSignal, 12 * millis);";
 
-    /** Lets a test delay responses: see {@link Page#whenUsable}. */
-    private static final String DELAY_RESPONSES = """
+    /** Lets a test delay responses: see {@link BoxOfficePage#runWhenEnabled}. */
+    private static final String DELAY_RESPONSES_SCRIPT = """
             const json = Response.prototype.json;
             Response.prototype.json = function () { return json.call(this).finally(() => window.responseGate); };""";
 
@@ -51,7 +51,7 @@ final class Chromium implements AutoCloseable {
             var driver = new ChromeDriver(service, options(profile).setBinary(browser));
             driver.executeCdpCommand(
                     "Page.addScriptToEvaluateOnNewDocument",
-                    Map.of("source", "{" + EXTEND_TIMEOUTS + DELAY_RESPONSES + "}"));
+                    Map.of("source", "{" + EXTEND_TIMEOUTS_SCRIPT + DELAY_RESPONSES_SCRIPT + "}"));
             return new Chromium(profile, driver);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

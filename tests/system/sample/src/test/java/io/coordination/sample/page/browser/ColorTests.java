@@ -29,13 +29,13 @@ class ColorTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
-    void allTextHasEnoughContrast(String scheme, Page page) {
-        page.colorScheme(scheme);
+    void allTextHasEnoughContrast(String scheme, BoxOfficePage page) {
+        page.setColorScheme(scheme);
         try (var busy = new BusyPage(new BoxOfficeApi(http), locks, operations)) {
-            busy.awaitOn(page);
+            busy.awaitFilled(page);
             page.click("#details");
 
-            List<Map<String, Object>> texts = page.run("colors.js", "showRareStates(); return texts()");
+            List<Map<String, Object>> texts = page.runWithScriptFile("colors.js", "showRareStates(); return texts()");
             assertThat(texts)
                     .extracting(text -> text.get("text"))
                     .contains(
@@ -57,12 +57,12 @@ class ColorTests {
     }
 
     @Test
-    void followsPreferredColorScheme(Page page) {
-        page.colorScheme("light");
+    void followsPreferredColorScheme(BoxOfficePage page) {
+        page.setColorScheme("light");
         assertThat(luminance(page, "backgroundColor")).isGreaterThan(0.7);
         assertThat(luminance(page, "color")).isLessThan(0.1);
 
-        page.colorScheme("dark");
+        page.setColorScheme("dark");
         assertThat(luminance(page, "backgroundColor")).isLessThan(0.1);
         assertThat(luminance(page, "color")).isGreaterThan(0.7);
     }
@@ -71,8 +71,8 @@ class ColorTests {
         return ((Number) text.get("contrast")).doubleValue();
     }
 
-    private static double luminance(Page page, String property) {
-        Number luminance = page.run(
+    private static double luminance(BoxOfficePage page, String property) {
+        Number luminance = page.runWithScriptFile(
                 "colors.js", "return luminance(rgba(getComputedStyle(document.body)[arguments[0]]))", property);
         return luminance.doubleValue();
     }

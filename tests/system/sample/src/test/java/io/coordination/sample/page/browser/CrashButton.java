@@ -8,11 +8,11 @@ import java.util.List;
 /** Operates the page's crash button, for a test that runs each instance as a separate process. */
 public final class CrashButton implements AutoCloseable {
 
-    private final Page page;
+    private final BoxOfficePage page;
 
     /** Opens the page of an instance. */
     public CrashButton(URI instance) {
-        page = Page.open(BrowserExtension.chromium().driver(), "http://127.0.0.1:" + instance.getPort() + "/");
+        page = BoxOfficePage.open(BrowserExtension.chromium().driver(), "http://127.0.0.1:" + instance.getPort() + "/");
     }
 
     /** Crashes a purchase of the first seat, waits until the seat is free again, and returns the timeline. */
@@ -25,7 +25,7 @@ public final class CrashButton implements AutoCloseable {
                     .isEqualTo(1);
             assertThat(page.text("#revenue")).startsWith("The books balance").endsWith("1 charge, 1 refunded.");
         });
-        page.expectRefusals("/api/demo/crash?");
+        page.expectFailedRequests("/api/demo/crash?");
         return PurchasePanelTests.timeline(page);
     }
 

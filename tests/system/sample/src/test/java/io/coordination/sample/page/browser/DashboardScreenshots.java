@@ -33,20 +33,20 @@ class DashboardScreenshots {
 
     @Test
     @Timeout(1_800)
-    void ofABusyShop() throws InterruptedException, IOException {
+    void captureBusyShop() throws InterruptedException, IOException {
         try (BusyShop shop = new BusyShop(Mailer.class)) {
             int ticks = SECONDS * TICKS_PER_SECOND;
             for (int tick = 0; tick < ticks; tick++) {
                 serveCustomers(shop, load((double) tick / ticks));
                 if (tick == Math.max(0, ticks - 40 * TICKS_PER_SECOND)) {
-                    shop.hang("10482");
+                    shop.holdOrderLock("10482");
                     shop.exhaustPermits("acme");
-                    shop.failAtTheBank("order-10377");
+                    shop.simulateBankFailure("order-10377");
                 }
                 Thread.sleep(1_000 / TICKS_PER_SECOND);
             }
             shop.queueOperations("catalog");
-            takePictures(shop);
+            takeScreenshots(shop);
         }
     }
 
@@ -77,15 +77,15 @@ class DashboardScreenshots {
         return "done";
     }
 
-    private static void takePictures(BusyShop shop) throws IOException {
+    private static void takeScreenshots(BusyShop shop) throws IOException {
         ActuatorPage page = new ActuatorPage();
         page.open(shop.web(1));
         page.awaitText("problems", "order 10482");
         for (String scheme : List.of("light", "dark")) {
             for (int width : List.of(1366, 390)) {
-                page.screen(width, 800, scheme);
-                page.screen(width, ((Number) page.script("return document.body.scrollHeight")).intValue(), scheme);
-                page.picture("page-" + width + "-" + scheme);
+                page.emulateScreen(width, 800, scheme);
+                page.emulateScreen(width, ((Number) page.script("return document.body.scrollHeight")).intValue(), scheme);
+                page.saveScreenshot("page-" + width + "-" + scheme);
             }
         }
         page.close();

@@ -25,7 +25,7 @@ class DashboardTests {
     private static final String LONG_KEY = "<img>" + "0123456789abcdef".repeat(8);
 
     /** A script that returns the elements that overflow the window or clip their own content. */
-    private static final String CUT_OFF = """
+    private static final String FIND_CLIPPED_ELEMENTS = """
             return [...document.querySelectorAll('body, main :not(thead, thead *, svg *)')]
               .filter((node) => node.checkVisibility() && !node.matches('.edge'))
               .filter((node) => node.getBoundingClientRect().right > innerWidth
@@ -33,7 +33,7 @@ class DashboardTests {
               .map((node) => node.outerHTML.slice(0, 100));""";
 
     /** A script that returns the texts whose WCAG 2 contrast ratio is below 4.5. */
-    private static final String HARD_TO_READ = """
+    private static final String FIND_LOW_CONTRAST_TEXT = """
             const luminance = (color) => color.match(/\\d+/g).slice(0, 3).map((part) => part / 255)
               .map((part) => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4))
               .reduce((sum, part, index) => sum + part * [0.2126, 0.7152, 0.0722][index], 0.05);
@@ -50,14 +50,14 @@ class DashboardTests {
     private final ActuatorPage page = new ActuatorPage();
 
     @BeforeAll
-    static void startABusyShop() {
+    static void startShop() {
         shop = new BusyShop();
-        shop.hang(LONG_KEY);
+        shop.holdOrderLock(LONG_KEY);
         LockOptions shortWait = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(3));
         assertThatExceptionOfType(LockNotAcquiredException.class)
                 .isThrownBy(() -> shop.locks(2).acquire(Resource.of("order", LONG_KEY), shortWait));
         shop.exhaustPermits(LONG_KEY);
-        shop.failAtTheBank(LONG_KEY);
+        shop.simulateBankFailure(LONG_KEY);
         shop.queueOperations(LONG_KEY);
         shop.web(1).getBean(CrossInstanceSynchronizer.class).publish("invoices", LONG_KEY);
     }
@@ -68,19 +68,19 @@ class DashboardTests {
     }
 
     @BeforeEach
-    void openThePage() {
+    void openPage() {
         page.open(shop.web(1));
         page.awaitText("problems", "has been held by web-2.*2 callers.*is stuck.*stored dead letter.*1 dead letter");
         page.awaitText("permits", "2 of 2 1");
     }
 
     @AfterEach
-    void closeThePage() {
+    void closePage() {
         page.close();
     }
 
     @Test
-    void theChartsAndTheContendedLocksCoverAllInstances() {
+    void chartsAndContendedLocksCoverAllInstances() {
         page.awaitText("chart-waiters", "Waiters 3 now");
         page.awaitText("chart-queued", "Queued operations 2 now");
         page.awaitText("contendedLocks", "order " + LONG_KEY + " [\\d.]+ s 3 .* 1");
@@ -94,25 +94,25 @@ class DashboardTests {
     @ParameterizedTest
     @ValueSource(ints = {390, 850, 1160})
     void nothingIsCutOff(int width) {
-        page.screen(width, 800, "light");
+        page.emulateScreen(width, 800, "light");
         page.script("document.querySelectorAll('details').forEach((details) => { details.open = true; })");
 
         assertThat(page.findAll("main table"))
                 .hasSize(11)
                 .allSatisfy(table -> assertThat(table.getAriaRole()).isEqualTo("table"));
-        assertThat(page.script(CUT_OFF)).isEqualTo(List.of());
+        assertThat(page.script(FIND_CLIPPED_ELEMENTS)).isEqualTo(List.of());
     }
 
     @Test
-    void everyTextHasEnoughContrast() {
+    void allTextHasSufficientContrast() {
         for (String scheme : List.of("light", "dark")) {
-            page.screen(1366, 800, scheme);
-            assertThat(page.script(HARD_TO_READ)).as(scheme).isEqualTo(List.of());
+            page.emulateScreen(1366, 800, scheme);
+            assertThat(page.script(FIND_LOW_CONTRAST_TEXT)).as(scheme).isEqualTo(List.of());
         }
     }
 
     @Test
-    void aRefreshKeepsTheFocusAndOpenDetails() {
+    void refreshKeepsFocusAndOpenDetails() {
         page.find("#problems summary").sendKeys(Keys.ENTER);
 
         page.awaitText("problems", "Stack \\S+CompletableFuture.join");
@@ -120,7 +120,7 @@ class DashboardTests {
     }
 
     @Test
-    void theNavigationLeadsToEachSection() {
+    void navigationLinksToEachSection() {
         assertThat(page.text("navigation"))
                 .matches("Overview Problems ?\\d+ Locks Jobs Operations Messages Instances Events");
 
@@ -130,7 +130,7 @@ class DashboardTests {
     }
 
     @Test
-    void anEventOfAllInstancesIsShownOnce() {
+    void eventReportedByAllInstancesIsShownOnce() {
         page.awaitText(
                 "events", "bookkeeper failed to handle a message of invoices[^.]*\\. [\\d.]+ m?s ago all instances");
 
@@ -138,7 +138,7 @@ class DashboardTests {
     }
 
     @Test
-    void aReadOnlyPageNamesTheEndpointsInsteadOfButtons() {
+    void readOnlyPageNamesEndpointsInsteadOfButtons() {
         assertThat(page.text("problems")).contains("Release by force").doesNotContain("lockrelease");
 
         page.open(shop.web(3));

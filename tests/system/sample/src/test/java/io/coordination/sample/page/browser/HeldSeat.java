@@ -10,23 +10,23 @@ import java.util.concurrent.CompletableFuture;
 final class HeldSeat implements AutoCloseable {
 
     private final Resource seat;
-    private final CompletableFuture<Void> end = new CompletableFuture<>();
+    private final CompletableFuture<Void> releaseSignal = new CompletableFuture<>();
     private final List<CompletableFuture<?>> calls = new ArrayList<>();
 
-    HeldSeat(DistributedLockManager locks, long seatId, int waiting) {
+    HeldSeat(DistributedLockManager locks, long seatId, int waiterCount) {
         seat = Resource.of("seat", Long.toString(seatId));
         var held = new CompletableFuture<Void>();
         calls.add(locks.callAsync(seat, locks.optionsFor(seat), lease -> {
             held.complete(null);
-            return end;
+            return releaseSignal;
         }));
         held.join();
-        addWaiting(locks, waiting);
+        addWaiters(locks, waiterCount);
     }
 
     /** Adds waiters, which may belong to another instance. */
-    void addWaiting(DistributedLockManager locks, int waiting) {
-        for (int i = 0; i < waiting; i++) {
+    void addWaiters(DistributedLockManager locks, int waiterCount) {
+        for (int i = 0; i < waiterCount; i++) {
             calls.add(locks.callAsync(seat, locks.optionsFor(seat), lease -> CompletableFuture.completedFuture(null)));
         }
     }
@@ -39,7 +39,7 @@ final class HeldSeat implements AutoCloseable {
     /** Releases the lock, and waits until all waiters have acquired and released it. */
     @Override
     public void close() {
-        end.complete(null);
+        releaseSignal.complete(null);
         calls.forEach(CompletableFuture::join);
     }
 }

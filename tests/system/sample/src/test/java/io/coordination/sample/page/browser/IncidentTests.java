@@ -1,6 +1,6 @@
 package io.coordination.sample.page.browser;
 
-import static io.coordination.sample.page.browser.ActuatorPage.soon;
+import static io.coordination.sample.page.browser.ActuatorPage.awaitPage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -42,13 +42,13 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  * management port under a path prefix. The third instance hides data.
  */
 class IncidentTests {
-    private static final Map<String, ConfigurableApplicationContext> WEB = new TreeMap<>();
-    private static final ExecutorService THREADS =
+    private static final Map<String, ConfigurableApplicationContext> INSTANCES = new TreeMap<>();
+    private static final ExecutorService EXECUTOR =
             Executors.newCachedThreadPool(new CustomizableThreadFactory("http-"));
     private static Wires wires;
 
     private final ActuatorPage page = new ActuatorPage();
-    private final CompletableFuture<Void> bank = new CompletableFuture<>();
+    private final CompletableFuture<Void> bankResponse = new CompletableFuture<>();
 
     @BeforeAll
     static void startAll() {
@@ -74,44 +74,44 @@ class IncidentTests {
                             "coordination.page.slow=1s",
                             "coordination.page.actions=true",
                             "coordination.page.hide-data=" + node.equals("web-3"));
-            ports.forEach((other, port) -> application.properties("coordination.peers.members." + other
-                    + "=ws://127.0.0.1:" + (other.equals(node) ? port : wires.port(node, other))));
-            WEB.put(node, application.run("--spring.application.version=2.4.1"));
+            ports.forEach((remoteNode, port) -> application.properties("coordination.peers.members." + remoteNode
+                    + "=ws://127.0.0.1:" + (remoteNode.equals(node) ? port : wires.port(node, remoteNode))));
+            INSTANCES.put(node, application.run("--spring.application.version=2.4.1"));
         }
     }
 
     @AfterAll
     static void stopAll() {
-        WEB.values().forEach(ConfigurableApplicationContext::close);
+        INSTANCES.values().forEach(ConfigurableApplicationContext::close);
         wires.close();
-        THREADS.shutdown();
+        EXECUTOR.shutdown();
     }
 
     @BeforeEach
-    void openAQuietPage() {
-        page.open(WEB.get("web-1"));
+    void openHealthyPage() {
+        page.open(INSTANCES.get("web-1"));
         page.awaitText("verdict", "No problems");
     }
 
     @AfterEach
-    void endTheIncident() {
-        bank.complete(null);
+    void endIncident() {
+        bankResponse.complete(null);
         wires.heal();
-        Payments.DONE.clear();
+        Payments.COMPLETED_ACTIONS.clear();
         page.close();
     }
 
     private static DistributedLockManager locks(String node) {
-        return WEB.get(node).getBean(DistributedLockManager.class);
+        return INSTANCES.get(node).getBean(DistributedLockManager.class);
     }
 
-    private static Future<?> charge(String node, String order, CompletableFuture<?> answer) {
-        return THREADS.submit(() -> WEB.get(node).getBean(Payments.class).charge(order, answer));
+    private static Future<?> charge(String node, String order, CompletableFuture<?> response) {
+        return EXECUTOR.submit(() -> INSTANCES.get(node).getBean(Payments.class).charge(order, response));
     }
 
-    private List<Future<?>> hang(String order) {
-        charge("web-2", order, bank);
-        soon().until(() -> locks("web-2")
+    private List<Future<?>> holdOrderLock(String order) {
+        charge("web-2", order, bankResponse);
+        awaitPage().until(() -> locks("web-2")
                 .status(Resource.of("order", order))
                 .map(LockStatus::held)
                 .isPresent());
@@ -129,9 +129,9 @@ class IncidentTests {
     }
 
     @Test
-    void aHangingHolderIsShownAndReleased() throws Exception {
+    void hangingHolderIsShownAndReleased() throws Exception {
         charge("web-1", "7", CompletableFuture.completedFuture(null)).get();
-        List<Future<?>> waiters = hang("7");
+        List<Future<?>> waiters = holdOrderLock("7");
         page.awaitText(
                 "problems", "order 7 has been held by web-2 for \\d+ s, in Payments.charge. 3 callers are waiting");
         page.awaitText("verdict", "1 problem");
@@ -139,35 +139,35 @@ class IncidentTests {
         page.awaitText(
                 "problems",
                 "Fencing token.*Thread.*Transaction\\s+\\S+Payments.charge\\s+Stack\\s+\\S+CompletableFuture.join.*Former holders.*web-1");
-        page.act("problems");
-        soon().until(() -> waiters.stream().allMatch(Future::isDone));
+        page.clickAndConfirm("problems");
+        awaitPage().until(() -> waiters.stream().allMatch(Future::isDone));
         page.awaitText("events", "anonymous requested release of order");
     }
 
     @Test
-    void aDeadlockIsShownAndResolvedOnAPhone() throws IOException {
-        CyclicBarrier both = new CyclicBarrier(2);
+    void deadlockIsShownAndResolvedOnPhoneScreen() throws IOException {
+        CyclicBarrier barrier = new CyclicBarrier(2);
         LockOptions longWait = LockOptions.defaults().withWaitAtMost(Duration.ofMinutes(5));
         List<Future<Boolean>> transfers = Stream.of(2, 3)
-                .map(own -> THREADS.submit(() -> locks("web-" + own)
-                        .call(Resource.of("account", "" + own), longWait, lease -> {
-                            both.await();
-                            return locks("web-" + own)
-                                    .call(Resource.of("account", "" + (5 - own)), longWait, second -> true);
+                .map(number -> EXECUTOR.submit(() -> locks("web-" + number)
+                        .call(Resource.of("account", "" + number), longWait, lease -> {
+                            barrier.await();
+                            return locks("web-" + number)
+                                    .call(Resource.of("account", "" + (5 - number)), longWait, second -> true);
                         })))
                 .toList();
-        page.screen(390, 844, "dark");
+        page.emulateScreen(390, 844, "dark");
         page.awaitText("problems", "Deadlock: .*web-2 holds account 2 and waits for account 3");
         page.awaitText("verdict", "1 problem");
         assertThat(page.script("return document.documentElement.scrollWidth")).isEqualTo(390L);
         page.script("document.getElementById('problems-section').scrollIntoView()");
-        page.picture("page-deadlock");
-        page.act("problems");
-        soon().until(() -> transfers.stream().allMatch(Future::isDone));
+        page.saveScreenshot("page-deadlock");
+        page.clickAndConfirm("problems");
+        awaitPage().until(() -> transfers.stream().allMatch(Future::isDone));
     }
 
     @Test
-    void anUnreachableInstanceIsAProblem() {
+    void unreachableInstanceIsReported() {
         wires.silence("web-3");
         page.awaitText("instances", "web-2 up 2.4.1.*web-3 not responding");
         page.awaitText("problems", "web-3 cannot be reached by web-1, web-2");
@@ -178,19 +178,19 @@ class IncidentTests {
     @Test
     void deadLettersAreRedelivered() {
         Payments.BANK_IS_DOWN.set(true);
-        WEB.get("web-2").getBean(CrossInstanceSynchronizer.class).publish("invoices", "17");
+        INSTANCES.get("web-2").getBean(CrossInstanceSynchronizer.class).publish("invoices", "17");
         page.awaitText("problems", "(has 1 dead letter of invoices.*){3}");
         page.awaitText("deadLetters", "The bank is down");
         Payments.BANK_IS_DOWN.set(false);
-        for (String left : List.of("2 problems", "1 problem", "No problems")) {
-            page.act("problems");
-            page.awaitText("verdict", left);
+        for (String remainingProblems : List.of("2 problems", "1 problem", "No problems")) {
+            page.clickAndConfirm("problems");
+            page.awaitText("verdict", remainingProblems);
         }
-        soon().untilAsserted(() -> assertThat(Payments.DONE).containsExactly("booked 17", "booked 17", "booked 17"));
+        awaitPage().untilAsserted(() -> assertThat(Payments.COMPLETED_ACTIONS).containsExactly("booked 17", "booked 17", "booked 17"));
     }
 
     @Test
-    void storedDeadLettersAreHandledAndTheListenerIsRetired() {
+    void storedDeadLettersAreHandledAndListenerIsRetired() {
         try (ConfigurableApplicationContext web = startWithRefunds("web", Shop.class)) {
             CrossInstanceSynchronizer messages = web.getBean(CrossInstanceSynchronizer.class);
             page.open(web);
@@ -202,25 +202,25 @@ class IncidentTests {
                 messages.publish("refunds", "2");
                 page.awaitText("durableListeners", "cashier refunds once per application worker 0 2");
                 assertThat(page.findAll("img")).isEmpty();
-                page.act("storedDeadLetters td:last-child button +");
+                page.clickAndConfirm("storedDeadLetters td:last-child button +");
                 page.awaitText("outcome", "1 dead letter was discarded");
                 Payments.BANK_IS_DOWN.set(false);
                 page.awaitText("problems", "cashier has 1 stored dead letter of refunds: .*The bank refuses 2");
-                page.act("problems");
-                soon().untilAsserted(() -> assertThat(Payments.DONE).containsExactly("paid 2"));
+                page.clickAndConfirm("problems");
+                awaitPage().untilAsserted(() -> assertThat(Payments.COMPLETED_ACTIONS).containsExactly("paid 2"));
                 page.awaitText("verdict", "No problems");
             }
             messages.publish("refunds", "3");
             page.awaitText("problems", "No running instance has the listener cashier of refunds; 1 message is waiting");
-            page.act("durableListeners");
+            page.clickAndConfirm("durableListeners");
             page.awaitText("outcome", "The listener is retired");
             page.awaitText("durableListeners", "^(?!.*cashier)");
-            page.leave();
+            page.navigateAway();
         }
     }
 
     @Test
-    void stuckRollbacksOfAStoppedInstanceAreRetriedOrResolved() {
+    void stuckRollbacksOfStoppedInstanceAreRetriedOrResolved() {
         assertThat(page.find("#operations-section").isDisplayed()).isFalse();
         Payments.BANK_IS_DOWN.set(true);
         try (ConfigurableApplicationContext worker = startWithRefunds("worker", Shop.class, Tickets.class)) {
@@ -234,34 +234,34 @@ class IncidentTests {
             page.awaitText("problems", "^sell:<img src=x> is stuck.*The bank refuses <img src=x>");
             page.awaitText("durableOperations", "2 open, 2 of them stuck");
             assertThat(page.findAll("img")).isEmpty();
-            page.act("durableOperations td:last-child button +");
+            page.clickAndConfirm("durableOperations td:last-child button +");
             assertThat(page.find("#consequence").getDomProperty("textContent"))
                     .startsWith("sell:<img src=x>. The rollback will not run");
             page.awaitText("verdict", "1 problem");
             Payments.BANK_IS_DOWN.set(false);
-            page.act("problems");
+            page.clickAndConfirm("problems");
             page.awaitText("verdict", "No problems");
             page.awaitText("events", "sell:order-2 was rolled back from the journal. It had started on worker.");
             page.awaitText("instances", "Recovered operations.*web up .* 1");
-            assertThat(Payments.DONE).containsExactly("refunded order-2");
-            page.leave();
+            assertThat(Payments.COMPLETED_ACTIONS).containsExactly("refunded order-2");
+            page.navigateAway();
         }
     }
 
     @Test
-    void aFailingJobIsShownAndRunAgain() {
+    void failingJobIsShownAndRerun() {
         assertThat(page.find("#jobs-section").isDisplayed()).isFalse();
         Payments.BANK_IS_DOWN.set(true);
         try (ConfigurableApplicationContext web = startWithRefunds("web", Shop.class, Reminders.class)) {
             page.open(web);
             page.awaitText("problems", "The job remind \\[<img src=x>] has failed 3 times in a row");
             Payments.BANK_IS_DOWN.set(false);
-            page.act("scheduledJobs td:last-child button +");
+            page.clickAndConfirm("scheduledJobs td:last-child button +");
             page.awaitText("scheduledJobs", "idle .* on web succeeded");
             page.find("#scheduledJobs button").sendKeys(Keys.ENTER);
             page.awaitText("history", "remind.*manual web .* m?s succeeded.*failed java.lang.IllegalStateException");
             assertThat(page.findAll("img")).isEmpty();
-            page.leave();
+            page.navigateAway();
         }
     }
 
@@ -287,34 +287,34 @@ class IncidentTests {
     }
 
     @Test
-    void aFailedRollbackIsRetried() {
+    void failedRollbackIsRetried() {
         Payments.BANK_IS_DOWN.set(true);
-        assertThatThrownBy(() -> WEB.get("web-2").getBean(Payments.class).ship("9"))
+        assertThatThrownBy(() -> INSTANCES.get("web-2").getBean(Payments.class).ship("9"))
                 .hasMessage("No parcel");
         page.awaitText("problems", "The rollback of ship.*9 failed on web-2: .*The bank is down");
-        page.act("problems");
+        page.clickAndConfirm("problems");
         page.awaitText("outcome", "failed again");
         page.awaitText("problems", "failed on web-2");
         Payments.BANK_IS_DOWN.set(false);
-        page.act("problems");
+        page.clickAndConfirm("problems");
         page.awaitText("outcome", "The rollback succeeded");
-        assertThat(Payments.DONE).containsExactly("refunded 9 under parcel");
+        assertThat(Payments.COMPLETED_ACTIONS).containsExactly("refunded 9 under parcel");
     }
 
     @Test
-    void aLeaderStepsDown() {
+    void leaderStepsDown() {
         page.awaitText("leaders", "billing web");
         String leader = page.find("#leaders td + td").getText();
-        page.act("leaders");
+        page.clickAndConfirm("leaders");
         page.awaitText("leaders", "billing (?!" + leader + ")web");
     }
 
     @Test
-    void keysStayTextAndCanBeHidden() {
-        hang("<img src=x>secret");
+    void keysAreEscapedAndCanBeHidden() {
+        holdOrderLock("<img src=x>secret");
         page.awaitText("problems", "order <img src=x>secret has been held");
         assertThat(page.findAll("img")).isEmpty();
-        page.open(WEB.get("web-3"));
+        page.open(INSTANCES.get("web-3"));
         page.awaitText("problems", "order \\(hidden\\) has been held");
         assertThat((String) page.script("return fetch(location).then((response) => response.text())"))
                 .contains("askedAt")

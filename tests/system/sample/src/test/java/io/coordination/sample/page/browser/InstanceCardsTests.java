@@ -22,14 +22,14 @@ class InstanceCardsTests {
     BoxOfficeCluster cluster;
 
     @Test
-    void threeInstancesAreUp(Page page) {
+    void threeInstancesAreUp(BoxOfficePage page) {
         page.eventually()
                 .untilAsserted(() ->
-                        assertThat(states(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c up"));
+                        assertThat(instanceStates(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c up"));
     }
 
     @Test
-    void detailsShowIncarnationAndRoundTrips(Page page) {
+    void detailsShowIncarnationAndRoundTrips(BoxOfficePage page) {
         page.click("#details");
         JsonNode boxB = cluster.get("box-a", "/actuator/coordination")
                 .path("peers")
@@ -48,15 +48,15 @@ class InstanceCardsTests {
     }
 
     @Test
-    void hidesIncarnationsAndTermsUntilRequested(Page page) {
-        try (var held = new HeldSeat(locks("box-b"), new BoxOfficeApi(http).eveningSeatId(82), 0)) {
+    void hidesIncarnationsAndTermsUntilRequested(BoxOfficePage page) {
+        try (var held = new HeldSeat(lockManager("box-b"), new BoxOfficeApi(http).eveningSeatId(82), 0)) {
             page.eventually().untilAsserted(() -> {
                 assertThat(page.text("#instances")).containsOnlyOnce("leader of expiry");
-                assertThat(page.lock(held.title())).contains("by box-b");
+                assertThat(page.lockText(held.title())).contains("by box-b");
             });
 
             assertThat(page.text("body")).doesNotContainPattern("incarnation|term \\d|box-[abc]/\\d");
-            assertThat(page.lock("leader expiry")).isEmpty();
+            assertThat(page.lockText("leader expiry")).isEmpty();
         }
 
         page.click("#details");
@@ -68,7 +68,7 @@ class InstanceCardsTests {
     }
 
     @Test
-    void detailsShowConnectionStates(Page page) {
+    void detailsShowConnectionStates(BoxOfficePage page) {
         page.click("#details");
 
         page.eventually().untilAsserted(() -> {
@@ -80,7 +80,7 @@ class InstanceCardsTests {
     }
 
     @Test
-    void showsWhyAnInstanceIsGone(Page page) {
+    void showsWhyAnInstanceIsGone(BoxOfficePage page) {
         page.click("#details");
         modifyResponses(page, """
                 for (const { report } of all) {
@@ -89,7 +89,7 @@ class InstanceCardsTests {
                 all[2].report = null;""");
 
         page.eventually().untilAsserted(() -> {
-            assertThat(states(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c gone");
+            assertThat(instanceStates(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c gone");
             assertThat(page.text("#instances :nth-child(3) .role")).isEqualTo("no response");
             assertThat(page.text("#instances :nth-child(3) .problems"))
                     .isEqualTo("seen from box-a: connection refused · seen from box-b: connection refused");
@@ -98,7 +98,7 @@ class InstanceCardsTests {
     }
 
     @Test
-    void disablesLockButtonsWhileRecovering(Page page) {
+    void disablesLockButtonsWhileRecovering(BoxOfficePage page) {
         page.eventually()
                 .untilAsserted(() -> assertThat(page.count(LOCK_BUTTONS + "[aria-disabled=false]"))
                         .isEqualTo(3));
@@ -113,44 +113,44 @@ class InstanceCardsTests {
     }
 
     @Test
-    void fallsBackToReadinessWithoutPeerData(Page page) {
+    void fallsBackToReadinessWithoutPeerData(BoxOfficePage page) {
         modifyResponses(
                 page, "all.forEach(({ report }) => delete report.peers); all[2].report = null; all[2].ready = false;");
 
         page.eventually().untilAsserted(() -> {
-            assertThat(states(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c gone");
+            assertThat(instanceStates(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c gone");
             assertThat(page.text("#instances :nth-child(2) .role")).startsWith("ready");
         });
     }
 
     @Test
-    void linksToPagesOfOtherInstances(Page page) {
+    void linksToPagesOfOtherInstances(BoxOfficePage page) {
         page.click("#instances a");
 
         page.eventually().untilAsserted(() -> {
             assertThat(page.text("#node")).isEqualTo("box-b · scope: cluster box-office");
-            assertThat(states(page)).containsExactly("box-a up", "box-b up, serves this page", "box-c up");
+            assertThat(instanceStates(page)).containsExactly("box-a up", "box-b up, serves this page", "box-c up");
         });
     }
 
     @Test
-    void showsHolderAndWaitersOfAllInstances(Page page) {
+    void showsHolderAndWaitersOfAllInstances(BoxOfficePage page) {
         long seat = new BoxOfficeApi(http).eveningSeatId(81);
-        try (var held = new HeldSeat(locks("box-b"), seat, 1)) {
-            held.addWaiting(locks("box-c"), 2);
+        try (var held = new HeldSeat(lockManager("box-b"), seat, 1)) {
+            held.addWaiters(lockManager("box-c"), 2);
             page.eventually()
-                    .untilAsserted(() -> assertThat(page.lock(held.title()))
+                    .untilAsserted(() -> assertThat(page.lockText(held.title()))
                             .contains("3 waiting", "by box-b,", "1 at box-b, 2 at box-c"));
             assertThat(page.count("#evening #seat-" + seat + ".locked")).isEqualTo(1);
         }
     }
 
-    private DistributedLockManager locks(String box) {
-        return cluster.instance(box).getBean(DistributedLockManager.class);
+    private DistributedLockManager lockManager(String nodeId) {
+        return cluster.instance(nodeId).getBean(DistributedLockManager.class);
     }
 
     /** Applies the script to each later response of api/instances before the page sees it. */
-    private static void modifyResponses(Page page, String script) {
+    private static void modifyResponses(BoxOfficePage page, String script) {
         page.script("""
                 const originalFetch = window.fetch;
                 const change = new Function('all', arguments[0]);
@@ -166,7 +166,7 @@ class InstanceCardsTests {
                 """, script);
     }
 
-    private static List<String> states(Page page) {
+    private static List<String> instanceStates(BoxOfficePage page) {
         return page.script("""
                 const cards = [...document.querySelectorAll('.instance-head')];
                 return cards.map((card) => [...card.children].map((part) => part.innerText).join(' '));

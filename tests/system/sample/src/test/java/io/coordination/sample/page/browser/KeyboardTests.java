@@ -34,20 +34,20 @@ class KeyboardTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
-    void tabReachesAllControlsWithVisibleFocus(String scheme, Page page) {
-        page.colorScheme(scheme);
+    void tabReachesAllControlsWithVisibleFocus(String scheme, BoxOfficePage page) {
+        page.setColorScheme(scheme);
 
-        assertThat(stops(page)).isEqualTo(expectedStops());
+        assertThat(tabStops(page)).isEqualTo(expectedTabStops());
         // Every control is a tab stop. The seats share one stop, and arrow keys move between them
-        assertThat(page.<List<String>>run("focus.js", "return targets()"))
-                .containsExactlyInAnyOrderElementsOf(expectedStops());
+        assertThat(page.<List<String>>runWithScriptFile("focus.js", "return targets()"))
+                .containsExactlyInAnyOrderElementsOf(expectedTabStops());
     }
 
     @Test
-    void skipLinkJumpsToTheRush(Page page) {
-        page.size(1280, 400);
+    void skipLinkJumpsToTheRush(BoxOfficePage page) {
+        page.viewport(1280, 400);
         page.press(Keys.TAB);
-        assertThat(page.focused()).isEqualTo("a[href='#rushes']");
+        assertThat(page.focusedSelector()).isEqualTo("a[href='#rushes']");
 
         page.press(Keys.ENTER);
 
@@ -58,38 +58,38 @@ class KeyboardTests {
                     .isBetween(-1.0, 1.0);
         });
         page.press(Keys.TAB);
-        assertThat(page.focused()).isEqualTo("#buyers");
+        assertThat(page.focusedSelector()).isEqualTo("#buyers");
     }
 
     @Test
-    void keyboardStartsARushAndKeepsFocus(Page page) {
+    void keyboardStartsARushAndKeepsFocus(BoxOfficePage page) {
         page.script("document.getElementById('details').focus()");
         page.press(Keys.TAB, "8", Keys.TAB, "6", Keys.TAB);
-        page.whenUsable("#without-lock .action", () -> page.press(Keys.ENTER));
+        page.runWhenEnabled("#without-lock .action", () -> page.press(Keys.ENTER));
         awaitRush(page, "WITHOUT_LOCK", "#without-lock");
 
-        page.whenUsable("#with-lock .action", () -> page.press(Keys.TAB, Keys.SPACE));
+        page.runWhenEnabled("#with-lock .action", () -> page.press(Keys.TAB, Keys.SPACE));
         awaitRush(page, "WITH_LOCK", "#with-lock");
         assertThat(page.text("#rush-news")).isEqualTo("0 seats sold twice, 6 tickets sold.");
     }
 
     @Test
-    void seatCanBeReservedByKeyboard(Page page) {
-        String first = seat(0);
+    void seatCanBeReservedByKeyboard(BoxOfficePage page) {
+        String first = seatSelector(0);
         page.script("document.getElementById('buyer').focus()");
         page.press(Keys.TAB);
-        assertThat(page.focused()).isEqualTo(first);
+        assertThat(page.focusedSelector()).isEqualTo(first);
 
         assertThat(focusAfter(page, Keys.ARROW_UP)).isEqualTo(first);
         assertThat(focusAfter(page, Keys.ARROW_LEFT)).isEqualTo(first);
-        assertThat(focusAfter(page, Keys.ARROW_RIGHT)).isEqualTo(seat(1));
-        assertThat(focusAfter(page, Keys.ARROW_DOWN)).isEqualTo(seat(13));
-        assertThat(focusAfter(page, Keys.ARROW_LEFT)).isEqualTo(seat(12));
+        assertThat(focusAfter(page, Keys.ARROW_RIGHT)).isEqualTo(seatSelector(1));
+        assertThat(focusAfter(page, Keys.ARROW_DOWN)).isEqualTo(seatSelector(13));
+        assertThat(focusAfter(page, Keys.ARROW_LEFT)).isEqualTo(seatSelector(12));
         assertThat(focusAfter(page, Keys.ARROW_UP)).isEqualTo(first);
-        assertThat(focusAfter(page, Keys.ARROW_DOWN)).isEqualTo(seat(12));
+        assertThat(focusAfter(page, Keys.ARROW_DOWN)).isEqualTo(seatSelector(12));
 
         page.press(Keys.ENTER);
-        assertThat(page.count(seat(12) + "[aria-pressed=true]")).isEqualTo(1);
+        assertThat(page.count(seatSelector(12) + "[aria-pressed=true]")).isEqualTo(1);
         assertThat(page.text("#choice")).isEqualTo("Seat B1 is free.");
 
         page.press(Keys.TAB, Keys.SPACE);
@@ -98,7 +98,7 @@ class KeyboardTests {
             assertThat(page.count("#reserve[aria-disabled=true]")).isEqualTo(1);
             assertThat(page.count("#release[aria-disabled=false]")).isEqualTo(1);
         });
-        assertThat(page.focused()).isEqualTo("#reserve");
+        assertThat(page.focusedSelector()).isEqualTo("#reserve");
         page.press(Keys.SPACE);
         assertThat(page.text("#choice")).isEqualTo("Seat B1 is reserved for you for 2 minutes.");
 
@@ -106,19 +106,19 @@ class KeyboardTests {
         page.eventually().untilAsserted(() -> assertThat(page.text("#choice")).isEqualTo("Seat B1 is free again."));
     }
 
-    private List<String> expectedStops() {
+    private List<String> expectedTabStops() {
         return List.of(
                 "a[href='#rushes']",
                 "#dashboard",
-                linkTo("box-b"),
-                linkTo("box-c"),
+                linkSelector("box-b"),
+                linkSelector("box-c"),
                 "#details",
                 "#buyers",
                 "#seats",
                 "#without-lock button.action",
                 "#with-lock button.action",
                 "#buyer",
-                seat(0),
+                seatSelector(0),
                 "#reserve",
                 "#buy",
                 "#release",
@@ -130,48 +130,48 @@ class KeyboardTests {
     }
 
     /** Tabs through the page, checks that each focus indicator is visible, and returns the stops. */
-    private static List<String> stops(Page page) {
-        List<String> stops = new ArrayList<>();
-        for (Stop stop = next(page); !stop.selector().equals("body") && stops.size() < 50; stop = next(page)) {
+    private static List<String> tabStops(BoxOfficePage page) {
+        List<String> tabStops = new ArrayList<>();
+        for (TabStop stop = pressTab(page); !stop.selector().equals("body") && tabStops.size() < 50; stop = pressTab(page)) {
             assertThat(stop.contrast())
                     .as("focus contrast of " + stop.selector())
                     .isGreaterThanOrEqualTo(MIN_FOCUS_CONTRAST);
-            stops.add(stop.selector());
+            tabStops.add(stop.selector());
         }
-        return stops;
+        return tabStops;
     }
 
-    private static Stop next(Page page) {
+    private static TabStop pressTab(BoxOfficePage page) {
         page.press(Keys.TAB);
-        return new Stop(
-                page.focused(),
-                page.<Number>run("colors.js", "return focusContrast()").doubleValue());
+        return new TabStop(
+                page.focusedSelector(),
+                page.<Number>runWithScriptFile("colors.js", "return focusContrast()").doubleValue());
     }
 
-    private record Stop(String selector, double contrast) {}
+    private record TabStop(String selector, double contrast) {}
 
-    private void awaitRush(Page page, String kind, String ticket) {
+    private void awaitRush(BoxOfficePage page, String kind, String panelSelector) {
         page.eventually().untilAsserted(() -> {
-            assertThat(page.count(ticket + " [aria-disabled=false]")).isEqualTo(1);
+            assertThat(page.count(panelSelector + " [aria-disabled=false]")).isEqualTo(1);
             assertThat(page.text("#rush-news")).endsWith(" tickets sold.");
             assertThat(api.latestRush().path("kind").asString()).isEqualTo(kind);
             assertThat(api.latestRush().path("buyers").asInt()).isEqualTo(8);
             assertThat(api.latestRush().path("seats").asInt()).isEqualTo(6);
         });
-        assertThat(page.focused()).isEqualTo(ticket + " button.action");
+        assertThat(page.focusedSelector()).isEqualTo(panelSelector + " button.action");
     }
 
-    private static String focusAfter(Page page, Keys key) {
+    private static String focusAfter(BoxOfficePage page, Keys key) {
         page.press(key);
-        return page.focused();
+        return page.focusedSelector();
     }
 
     /** The selector of the link to another instance. The link uses the host name of the current page. */
-    private String linkTo(String box) {
-        return "a[href='" + instances.address(box, "/").toString().replace("localhost", "127.0.0.1") + "']";
+    private String linkSelector(String nodeId) {
+        return "a[href='" + instances.address(nodeId, "/").toString().replace("localhost", "127.0.0.1") + "']";
     }
 
-    private String seat(int seatIndex) {
+    private String seatSelector(int seatIndex) {
         return "#seat-" + api.eveningSeatId(seatIndex);
     }
 }

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 class LoadingTests {
 
     @Test
-    void loadsWithoutErrorsOrForeignRequests(Page page) {
+    void loadsWithoutErrorsOrExternalRequests(BoxOfficePage page) {
         assertThat(page.text("#node")).isEqualTo("box-a · scope: cluster box-office");
         assertThat(page.count("#evening .seat")).isEqualTo(96);
         assertThat(page.count("#meters dd")).isEqualTo(6);
         assertThat(page.find("#banner").isDisplayed()).isFalse();
 
-        List<Request> requests = page.browserLog().requests().toList();
-        assertThat(requests).noneMatch(Request::failed);
+        List<Request> requests = page.browserLog().drainRequests().toList();
+        assertThat(requests).noneMatch(Request::hasFailed);
         assertThat(requests)
                 .extracting(request -> URI.create(request.url()).getHost())
                 .containsOnly("127.0.0.1");
@@ -37,7 +37,7 @@ class LoadingTests {
     }
 
     @Test
-    void linksToTheStarterPage(Page page) {
+    void linksToTheStarterPage(BoxOfficePage page) {
         page.click("#dashboard");
 
         page.eventually().untilAsserted(() -> {
@@ -48,7 +48,7 @@ class LoadingTests {
 
     /** Proves that the check for browser errors after each test can fail. */
     @Test
-    void browserErrorsAreDetected(Page page) {
+    void browserErrorsAreDetected(BoxOfficePage page) {
         page.script("console.error('console error')");
         page.script("setTimeout(() => { throw new Error('uncaught exception') })");
         page.script("Promise.reject(new Error('unhandled rejection'))");
@@ -64,7 +64,7 @@ class LoadingTests {
     }
 
     @Test
-    void showsBannerWhileOffline(Page page) {
+    void showsBannerWhileOffline(BoxOfficePage page) {
         setOffline(page, true);
         page.eventually().untilAsserted(() -> {
             assertThat(page.find("#banner").isDisplayed()).isTrue();
@@ -79,8 +79,8 @@ class LoadingTests {
         assertThat(page.browserLog().drainErrors()).isNotEmpty();
     }
 
-    private static void setOffline(Page page, boolean offline) {
-        page.command(
+    private static void setOffline(BoxOfficePage page, boolean offline) {
+        page.executeCdpCommand(
                 "Network.emulateNetworkConditions",
                 Map.of("offline", offline, "latency", 0, "downloadThroughput", -1, "uploadThroughput", -1));
     }

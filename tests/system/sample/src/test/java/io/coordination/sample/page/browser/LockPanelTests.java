@@ -19,42 +19,42 @@ class LockPanelTests {
 
     /** The lock demo keeps running for a few seconds after this test, so no other test may start it. */
     @Test
-    void holdButtonShowsHolderAndWaiters(Page page) {
+    void holdButtonShowsHolderAndWaiters(BoxOfficePage page) {
         page.click("#hold");
 
         page.eventually().untilAsserted(() -> {
             assertThat(page.text("#locks-news"))
                     .isEqualTo("A seat’s lock is held for 10 s. Then 3 waiters hold it for 1 s each.");
             assertThat(page.count("#evening .locked")).isEqualTo(1);
-            assertThat(page.lock("hold-demo")).contains("held for").doesNotContain("waiting");
+            assertThat(page.lockText("hold-demo")).contains("held for").doesNotContain("waiting");
         });
         JsonNode held = new BoxOfficeApi(http)
                 .get("/actuator/coordination?name=seat")
                 .path("held")
                 .path(0);
         String key = held.path("key").asString();
-        assertThat(page.lock("seat " + key))
+        assertThat(page.lockText("seat " + key))
                 .contains("3 waiting", "held for", held.path("token").asString())
                 .containsPattern("lease: [\\d.]+ m?s left");
         assertThat(page.find("#seat-" + key).getDomAttribute("aria-label")).endsWith(", locked now");
     }
 
     @Test
-    void releasedLockMovesToHistory(Page page) {
+    void releasedLockMovesToHistory(BoxOfficePage page) {
         long seat = new BoxOfficeApi(http).eveningSeatId(80);
         String title = "seat " + seat;
-        String mark = "#evening #seat-" + seat + ".locked";
+        String lockedSeatSelector = "#evening #seat-" + seat + ".locked";
         try (var held = new HeldSeat(locks, seat, 1)) {
             page.eventually().untilAsserted(() -> {
-                assertThat(page.lock(held.title())).contains("1 waiting");
-                assertThat(page.count(mark)).isEqualTo(1);
+                assertThat(page.lockText(held.title())).contains("1 waiting");
+                assertThat(page.count(lockedSeatSelector)).isEqualTo(1);
             });
             assertThat(page.text("#history")).doesNotContainPattern(title + "\\b");
         }
 
         page.eventually().untilAsserted(() -> {
-            assertThat(page.lock(title)).isEmpty();
-            assertThat(page.count(mark)).isZero();
+            assertThat(page.lockText(title)).isEmpty();
+            assertThat(page.count(lockedSeatSelector)).isZero();
             assertThat(page.text("#history")).containsPattern(title + "\\b.*released");
         });
     }

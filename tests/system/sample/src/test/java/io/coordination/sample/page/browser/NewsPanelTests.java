@@ -20,7 +20,7 @@ class NewsPanelTests {
     BoxOfficeCluster cluster;
 
     @Test
-    void showsNewsOfOtherInstancesInOrder(Page page) {
+    void showsNewsOfOtherInstancesInOrder(BoxOfficePage page) {
         buy("box-b", 60, "CARD_DECLINED");
         buy("box-c", 61, "NONE");
 
@@ -34,7 +34,7 @@ class NewsPanelTests {
     }
 
     @Test
-    void existingLinesAreNotRedrawn(Page page) {
+    void existingLinesAreNotRedrawn(BoxOfficePage page) {
         buy("box-b", 62, "NONE");
         page.eventually().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F3 sold on box-b, latest"));
         page.script("document.querySelector('#news li:last-child').dataset.seen = 'yes'");
@@ -47,7 +47,7 @@ class NewsPanelTests {
     }
 
     @Test
-    void remoteSaleUpdatesSeatWithoutPolling(Page page) {
+    void remoteSaleUpdatesSeatWithoutPolling(BoxOfficePage page) {
         SpanningBroker broker = cluster.instance("box-b").getBean(SpanningBroker.class);
         long before = broker.counts().sent();
         page.script("window.fetch = () => new Promise(() => {})");
@@ -58,16 +58,16 @@ class NewsPanelTests {
 
         buy("box-b", 64, "NONE");
 
-        String sold = "#seat-" + new BoxOfficeApi(http).eveningSeatId(64) + "[data-status=SOLD]";
-        page.eventually().untilAsserted(() -> assertThat(page.count(sold)).isEqualTo(1));
+        String soldSeatSelector = "#seat-" + new BoxOfficeApi(http).eveningSeatId(64) + "[data-status=SOLD]";
+        page.eventually().untilAsserted(() -> assertThat(page.count(soldSeatSelector)).isEqualTo(1));
     }
 
-    private void buy(String box, int seatIndex, String fault) {
+    private void buy(String nodeId, int seatIndex, String fault) {
         long seat = new BoxOfficeApi(http).eveningSeatId(seatIndex);
-        new BoxOfficeApi(cluster.http(box)).post("/api/seats/" + seat + "/purchase?buyer=ada&fault=" + fault);
+        new BoxOfficeApi(cluster.http(nodeId)).post("/api/seats/" + seat + "/purchase?buyer=ada&fault=" + fault);
     }
 
-    private static List<String> lines(Page page) {
+    private static List<String> lines(BoxOfficePage page) {
         return page.script("""
                 const lines = [...document.querySelectorAll('#news li')];
                 const words = (line) => [...line.children].map((part) => part.innerText).join(' ');

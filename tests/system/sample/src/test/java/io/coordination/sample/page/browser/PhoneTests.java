@@ -25,25 +25,25 @@ class PhoneTests {
 
     @ParameterizedTest
     @ValueSource(ints = {320, 390})
-    void nothingIsCutOff(int width, Page page) {
-        page.size(width, 740);
+    void nothingIsCutOff(int width, BoxOfficePage page) {
+        page.viewport(width, 740);
         try (var busy = new BusyPage(new BoxOfficeApi(http), locks, operations)) {
-            busy.awaitOn(page);
+            busy.awaitFilled(page);
             page.click("#details");
 
             List<Long> widths = page.script(
                     "const { clientWidth, scrollWidth } = document.documentElement; return [clientWidth, scrollWidth]");
             assertThat(widths).containsExactly((long) width, (long) width);
-            assertThat(page.<List<String>>run("reach.js", "return overflowing()"))
+            assertThat(page.<List<String>>runWithScriptFile("reach.js", "return overflowing()"))
                     .isEmpty();
         }
     }
 
     @Test
-    void everyControlCanBeTapped(Page page) {
-        page.size(360, 740);
+    void everyControlCanBeTapped(BoxOfficePage page) {
+        page.viewport(360, 740);
 
-        assertThat(page.<List<String>>run("reach.js", "return untappable()")).isEmpty();
+        assertThat(page.<List<String>>runWithScriptFile("reach.js", "return untappable()")).isEmpty();
         page.enter("#buyers", "8");
         page.enter("#seats", "6");
         page.click("#with-lock .action");

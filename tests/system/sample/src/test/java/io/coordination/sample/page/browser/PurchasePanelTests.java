@@ -24,8 +24,8 @@ class PurchasePanelTests {
     }
 
     @Test
-    void showsEachStepOfAPurchase(Page page) {
-        choose(page, 40);
+    void showsEachStepOfAPurchase(BoxOfficePage page) {
+        selectSeat(page, 40);
         buy(page, "NONE");
 
         page.eventually().untilAsserted(() -> {
@@ -37,15 +37,15 @@ class PurchasePanelTests {
                             "done 45 € charged",
                             "done ticket issued",
                             "response the seat is yours");
-            assertThat(page.count(seat(40) + "[data-status=SOLD]")).isEqualTo(1);
-            assertThat(page.text("#revenue")).isEqualTo(revenue());
+            assertThat(page.count(seatSelector(40) + "[data-status=SOLD]")).isEqualTo(1);
+            assertThat(page.text("#revenue")).isEqualTo(expectedRevenueText());
         });
         assertThat(page.find("#revenue b").getText()).isEqualTo("The books balance:");
     }
 
     @Test
-    void showsRollbacksInReverseOrder(Page page) {
-        choose(page, 41);
+    void showsRollbacksInReverseOrder(BoxOfficePage page) {
+        selectSeat(page, 41);
         buy(page, "OUT_OF_PAPER");
 
         page.eventually().untilAsserted(() -> {
@@ -58,21 +58,21 @@ class PurchasePanelTests {
                             "undone seat free again",
                             "response " + page.text("#choice"));
             assertThat(page.text("#timeline-news")).isEqualTo("2 steps undone: 45 € refunded, seat free again.");
-            assertThat(page.count(seat(41) + "[data-status=FREE]")).isEqualTo(1);
-            assertThat(rows(page, "#recent")).anyMatch(row -> row.matches("purchase failed .* issue, charge, reserve"));
-            assertThat(page.text("#revenue")).isEqualTo(revenue());
+            assertThat(page.count(seatSelector(41) + "[data-status=FREE]")).isEqualTo(1);
+            assertThat(tableRows(page, "#recent")).anyMatch(row -> row.matches("purchase failed .* issue, charge, reserve"));
+            assertThat(page.text("#revenue")).isEqualTo(expectedRevenueText());
         });
-        page.expectRefusals("/purchase?");
+        page.expectFailedRequests("/purchase?");
     }
 
     @Test
-    void showsTimeoutWhileThePurchaseStillRuns(Page page) {
-        choose(page, 42);
+    void showsTimeoutWhileThePurchaseStillRuns(BoxOfficePage page) {
+        selectSeat(page, 42);
         buy(page, "SLOW_PAYMENT");
         page.eventually()
                 .untilAsserted(() -> assertThat(page.text("#operations"))
-                        .contains("purchase of seat " + id(42), "priority medium", "running for"));
-        var next = CompletableFuture.runAsync(() -> api.post("/api/seats/" + id(42) + "/purchase?buyer=bob"));
+                        .contains("purchase of seat " + seatId(42), "priority medium", "running for"));
+        var next = CompletableFuture.runAsync(() -> api.post("/api/seats/" + seatId(42) + "/purchase?buyer=bob"));
         page.eventually()
                 .untilAsserted(() -> assertThat(page.text("#operation-counts")).startsWith("1 queued"));
 
@@ -95,44 +95,44 @@ class PurchasePanelTests {
         next.join();
         page.eventually()
                 .untilAsserted(() ->
-                        assertThat(page.count(seat(42) + "[data-status=SOLD]")).isEqualTo(1));
-        page.expectRefusals("/purchase?");
+                        assertThat(page.count(seatSelector(42) + "[data-status=SOLD]")).isEqualTo(1));
+        page.expectFailedRequests("/purchase?");
     }
 
     @Test
-    void crashButtonIsDisabledInASharedJvm(Page page) {
-        choose(page, 43);
+    void crashButtonIsDisabledInASharedJvm(BoxOfficePage page) {
+        selectSeat(page, 43);
 
         assertThat(page.count("#buy[aria-disabled=false]")).isEqualTo(1);
         assertThat(page.count("#crash[aria-disabled=true]")).isEqualTo(1);
         assertThat(page.text("#crash-hint")).startsWith("All instances share one JVM");
     }
 
-    private void choose(Page page, int seatIndex) {
-        page.click(seat(seatIndex));
+    private void selectSeat(BoxOfficePage page, int seatIndex) {
+        page.click(seatSelector(seatIndex));
     }
 
-    private static void buy(Page page, String fault) {
+    private static void buy(BoxOfficePage page, String fault) {
         page.click("#fault option[value=" + fault + "]");
         page.click("#buy");
     }
 
     /** Returns the lines of the timeline, without their timestamps. */
-    static List<String> timeline(Page page) {
+    static List<String> timeline(BoxOfficePage page) {
         return page.script("""
                 const lines = [...document.querySelectorAll('#timeline li')];
                 return lines.map((line) => [...line.children].slice(1).map((part) => part.innerText).join(' '));
                 """);
     }
 
-    private static List<String> rows(Page page, String body) {
+    private static List<String> tableRows(BoxOfficePage page, String tableBodySelector) {
         return page.script("""
                 const rows = [...document.querySelectorAll(`${arguments[0]} tr`)];
                 return rows.map((row) => [...row.children].map((cell) => cell.innerText).join(' '));
-                """, body);
+                """, tableBodySelector);
     }
 
-    private String revenue() {
+    private String expectedRevenueText() {
         JsonNode books = api.get("/api/shows/evening/books");
         int charges = books.path("charges").asInt();
         return "The books balance: %d %s at €45, revenue €%d; %d %s, %d refunded."
@@ -145,11 +145,11 @@ class PurchasePanelTests {
                         books.path("refunds").asInt());
     }
 
-    private long id(int seatIndex) {
+    private long seatId(int seatIndex) {
         return api.eveningSeatId(seatIndex);
     }
 
-    private String seat(int seatIndex) {
-        return "#seat-" + id(seatIndex);
+    private String seatSelector(int seatIndex) {
+        return "#seat-" + seatId(seatIndex);
     }
 }

@@ -29,7 +29,7 @@ class RushPanelTests {
     }
 
     @Test
-    void showsResultOfRushWithoutLock(Page page) {
+    void showsResultOfRushWithoutLock(BoxOfficePage page) {
         JsonNode result = rush(page, "#without-lock");
 
         assertThat(result.path("kind").asString()).isEqualTo("WITHOUT_LOCK");
@@ -37,7 +37,7 @@ class RushPanelTests {
     }
 
     @Test
-    void rushWithLockSellsNoSeatTwice(Page page) {
+    void rushWithLockSellsNoSeatTwice(BoxOfficePage page) {
         JsonNode result = rush(page, "#with-lock");
 
         assertThat(result.path("kind").asString()).isEqualTo("WITH_LOCK");
@@ -47,12 +47,12 @@ class RushPanelTests {
         assertThat(page.count("#with-lock .house .seat[data-status=SOLD]")).isEqualTo(24);
         page.eventually()
                 .untilAsserted(() ->
-                        assertThat(page.facts("#meters")).containsEntry("acquisitions", count(api.acquisitions())));
+                        assertThat(page.descriptionList("#meters")).containsEntry("acquisitions", formatCount(api.acquisitions())));
     }
 
     @Test
-    void seatsAreVisibleOnALaptopWithoutScrolling(Page page) {
-        page.size(1366, 800);
+    void seatsAreVisibleOnALaptopWithoutScrolling(BoxOfficePage page) {
+        page.viewport(1366, 800);
         api.post("/api/rush?locked=false&buyers=2&seats=72");
         api.post("/api/rush?locked=true&buyers=2&seats=72");
 
@@ -66,7 +66,7 @@ class RushPanelTests {
     }
 
     @Test
-    void formRejectsTooManyBuyers(Page page) {
+    void formRejectsTooManyBuyers(BoxOfficePage page) {
         JsonNode before = api.get("/api/rushes");
         page.enter("#buyers", "501");
 
@@ -78,7 +78,7 @@ class RushPanelTests {
     }
 
     @Test
-    void errorStaysUntilTheNextRush(Page page) throws InterruptedException {
+    void errorStaysUntilTheNextRush(BoxOfficePage page) throws InterruptedException {
         locks.run(Resource.named("rush"), anotherRush -> {
             page.click("#with-lock .action");
             page.eventually()
@@ -88,29 +88,29 @@ class RushPanelTests {
         // A rush started by another client makes the page redraw the result panel
         api.post("/api/rush?locked=true&buyers=2&seats=3");
         page.eventually()
-                .untilAsserted(() -> assertThat(page.facts("#with-lock .facts")).containsEntry("seats sold", "3 of 3"));
+                .untilAsserted(() -> assertThat(page.descriptionList("#with-lock .facts")).containsEntry("seats sold", "3 of 3"));
 
         assertThat(page.text("#with-lock .problem")).contains("\"rush\" was not acquired");
-        page.expectRefusals("/api/rush?");
+        page.expectFailedRequests("/api/rush?");
 
         rush(page, "#without-lock");
 
         assertThat(page.text("#with-lock .problem")).isEmpty();
     }
 
-    private JsonNode rush(Page page, String ticket) {
+    private JsonNode rush(BoxOfficePage page, String panelSelector) {
         page.enter("#buyers", "40");
         page.enter("#seats", "24");
-        page.click(ticket + " .action");
+        page.click(panelSelector + " .action");
         page.eventually()
                 .untilAsserted(() -> assertThat(page.text("#rush-news"))
-                        .as("rush status; the result panel shows: %s", page.text(ticket))
+                        .as("rush status; the result panel shows: %s", page.text(panelSelector))
                         .endsWith(" sold."));
         return api.latestRush();
     }
 
     /** Checks that the figures and the seats on the page match the API. */
-    private void assertShown(Page page, String ticket, JsonNode result) {
+    private void assertShown(BoxOfficePage page, String panelSelector, JsonNode result) {
         List<String> seats = api.get("/api/shows/" + result.path("show").asLong())
                 .path("seats")
                 .valueStream()
@@ -118,17 +118,17 @@ class RushPanelTests {
                 .toList();
         assertThat(seats).hasSize(24);
         page.eventually().untilAsserted(() -> {
-            assertThat(page.text(ticket + " .number"))
+            assertThat(page.text(panelSelector + " .number"))
                     .isEqualTo(result.path("seatsSoldTwice").asString());
-            assertThat(page.text(ticket + " .verdict p"))
-                    .contains(count(result.path("tickets").asLong()) + " tickets for 24 seats");
-            assertThat(page.facts(ticket + " .facts"))
+            assertThat(page.text(panelSelector + " .verdict p"))
+                    .contains(formatCount(result.path("tickets").asLong()) + " tickets for 24 seats");
+            assertThat(page.descriptionList(panelSelector + " .facts"))
                     .containsEntry("seats sold", "24 of 24")
                     .containsEntry("buyers served", result.path("buyersServed").asInt() + " of 40")
                     .containsEntry("requests", "768")
                     .containsKeys("duration", "median response", "99th percentile")
                     .doesNotContainKey("failed requests");
-            assertThat(shownSeats(page, ticket)).isEqualTo(seats);
+            assertThat(shownSeats(page, panelSelector)).isEqualTo(seats);
         });
     }
 
@@ -138,14 +138,14 @@ class RushPanelTests {
         return seat.path("status").asString() + (sales > 1 ? " " + sales : "");
     }
 
-    private static List<String> shownSeats(Page page, String ticket) {
+    private static List<String> shownSeats(BoxOfficePage page, String panelSelector) {
         return page.script("""
                 const seats = [...document.querySelectorAll(`${arguments[0]} .house .seat`)];
                 return seats.map((seat) => `${seat.dataset.status} ${seat.textContent}`.trim());
-                """, ticket);
+                """, panelSelector);
     }
 
-    private static String count(long number) {
+    private static String formatCount(long number) {
         return String.format(Locale.ENGLISH, "%,d", number);
     }
 }

@@ -22,9 +22,9 @@ class Screenshot {
     BoxOfficeCluster cluster;
 
     @Test
-    void captureBusyPage(Page page) throws IOException {
-        page.size(Integer.getInteger("screenshot.width", 1280), 900);
-        page.colorScheme(System.getProperty("screenshot.colors", "light"));
+    void captureBusyPage(BoxOfficePage page) throws IOException {
+        page.viewport(Integer.getInteger("screenshot.width", 1280), 900);
+        page.setColorScheme(System.getProperty("screenshot.colors", "light"));
         var api = new BoxOfficeApi(http);
         api.post("/api/rush?locked=false");
         api.post("/api/rush?locked=true");
@@ -40,7 +40,7 @@ class Screenshot {
         page.eventually()
                 .untilAsserted(() ->
                         assertThat(page.count("#timeline [data-kind=UNDONE]")).isEqualTo(2));
-        page.expectRefusals("/purchase?");
+        page.expectFailedRequests("/purchase?");
         api.post("/api/seats/" + api.eveningSeatId(22) + "/purchase?buyer=bob&fault=OUT_OF_PAPER");
         // Use the keyboard, because a hover effect would show in the screenshot
         page.script("document.getElementById('hold').focus()");
@@ -53,11 +53,11 @@ class Screenshot {
         });
 
         page.script("document.activeElement.blur()");
-        Files.write(target(), page.screenshot());
+        Files.write(outputFile(), page.screenshot());
     }
 
     /** Returns the output file. Its configured path is relative to the root of the project. */
-    private static Path target() {
+    private static Path outputFile() {
         return Path.of("../../..")
                 .resolve(System.getProperty("screenshot", "tests/system/sample/target/box-office.png"));
     }

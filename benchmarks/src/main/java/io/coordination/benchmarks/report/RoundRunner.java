@@ -1,0 +1,108 @@
+package io.coordination.benchmarks.report;
+
+import java.io.File;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.openjdk.jmh.profile.GCProfiler;
+import org.openjdk.jmh.results.Result;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
+import org.openjdk.jmh.runner.options.TimeValue;
+import org.openjdk.jmh.runner.options.VerboseMode;
+
+/**
+ * Measures subjects in interleaved rounds, with one fork per subject in each round, so that a change in the speed of
+ * the machine affects all of them equally.
+ */
+final class RoundRunner {
+
+    /**
+     * Multithreaded code takes longer to be JIT-compiled: after five iterations, a benchmark with two threads was still
+     * ten times slower.
+     */
+    private static final int WARM_UP_ITERATIONS = 10;
+
+    private static final String CLASS_PATH_PROPERTY = "java.class.path";
+
+    private final int rounds;
+    private final TimeValue iterationTime;
+
+    RoundRunner(int rounds, TimeValue iterationTime) {
+        this.rounds = rounds;
+        this.iterationTime = iterationTime;
+    }
+
+    /** Returns the measurements for each subject, in nanoseconds and bytes per operation. */
+    Map<Subject, Measurements> measure(List<Subject> subjects, Setting setting) throws RunnerException {
+        Map<Subject, Measurements> results = new HashMap<>();
+        for (int round = 0; round < rounds; round++) {
+            for (Subject subject : subjects) {
+                RunResult result = runFork(subject, setting);
+                double nanos = result.getPrimaryResult().getScore() / setting.threads();
+                Result<?> bytes =
+                        Objects.requireNonNull(result.getSecondaryResults().get("gc.alloc.rate.norm"));
+                Measurements measured = results.computeIfAbsent(subject, key -> new Measurements());
+                measured.nanos.add(nanos);
+                measured.bytes.add(bytes.getScore());
+                System.out.printf(
+                        "%s, round %d: %s %s ns%n", setting.label(), round + 1, subject.label(), Spread.formatNumber(nanos));
+            }
+        }
+        return results;
+    }
+
+    /** Returns the time of the current code divided by the time with the given jars first on the class path. */
+    Spread measureTimeRatio(String jars, Subject subject, Setting setting) throws RunnerException {
+        List<Double> ratios = new ArrayList<>();
+        // JMH uses this property as the class path of its forks
+        String originalClassPath = System.getProperty(CLASS_PATH_PROPERTY);
+        for (int round = 0; round < rounds; round++) {
+            double currentScore = runFork(subject, setting).getPrimaryResult().getScore();
+            System.setProperty(CLASS_PATH_PROPERTY, jars + File.pathSeparator + originalClassPath);
+            try {
+                double baselineScore = runFork(subject, setting).getPrimaryResult().getScore();
+                System.out.printf("%s, round %d: %.0f ns versus %.0f ns%n", subject.label(), round + 1, currentScore, baselineScore);
+                ratios.add(currentScore / baselineScore);
+            } finally {
+                System.setProperty(CLASS_PATH_PROPERTY, originalClassPath);
+            }
+        }
+        return Spread.of(ratios);
+    }
+
+    private RunResult runFork(Subject subject, Setting setting) throws RunnerException {
+        ChainedOptionsBuilder options = new OptionsBuilder()
+                .include(subject.benchmark().getName().replace(".", "\\.") + "\\." + subject.method() + "$")
+                .forks(1)
+                .warmupIterations(WARM_UP_ITERATIONS)
+                .warmupTime(iterationTime)
+                .measurementIterations(5)
+                .measurementTime(iterationTime)
+                .threads(setting.threads())
+                .addProfiler(GCProfiler.class)
+                .jvmArgs("-Xms1g", "-Xmx1g")
+                .shouldFailOnError(true)
+                .verbosity(VerboseMode.SILENT);
+        for (Map.Entry<String, String> parameter : setting.parameters().entrySet()) {
+            options = options.param(parameter.getKey(), parameter.getValue());
+        }
+        Collection<RunResult> results = new Runner(options.build()).run();
+        if (results.size() != 1) {
+            throw new IllegalStateException(
+                    "Expected exactly one benchmark named " + subject + ", but found " + results.size());
+        }
+        return results.iterator().next();
+    }
+
+    static final class Measurements {
+        final List<Double> nanos = new ArrayList<>();
+        final List<Double> bytes = new ArrayList<>();
+    }
+}

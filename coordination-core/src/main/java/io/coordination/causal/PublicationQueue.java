@@ -1,0 +1,261 @@
+package io.coordination.causal;
+
+import io.coordination.causal.MessageRefusedException.Reason;
+import io.coordination.channel.Body;
+import io.coordination.time.Alarm;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This process's messages that are waiting for capacity, in order, and those that other processes have not yet
+ * confirmed. Call only while holding the synchronizer's lock; the synchronizer completes the returned publications
+ * after releasing it.
+ *
+ * <p>A handler never waits here, because capacity may not become available until handlers finish.
+ */
+final class PublicationQueue {
+
+    private final Broadcast broadcast;
+    private final MessageSettings settings;
+    private final Deque<Publication> waiting = new ArrayDeque<>();
+    private final Map<Guarantee, Deque<Publication>> unconfirmed = new EnumMap<>(Guarantee.class);
+    private long earliestConfirmDeadline = Alarm.NEVER;
+
+    /** The number of the last local message with a nonzero confirmation timeout. */
+    private long lastAwaited;
+
+    private int deferredCount;
+    private long deferredBytes;
+    private boolean isClosed;
+
+    PublicationQueue(Broadcast broadcast, MessageSettings settings) {
+        this.broadcast = broadcast;
+        this.settings = settings;
+    }
+
+    /**
+     * Publishes immediately if there is capacity. Otherwise, {@link Publication#admitted} completes later, unless the
+     * message is {@linkplain Publication#isDeferred deferred}.
+     */
+    Publication offer(String topic, Body payload, PublishOptions options, boolean isInHandler, long now) {
+        Publication next = new Publication(
+                topic, payload, options, now + options.waitAtMost().toNanos());
+        int bytes = payload.length();
+        boolean mayWait = !options.waitAtMost().isZero();
+        if (isClosed) {
+            next.refuse(Reason.CLOSED);
+        } else if (isInHandler
+                ? deferredCount == 0 && broadcast.canPublishInHandler(bytes)
+                : waiting.isEmpty() && broadcast.canPublish(bytes, now)) {
+            publish(next, now);
+        } else if ((isInHandler || !broadcast.isReadyToPublish() && mayWait)
+                && deferredCount < settings.window()
+                && deferredBytes + bytes <= settings.unhandledBytes()) {
+            next.isDeferred = true;
+            deferredCount++;
+            deferredBytes += bytes;
+            waiting.add(next);
+        } else if (isInHandler || !mayWait) {
+            next.refuse(refusalReason());
+        } else {
+            next.admitted = new CompletableFuture<>();
+            waiting.add(next);
+        }
+        return next;
+    }
+
+    /**
+     * Publishes waiting messages while there is capacity, and refuses those that have timed out. Returns the deferred
+     * messages that were published.
+     */
+    List<Publication> admit(long now) {
+        if (waiting.isEmpty()) {
+            return List.of();
+        }
+        List<Publication> published = new ArrayList<>();
+        while (!waiting.isEmpty()
+                && broadcast.canPublish(waiting.element().payload.length(), now)) {
+            Publication next = waiting.remove();
+            publish(next, now);
+            if (next.isDeferred) {
+                deferredCount--;
+                deferredBytes -= next.payload.length();
+                published.add(next);
+            }
+        }
+        for (Iterator<Publication> entry = waiting.iterator(); entry.hasNext(); ) {
+            Publication next = entry.next();
+            if (!next.isDeferred && next.deadline <= now) {
+                entry.remove();
+                next.refuse(refusalReason());
+            }
+        }
+        return published;
+    }
+
+    /** Called when the caller stops waiting. Returns true if the message has not been published. */
+    boolean withdraw(Publication publication) {
+        return waiting.remove(publication);
+    }
+
+    private void publish(Publication next, long now) {
+        Guarantee guarantee = next.options.guarantee();
+        MessageId id = broadcast.publish(next.topic, next.payload, guarantee, now);
+        next.isConfirmed = broadcast.processes.isSatisfied(guarantee, id.number());
+        next.markPublished(id);
+        if (!next.options.confirmWithin().isZero()) {
+            lastAwaited = id.number();
+        }
+        if (!next.isConfirmed) {
+            next.deadline = now + next.options.confirmWithin().toNanos();
+            earliestConfirmDeadline = Math.min(earliestConfirmDeadline, next.deadline);
+            unconfirmed(guarantee).add(next);
+        }
+    }
+
+    private Deque<Publication> unconfirmed(Guarantee guarantee) {
+        return unconfirmed.computeIfAbsent(guarantee, ignored -> new ArrayDeque<>());
+    }
+
+    /**
+     * Removes and returns the publications that are confirmed now that the guarantee is satisfied up to the given
+     * number.
+     */
+    List<Publication> confirmed(Guarantee guarantee, long number) {
+        Deque<Publication> pending = unconfirmed(guarantee);
+        if (pending.isEmpty() || pending.element().id().number() > number) {
+            return List.of();
+        }
+        List<Publication> confirmed = new ArrayList<>();
+        while (!pending.isEmpty() && pending.element().id().number() <= number) {
+            confirmed.add(pending.remove());
+        }
+        return confirmed;
+    }
+
+    /** Removes and returns the publications that were not confirmed in time, or all of them for {@link Alarm#NEVER}. */
+    List<Publication> removeExpired(long now) {
+        if (earliestConfirmDeadline > now) {
+            return List.of();
+        }
+        List<Publication> expired = new ArrayList<>();
+        earliestConfirmDeadline = Alarm.NEVER;
+        for (Deque<Publication> pending : unconfirmed.values()) {
+            pending.stream().filter(entry -> entry.deadline <= now).forEach(expired::add);
+            pending.removeIf(entry -> entry.deadline <= now);
+            pending.forEach(entry -> earliestConfirmDeadline = Math.min(earliestConfirmDeadline, entry.deadline));
+        }
+        return expired;
+    }
+
+    /** Whether a local message with a nonzero confirmation timeout has not yet been delivered to all processes. */
+    boolean isAwaitingDelivery() {
+        return broadcast.processes.deliveredByAll(broadcast.processes.ownLog) < lastAwaited;
+    }
+
+    /**
+     * Returns a future that completes when all local messages have been delivered to all processes, or null if they
+     * already have.
+     */
+    @Nullable
+    CompletableFuture<MessageId> whenAllDelivered() {
+        KnownProcesses processes = broadcast.processes;
+        long last = processes.ownLog.known();
+        if (processes.deliveredByAll(processes.ownLog) >= last) {
+            return null;
+        }
+        Publication marker = new Publication("", Body.of(new byte[0]), PublishOptions.defaults(), Alarm.NEVER);
+        marker.markPublished(new MessageId(processes.self, last));
+        unconfirmed(Guarantee.DELIVERED).add(marker);
+        return marker.confirmed;
+    }
+
+    /** Refuses all waiting and future messages. Returns the deferred messages. */
+    List<Publication> close() {
+        isClosed = true;
+        List<Publication> deferred =
+                waiting.stream().filter(entry -> entry.isDeferred).toList();
+        waiting.forEach(entry -> entry.refuse(Reason.CLOSED));
+        waiting.clear();
+        return deferred;
+    }
+
+    long nextDeadline() {
+        long nextDeadline = earliestConfirmDeadline;
+        for (Publication entry : waiting) {
+            nextDeadline = entry.isDeferred ? nextDeadline : Math.min(nextDeadline, entry.deadline);
+        }
+        return nextDeadline;
+    }
+
+    private Reason refusalReason() {
+        return broadcast.isReadyToPublish() ? Reason.NO_ROOM : Reason.NOT_JOINED;
+    }
+
+    /** A message that is waiting to be published or confirmed. */
+    static final class Publication {
+
+        final String topic;
+        final Body payload;
+
+        /** Completes when the message is published or refused. Null if the caller is not waiting. */
+        @Nullable
+        CompletableFuture<@Nullable Void> admitted;
+
+        /** Completes when the guarantee is satisfied. */
+        final CompletableFuture<MessageId> confirmed = new CompletableFuture<>();
+
+        /** Whether the guarantee was satisfied immediately. */
+        boolean isConfirmed;
+
+        /** Whether the message is published without the caller waiting, as soon as this process has joined. */
+        boolean isDeferred;
+
+        /** Null unless the message was refused. */
+        @Nullable
+        Reason refused;
+
+        private @Nullable MessageId id;
+
+        private final PublishOptions options;
+
+        /** The deadline for publishing the message and, once it is published, for confirming it. */
+        private long deadline;
+
+        Publication(String topic, Body payload, PublishOptions options, long deadline) {
+            this.topic = topic;
+            this.payload = payload;
+            this.options = options;
+            this.deadline = deadline;
+        }
+
+        /** Call only after the message has been published. */
+        MessageId id() {
+            return Objects.requireNonNull(id);
+        }
+
+        private void markPublished(MessageId messageId) {
+            id = messageId;
+            wakeCaller();
+        }
+
+        private void refuse(Reason reason) {
+            refused = reason;
+            wakeCaller();
+        }
+
+        private void wakeCaller() {
+            if (admitted != null) {
+                admitted.complete(null);
+            }
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.coordination.job;
+
+import org.jspecify.annotations.Nullable;
+
+/** The result of a scheduled call of a job. */
+public sealed interface JobCallResult {
+
+    /** The job ran. The failure is the exception that it threw, or null. */
+    record Ran(@Nullable Throwable failure) implements JobCallResult {}
+
+    /** The job failed because it lost its lease, for example after a long process pause. This counts as a crash. */
+    record Aborted(Throwable failure) implements JobCallResult {}
+
+    /** The job did not run. */
+    enum NotRun implements JobCallResult {
+        /** Another caller holds the job's lock. */
+        LOCK_BUSY,
+        /** The lock could not be acquired for another reason. */
+        LOCK_UNAVAILABLE,
+        /**
+         * This instance declined to run the job, for example because it is not the leader. The call is retried while
+         * the tick is due.
+         */
+        DECLINED,
+        /**
+         * The call did not reach the point at which it claims its tick, so its effects are unknown. This instance waits
+         * for the next tick.
+         */
+        NOT_REACHED
+    }
+}

@@ -1,0 +1,175 @@
+package io.coordination.job;
+
+import io.coordination.runtime.SanitizingLogger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * The storage format of states and histories: lines of space-separated ASCII fields, with times and durations in
+ * milliseconds. A later release may add lines, and may append fields to a line.
+ */
+final class JobFormat {
+
+    /**
+     * The number of runs in a history. Lines are short enough for this many to fit into
+     * {@link JobStore#HISTORY_LENGTH}.
+     */
+    static final int MAX_HISTORY_RUNS = 20;
+
+    private static final int MAX_INSTANCE_LENGTH = 70;
+    private static final int MAX_FAILURE_LENGTH = 100;
+    private static final Logger log = SanitizingLogger.named("io.coordination.job");
+
+    private JobFormat() {}
+
+    static String format(JobState state) {
+        StringBuilder text = new StringBuilder(line(
+                "job",
+                state.lastCronTick(),
+                state.lastSuccess(),
+                state.failures(),
+                state.wasSkipped(),
+                state.heldUntil(),
+                state.staleLockUntil()));
+        new TreeMap<>(state.cursors()).forEach((schedule, time) -> text.append(line("cursor", schedule, time)));
+        return text + line("running", state.running()) + line("crashed", state.crashed());
+    }
+
+    /** Parses a stored state. A corrupt state is treated as empty, so that the job keeps running. */
+    static JobState state(String job, JobStore.@Nullable Row row) {
+        if (row == null) {
+            return JobState.EMPTY;
+        }
+        try {
+            return state(row.state()
+                    .lines()
+                    .map(line -> line.split(" ", -1))
+                    .collect(Collectors.groupingBy(words -> words[0])));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException corrupt) {
+            log.warn("The stored state of the job {} cannot be read and will be replaced: {}", job, corrupt.toString());
+            return JobState.EMPTY;
+        }
+    }
+
+    private static JobState state(Map<String, List<String[]>> lines) {
+        String[] job = findFirstLine(lines, "job").orElseThrow();
+        Map<String, Instant> cursors = new HashMap<>();
+        lines.getOrDefault("cursor", List.of()).forEach(words -> cursors.put(words[1], time(words[2])));
+        return new JobState(
+                cursors,
+                time(job[1]),
+                findFirstLine(lines, "running").map(JobFormat::claim).orElse(null),
+                findFirstLine(lines, "crashed").map(JobFormat::claim).orElse(null),
+                time(job[2]),
+                Integer.parseInt(job[3]),
+                Boolean.parseBoolean(job[4]),
+                time(job[5]),
+                time(job[6]));
+    }
+
+    private static Optional<String[]> findFirstLine(Map<String, List<String[]>> lines, String kind) {
+        return lines.getOrDefault(kind, List.of()).stream().findFirst();
+    }
+
+    private static String line(String kind, @Nullable Claim claim) {
+        return claim == null
+                ? ""
+                : line(
+                        kind,
+                        words(claim.tick()),
+                        word(claim.instance(), MAX_INSTANCE_LENGTH),
+                        claim.startedAt(),
+                        claim.maximumHold().toMillis(),
+                        claim.owner(),
+                        claim.number(),
+                        claim.schedule());
+    }
+
+    private static Claim claim(String[] words) {
+        return new Claim(
+                words[7],
+                Long.parseLong(words[8]),
+                words[9],
+                tick(words),
+                words[4],
+                time(words[5]),
+                parseDuration(words[6]));
+    }
+
+    static String format(JobRun run) {
+        return line(
+                run.outcome(),
+                words(run.tick()),
+                word(run.instance(), MAX_INSTANCE_LENGTH),
+                run.startedAt(),
+                run.duration().toMillis(),
+                word(Objects.requireNonNullElse(run.failure(), ""), MAX_FAILURE_LENGTH));
+    }
+
+    /**
+     * Parses a history, latest run first. Skips the last line if the store has truncated it, and any lines that this
+     * version cannot parse.
+     */
+    static List<JobRun> parseHistory(String text) {
+        return text.substring(0, text.lastIndexOf('\n') + 1)
+                .lines()
+                .flatMap(line -> run(line.split(" ", -1)).stream())
+                .limit(MAX_HISTORY_RUNS)
+                .toList();
+    }
+
+    private static Optional<JobRun> run(String[] words) {
+        try {
+            return Optional.of(new JobRun(
+                    tick(words),
+                    words[4],
+                    time(words[5]),
+                    parseDuration(words[6]),
+                    JobRun.Outcome.valueOf(words[0]),
+                    words[7].isEmpty() ? null : words[7]));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private static String words(JobTick tick) {
+        return tick.time().toEpochMilli() + " " + tick.cause() + " " + tick.attempt();
+    }
+
+    private static JobTick tick(String[] words) {
+        return new JobTick(time(words[1]), JobTick.Cause.valueOf(words[2]), Integer.parseInt(words[3]));
+    }
+
+    private static String line(Object... words) {
+        return Stream.of(words)
+                .map(word -> String.valueOf(word instanceof Instant time ? time.toEpochMilli() : word))
+                .collect(Collectors.joining(" ", "", "\n"));
+    }
+
+    /**
+     * Converts informational text to a single field of limited length. Keeps the end, which distinguishes instance and
+     * class names.
+     */
+    private static String word(String text, int maxLength) {
+        return text.substring(Math.max(0, text.length() - maxLength)).replaceAll("[^!-~]", "?");
+    }
+
+    private static Instant time(String millis) {
+        return Instant.ofEpochMilli(Long.parseLong(millis));
+    }
+
+    private static Duration parseDuration(String millis) {
+        return Duration.ofMillis(Long.parseLong(millis));
+    }
+}

@@ -1,0 +1,69 @@
+package io.coordination.journal;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The durable operations registered on this instance, and the names of the locks under which an attempt may be open.
+ * Thread-safe.
+ */
+final class DefinitionRegistry {
+
+    private static final int MAX_WARNINGS = 1_000;
+
+    private final Set<String> nonDurableStepNames = ConcurrentHashMap.newKeySet();
+    private final Map<String, DurableDefinition> byName = new ConcurrentHashMap<>();
+    private final Set<String> lockNames = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<Boolean> firstAdded = new CompletableFuture<>();
+
+    /** @throws IllegalArgumentException if another operation already uses one of its names */
+    void add(DurableDefinition definition) {
+        List<String> names = new ArrayList<>(definition.formerNames());
+        names.add(definition.name());
+        synchronized (byName) {
+            for (String name : names) {
+                if (byName.containsKey(name)) {
+                    throw new IllegalArgumentException("The name \"" + name
+                            + "\" must belong to one durable operation, because the journal uses it to"
+                            + " find the rollback. Give this operation a different name.");
+                }
+            }
+            names.forEach(name -> byName.put(name, definition));
+        }
+        firstAdded.complete(true);
+    }
+
+    CompletionStage<?> firstAdded() {
+        return firstAdded.minimalCompletionStage();
+    }
+
+    /** Finds a definition by its current or former name. Returns null if it is unknown. */
+    @Nullable
+    DurableDefinition find(String name) {
+        return byName.get(name);
+    }
+
+    /** Returns true only the first time that a non-durable operation with this name runs within a durable operation. */
+    boolean markNonDurableStepSeen(String name) {
+        return nonDurableStepNames.size() < MAX_WARNINGS && nonDurableStepNames.add(name);
+    }
+
+    boolean isEmpty() {
+        return byName.isEmpty();
+    }
+
+    void addLockNames(Collection<String> names) {
+        lockNames.addAll(names);
+    }
+
+    boolean hasLockName(String name) {
+        return lockNames.contains(name);
+    }
+}

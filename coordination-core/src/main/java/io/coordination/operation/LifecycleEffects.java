@@ -1,0 +1,41 @@
+package io.coordination.operation;
+
+import io.coordination.time.Moment;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the effects of a {@link OperationLifecycle} step. The methods are called during the step, and the effects are applied
+ * afterwards.
+ */
+interface LifecycleEffects {
+
+    void onStarted(Turn turn, Moment now);
+
+    /** Notifies the caller of the outcome. */
+    void notifyCaller(Turn turn, Completion ending, @Nullable Object result);
+
+    void stop(Turn turn, Throwable reason);
+
+    void stopRollback(Turn turn);
+
+    /** Called when the body or the rollback was signaled to stop, but has not returned. */
+    void abandoned(Turn turn, Moment now);
+
+    /** Called when the body has returned, but the caller's transaction has not completed. */
+    void onAwaitingTransaction(Turn turn);
+
+    /**
+     * Called when the operation has finished. Its caller is also notified of the outcome, unless that has already
+     * happened.
+     */
+    void onSettled(Turn turn, OperationReport report);
+
+    /** Called when there has been no progress for a while although operations are queued. */
+    void onStalled(Duration since, Moment now);
+
+    /** Called, at most once, when an operation has waited a long time for nothing but an execution slot. */
+    void onSlotShortage();
+
+    void wakeAt(long nanos);
+}
